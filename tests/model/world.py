@@ -11,6 +11,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, TypeVar
 
+from freehold import urgency
 from freehold.claim_liveness import sweep
 from freehold.claim_store import ClaimStore
 from freehold.claims import CLAIM
@@ -22,6 +23,7 @@ from freehold.snowflake.driver import Result
 from freehold.sql import Sql
 from freehold_controllers.reconciler.finalizer import FINALIZER
 from freehold_controllers.reconciler.reconcile import Reconciler
+from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.work import Unfinished
 from tests.model.account import Account, Wire
 from tests.model.cluster import Cluster, Present
@@ -64,7 +66,7 @@ class World:
         """End the process; another one begins, which knows nothing."""
         client = Client(self.account, self.execute, self._now)
         found = services(self.kube, client, self._now, [], read_only=self.read_only)
-        paths = (PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
+        paths = (CLAIM.path, PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
         copies = {path.kind: Present(self.kube, path) for path in paths}
         for copy in copies.values():
             copy.synced.set()
@@ -79,11 +81,11 @@ class World:
         Args:
             key: the resource.
             trouble: what goes wrong.
-            resync: whether it is content with what others have seen before.
+            resync: whether it is content with live copies, and with what others have seen before.
         """
         self.kube.fuse = trouble or self._quiet
         try:
-            with suppress(Unfinished, ApiError):
+            with suppress(Unfinished, ApiError), urgency.ranked(Priority.RESYNC if resync else Priority.CHANGE):
                 self.wait(self._reconcile(key, -math.inf if resync else math.inf))
         except Died:
             self.restart()

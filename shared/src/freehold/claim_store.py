@@ -34,7 +34,7 @@ class ClaimStore:
     async def read(self, name: str) -> Claim | None:
         """The claim of a hash as it stands now."""
         try:
-            return _claim(await self._kube.get(CLAIM.path, name))
+            return claim_of(await self._kube.get(CLAIM.path, name))
         except NotFound:
             return None
 
@@ -44,7 +44,7 @@ class ClaimStore:
         Raises:
             AlreadyExists: somebody did.
         """
-        return _claim(await self._kube.create(CLAIM.path, _body(claim, claim.spec)))
+        return claim_of(await self._kube.create(CLAIM.path, _body(claim, claim.spec)))
 
     async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
         """Change a claim by compare-and-set.
@@ -53,7 +53,7 @@ class ClaimStore:
             Conflict: it changed since it was read.
             NotFound: it is gone.
         """
-        return _claim(await self._kube.replace(CLAIM.path, _body(claim, spec)))
+        return claim_of(await self._kube.replace(CLAIM.path, _body(claim, spec)))
 
     async def delete(self, claim: Claim) -> None:
         """Remove a claim exactly as it was read; one that is gone already is fine.
@@ -76,10 +76,11 @@ class ClaimStore:
     async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
         """All claims, or those with a label, page by page: for people, since no decision waits for a list."""
         async for page in self._kube.list(CLAIM.path, label_selector=label_selector):
-            yield tuple(_claim(each) for each in page.objects)
+            yield tuple(claim_of(each) for each in page.objects)
 
 
-def _claim(stored: Object) -> Claim:
+def claim_of(stored: Object) -> Claim:
+    """A claim as the API server has sent it."""
     return Claim(
         name=stored.name,
         resource_version=stored.resource_version,

@@ -188,6 +188,13 @@ class ClaimSpec(Model):
         return self.intent is not None or self.progress is not None or unknown
 
     @property
+    def at_rest(self) -> bool:
+        """Whether the object is the holder's, and no pass has left anything to be finished."""
+        if self.evidence is None or self.unsettled or self.suspended:
+            return False
+        return len(self.evidence.holds or ()) <= 1
+
+    @property
     def telling(self) -> bool:
         """Whether the object may be the holder's by now: such a claim is never swept, nor given up in passing."""
         return self.evidence is not None or self.unsettled

@@ -6,9 +6,10 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from freehold import conflicts
+from freehold import bulk, conflicts
 from freehold.claim_contest import Awaiting, Held, Refused, Undecided, acquire_all, spelt_otherwise
 from freehold.claim_rules import GRACE
+from freehold.claim_store import claim_of
 from freehold.claims import CLAIM, Claim, Holder, new_claim
 from freehold.identity import Identity, Slot
 from freehold.kinds.registry import KINDS
@@ -17,6 +18,7 @@ from freehold.lifecycle.decision import Stop
 from freehold.lifecycle.reasons import Reason
 from freehold.lifecycle.surplus import surplus_of
 from freehold_controllers.reconciler import cautions
+from freehold_controllers.reconciler.basis import Basis
 from freehold_controllers.reconciler.finalizer import FINALIZER
 from freehold_controllers.reconciler.holding import Holding
 from freehold_controllers.reconciler.managed import Managed
@@ -48,6 +50,30 @@ class Owned:
 
     holdings: tuple[Holding, ...]
     surplus: tuple[Claim, ...] = ()
+
+
+def at_rest(services: Services, basis: Basis, managed: Managed, identities: Sequence[Identity]) -> Owned | None:
+    """What a resource holds by the live copies, if that is just what it stands for and nothing is left to be finished.
+
+    Args:
+        services: the outside world.
+        basis: takes the claims in.
+        managed: the resource.
+        identities: what it declares, sorted.
+    """
+    hashes = [each.hash for each in identities]
+    if FINALIZER not in managed.object.finalizers or any(bulk.of(each.name) for each in identities):
+        return None
+    if not services.reflectors[CLAIM.kind].synced.is_set() or services.inventory.held_by(managed.holder) != {*hashes}:
+        return None
+    holdings = []
+    for name in hashes:
+        services.following.follow(managed.key, Key(CLAIM.kind, "", name))
+        stored = basis.copy(CLAIM.path, "", name)
+        if stored is None or not (claim := claim_of(stored)).spec.at_rest:
+            return None
+        holdings.append(Holding(services.store, claim))
+    return Owned(tuple(holdings))
 
 
 async def hold(

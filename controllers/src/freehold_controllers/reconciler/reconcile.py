@@ -9,8 +9,10 @@ from __future__ import annotations
 import logging
 import math
 import time
+from contextlib import suppress
 from datetime import timedelta
 
+from freehold import urgency
 from freehold.identifiers import InvalidName
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import NotFound
@@ -19,6 +21,7 @@ from freehold.lifecycle.decision import Stop
 from freehold.lifecycle.reasons import AWAITED, OBSERVED, PASSING, Reason
 from freehold.observation import Depth
 from freehold.snowflake.errors import CircuitOpen, ConfigurationError, SnowflakeError
+from freehold_controllers.reconciler.basis import Basis, Outdated
 from freehold_controllers.reconciler.freshness import Freshness
 from freehold_controllers.reconciler.managed import asked_now, foreign_provider, provider_of, status_of
 from freehold_controllers.reconciler.outcome import Stopped, deletion_stop_for, stop_for, undeletable
@@ -28,6 +31,7 @@ from freehold_controllers.reconciler.rehearsal import Plans
 from freehold_controllers.reconciler.run import Run
 from freehold_controllers.reconciler.services import Services
 from freehold_controllers.reconciler.status import well
+from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.work import Done, Forget, Hold, Result, Unfinished
 
 SLOW = timedelta(minutes=30)
@@ -66,16 +70,27 @@ class Reconciler:
             Unfinished: it isn't as it should be, for a cause that may go by itself; its status says so.
             ApiError: the API server doesn't let us.
         """
-        # Whatever this pass looks at, it follows anew.
-        self._services.following.forget(key)
+        services, path = self._services, KINDS[key.kind].resource.path
+        if urgency.present().rank == Priority.RESYNC and not services.read_only:
+            basis = Basis(services)
+            copy = basis.copy(path, key.namespace, key.name)
+            if copy is not None and not copy.deleting and self._depth(copy) == "shallow":
+                with suppress(Outdated):
+                    return await self._pass(copy, basis, "shallow", not_before)
         try:
             # Live: the live copy may lack the status that the latest pass has written.
-            found = await self._services.kube.get(KINDS[key.kind].resource.path, key.name, key.namespace)
+            found = await services.kube.get(path, key.name, key.namespace)
         except NotFound:
             self.forget(key)
             return Forget()
+        return await self._pass(found, Basis(services), self._depth(found), not_before)
+
+    async def _pass(self, found: Object, basis: Basis, depth: Depth, not_before: float) -> Result:
+        key = found.key
+        # Whatever this pass looks at, it follows anew.
+        self._services.following.forget(key)
         require_placed(found)
-        run = Run(self._services, found, depth=self._depth(found), not_before=not_before, stuck=self._stuck.get(key))
+        run = Run(self._services, found, basis, depth=depth, not_before=not_before, stuck=self._stuck.get(key))
         intervals = self._intervals(found)
         # A deep observation waits for the next resync.
         self._freshness.expect(key, max(intervals.deep or DEEP, intervals.resync or SLOW).total_seconds())
@@ -93,6 +108,7 @@ class Reconciler:
         else:
             self._succeeded(key, run)
             return Done(every=self._intervals(found).resync)
+        await basis.confirm()
         if found.deleting:
             stop = undeletable(stop, read_only=self._services.read_only)
         if stop.reason is Reason.NOT_CONVERGING:

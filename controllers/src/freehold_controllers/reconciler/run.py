@@ -8,7 +8,7 @@ from functools import partial
 
 from freehold import bulk, create_or_alter, fingerprint, planning
 from freehold.claims import ClaimSpec
-from freehold.identity import Name, Slot
+from freehold.identity import Identity, Name, Slot
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Object
 from freehold.lifecycle.changes import with_changes
@@ -30,19 +30,20 @@ from freehold.lifecycle.decision import (
     listed,
 )
 from freehold.lifecycle.reasons import Reason
-from freehold.lifecycle.upkeep import decide, drifted, paused
+from freehold.lifecycle.upkeep import Decision, decide, drifted, paused
 from freehold.observation import Depth, Observation
 from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.expansion import expand, singles
+from freehold.snowflake.expansion import SightOf, expand, singles
 from freehold.snowflake.precedence import uncovered
 from freehold_controllers.reconciler import dropping, finalizer, inputs, naming, references, standstill
+from freehold_controllers.reconciler.basis import Basis
 from freehold_controllers.reconciler.batch import all_of
 from freehold_controllers.reconciler.creation import create, record, with_owner
 from freehold_controllers.reconciler.deletion import delete, take_away
 from freehold_controllers.reconciler.holding import Holding
 from freehold_controllers.reconciler.managed import Managed, asked_now, status_of
 from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.ownership import hold, let_go, require_recorded
+from freehold_controllers.reconciler.ownership import Owned, at_rest, hold, let_go, require_recorded
 from freehold_controllers.reconciler.provider import Login
 from freehold_controllers.reconciler.rehearsal import rehearse
 from freehold_controllers.reconciler.remote import Remote
@@ -63,18 +64,20 @@ class Run:
     """
 
     def __init__(
-        self, services: Services, found: Object, *, depth: Depth, not_before: float, stuck: str | None
+        self, services: Services, found: Object, basis: Basis, *, depth: Depth, not_before: float, stuck: str | None
     ) -> None:
         """
         Args:
             services: the outside world.
-            found: the resource, as it is now.
+            found: the resource.
+            basis: whether that is as it is now; it must be, where it is being deleted.
             depth: how much is to be read of an object whose spec hasn't changed.
             not_before: monotonic time; how others have seen the object after it will do to find that all is well.
             stuck: hash of a spec that updates didn't bring about.
         """
         self._services = services
         self._kind = KINDS[found.key.kind]
+        self._basis = basis
         self._depth = depth
         self._not_before = not_before
         self._stuck = stuck
@@ -99,6 +102,7 @@ class Run:
         """Make the object as the resource declares it.
 
         Raises:
+            Outdated: there is something to do, and the basis doesn't hold.
             Stopped: it can't be, and why.
             SnowflakeError: Snowflake said no, or didn't answer.
             ConfigurationError: there is no way into the account.
@@ -132,16 +136,7 @@ class Run:
         if managed.spec.management_policies.observe_only:
             await self._watch(managed, [remote_of(each) for each in await singles(resolved.names, remote_of)], login)
             return
-        # The finalizer before the claim: from now on deletion passes by us, and after a crash no claim is left behind.
-        if not services.read_only:
-            path = self._kind.resource.path
-            report.found = await finalizer.add(services.kube, path, report.found, services.manager)
-        declared = naming.identities(resolved, login)
-        wanted = await expand(declared, managed.spec, managed.holder, services.store, remote_of, self._not_before)
-        # The claim before any statement: two resources never work on one object. After a crash it is ours already.
-        owned = await hold(
-            services, managed, wanted.identities, login.account.name, ceded=wanted.ceded, read=wanted.read
-        )
+        owned = await self._own(managed, naming.identities(resolved, login), login, remote_of)
         works: list[Callable[[], Awaitable[Found | None]]] = [
             partial(self._bring_about, managed, remote_of, each, spec_hash)
             for each in owned.holdings
@@ -155,6 +150,21 @@ class Run:
             report.uncovered(await uncovered(remote_of(resolved.names[0])))
         # Status last: it is worth nothing before, and after a crash here the next pass finds all in order.
         await report.ended(managed.spec, login, [each for each in found if each is not None])
+
+    async def _own(self, managed: Managed, declared: Sequence[Identity], login: Login, sight_of: SightOf) -> Owned:
+        """Hold the claims to all that the resource stands for."""
+        services, report = self._services, self.report
+        if not self._basis.confirmed and (owned := at_rest(services, self._basis, managed, declared)):
+            return owned
+        await self._basis.confirm()
+        # The finalizer before the claim: from now on deletion passes by us, and after a crash no claim is left behind.
+        if not services.read_only:
+            report.found = await finalizer.add(services.kube, self._kind.resource.path, report.found, services.manager)
+        wanted = await expand(declared, managed.spec, managed.holder, services.store, sight_of, self._not_before)
+        # The claim before any statement: two resources never work on one object. After a crash it is ours already.
+        return await hold(
+            services, managed, wanted.identities, login.account.name, ceded=wanted.ceded, read=wanted.read
+        )
 
     async def _bring_about(
         self, managed: Managed, remote_of: Callable[[Name | Slot], Remote], holding: Holding, spec_hash: str
@@ -194,6 +204,7 @@ class Run:
     async def _watch(self, managed: Managed, remotes: Sequence[Remote], login: Login) -> None:
         """Only look: who watches owns nothing."""
         report = self.report
+        await self._basis.confirm()
         # The claims before the finalizer: after a crash in between, the next pass finds none and goes straight on.
         if not self._services.read_only and await let_go(self._services, managed):
             path = self._kind.resource.path
@@ -229,7 +240,7 @@ class Run:
             subject = replace(subject, claim=holding.spec)
             report.drift[remote.target] = drifted(subject, view)
             view = await with_owner(remote, holding.spec, view)
-            match decide(subject, view), view:
+            match await self._decide(subject, view), view:
                 case Look(), _:
                     view = await self._look(remote, subject)
                     if view is Absence.UNPROVED and self._services.taken.holds(holding.uid, self._asked(remote)):
@@ -277,6 +288,12 @@ class Run:
                     await holding.refilled(fingerprint.held(self._kind, seen))
                     return end, seen
         raise Stopped(Stop(Reason.RECONCILE_ERROR, f"{remote.target} keeps changing while it is worked on"))
+
+    async def _decide(self, subject: Subject, view: View | None) -> Decision:
+        decision = decide(subject, view)
+        if not isinstance(decision, Look | InSync):
+            await self._basis.confirm()
+        return decision
 
     async def _update(
         self, managed: Managed, remote: Remote, holding: Holding, seen: Observation, decided: Update

@@ -43,9 +43,10 @@ _CORRECTED = frozenset({Change.ALTER, Change.REDEFINE})
 _BEYOND_ALTER = frozenset({Change.RECREATE, Change.DESTRUCTIVE})
 
 
-def decide(
-    subject: Subject, view: View | None
-) -> Look | Create | Record | Update | Recreate | Withdraw | Tell | InSync | Stop:
+Decision = Look | Create | Record | Update | Recreate | Withdraw | Tell | InSync | Stop
+
+
+def decide(subject: Subject, view: View | None) -> Decision:
     """What to do about the object of a resource that isn't being deleted.
 
     Args:

@@ -1,0 +1,173 @@
+"""A resync goes by live copies, which may be behind: enough to find that all is well, never to do anything."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold import urgency
+from freehold.claims import CLAIM
+from freehold.kinds.resource import GroupResource
+from freehold.kube.errors import Unavailable
+from freehold.kube.objects import Object
+from freehold_controllers.reconciler.reconcile import Reconciler
+from freehold_controllers.runtime.lines import Priority
+from freehold_controllers.runtime.work import Unfinished
+from tests.unit.reconciler.world import Copies, Fuse, World, services
+
+
+class Behind:
+    """A process whose live copies stay as the world is now."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+        found = services(world.kube, world.snowflake, lambda: 0.0, world.events)
+        copies = {path.kind: Copies(world.kube, path) for path in (world.path, CLAIM.path)}
+        for each in copies.values():
+            each.synced.set()
+        for claim in world.stored_claims:
+            found.inventory.note(None, claim)
+        self.services = replace(found, reflectors={**found.reflectors, **copies})
+        self.requests: list[tuple[str, str]] = []
+        world.kube.before = lambda verb, plural, _name: self.requests.append((verb, plural))
+
+    async def reconcile(self, priority: Priority = Priority.RESYNC) -> None:
+        with urgency.ranked(priority), suppress(Unfinished):
+            await Reconciler(self.services)(self._world.key)
+
+
+@pytest.fixture
+async def world() -> World:
+    world = World(Fuse(0, done=False))
+    await world.settle()
+    world.snowflake.sent.clear()
+    world.events.clear()
+    return world
+
+
+def _rewrite(world: World, path: GroupResource, found: Object, **spec: Any) -> None:
+    parts = {"metadata": dict(found.metadata), "spec": {**found.spec, **spec}, "status": found.status}
+    world.kube.put(path, found.name, found.namespace, **parts)
+
+
+def edited(world: World, **spec: Any) -> None:
+    _rewrite(world, world.path, Object(world.kube.objects[world.place]), **spec)
+
+
+def paused(world: World) -> None:
+    edited(world, paused=True)
+
+
+def taken(world: World) -> None:
+    (claim,) = world.stored_claims
+    _rewrite(world, CLAIM.path, claim, holder={**claim.spec["holder"], "name": "another"})
+
+
+def gone(world: World) -> None:
+    world.kube.remove(world.path, "x", "n")
+
+
+def drift(world: World) -> None:
+    world.snowflake.rows["W"]["comment"] = "theirs"
+
+
+def vanish(world: World) -> None:
+    del world.snowflake.rows["W"]
+
+
+async def test_a_resync_that_finds_all_well_asks_the_api_server_nothing_and_follows_its_claim(world: World) -> None:
+    process, looks = Behind(world), world.snowflake.looks
+    await process.reconcile()
+    assert (process.requests, world.snowflake.looks) == ([], looks + 1)
+    (claim,) = world.stored_claims
+    assert [key for key, _ in process.services.following.wakes(claim, None)] == [world.key]
+
+
+@pytest.mark.parametrize("priority", [each for each in Priority if each is not Priority.RESYNC])
+async def test_whatever_has_a_reason_reads_live(world: World, priority: Priority) -> None:
+    process = Behind(world)
+    await process.reconcile(priority)
+    assert process.requests == [("get", "warehouses"), ("get", "claims")]
+
+
+async def test_drift_is_mended_once_the_copies_are_confirmed(world: World) -> None:
+    process = Behind(world)
+    drift(world)
+    await process.reconcile()
+    assert process.requests[:2] == [("get", "warehouses"), ("get", "claims")]
+    assert world.snowflake.rows["W"]["comment"] == "ours"
+
+
+@pytest.mark.parametrize("unseen", [paused, taken, gone])
+@pytest.mark.parametrize("outside", [drift, vanish])
+async def test_nothing_is_sent_by_a_copy_that_is_behind(
+    world: World, unseen: Callable[[World], None], outside: Callable[[World], None]
+) -> None:
+    process = Behind(world)
+    unseen(world)
+    outside(world)
+    await process.reconcile()
+    assert not world.written
+
+
+async def test_a_pass_whose_copy_was_behind_goes_on_with_what_is_declared_now(world: World) -> None:
+    process = Behind(world)
+    edited(world, comment="new")
+    drift(world)
+    await process.reconcile()
+    assert (world.snowflake.rows["W"]["comment"], world.answers("ALTER")) == ("new", ["ok"])
+
+
+async def test_nothing_is_sent_while_the_copies_can_not_be_confirmed(world: World) -> None:
+    def down(*_: str) -> None:
+        raise Unavailable(503, "", "down")
+
+    process = Behind(world)
+    drift(world)
+    world.kube.before = down
+    with pytest.raises(Unavailable):
+        await process.reconcile()
+    assert not world.written
+
+
+async def test_no_stop_is_told_of_that_only_a_copy_calls_for(world: World) -> None:
+    paused(world)
+    process = Behind(world)
+    edited(world, paused=False)
+    await process.reconcile()
+    assert (world.events, world.reason) == ([], "Available")
+
+
+async def test_no_claim_is_given_up_by_a_copy_that_only_observes(world: World) -> None:
+    edited(world, managementPolicies={"observeOnly": True})
+    process = Behind(world)
+    edited(world, managementPolicies={})
+    await process.reconcile()
+    assert world.claims[0]["evidence"]["how"] == "created"
+
+
+async def test_no_claim_is_made_for_a_resource_that_is_gone_but_for_its_copy(world: World) -> None:
+    (claim,) = world.stored_claims
+    world.kube.remove(CLAIM.path, claim.name, "")
+    process = Behind(world)
+    gone(world)
+    await process.reconcile()
+    assert not world.claims
+
+
+async def test_a_resync_puts_back_a_finalizer_that_somebody_has_removed(world: World) -> None:
+    world.kube.objects[world.place]["metadata"]["finalizers"] = []
+    await Behind(world).reconcile()
+    assert Object(world.kube.objects[world.place]).finalizers
+
+
+async def test_a_claim_that_tells_of_unfinished_work_is_read_live(world: World) -> None:
+    (claim,) = world.stored_claims
+    _rewrite(world, CLAIM.path, claim, suspended=['"W"'])
+    process = Behind(world)
+    await process.reconcile()
+    assert ("get", "claims") in process.requests

@@ -142,7 +142,9 @@ async def main(sender: Sender) -> None:
         watches = [Watch(LEASES, namespace=sender.namespace, wakes=sharing.note)]
         process = Process(kube, process_settings, watches, tells=sharing.tell)
         send = partial(snowflake.execute, settings, _QUERY, sender.tag)
-        await process.run(_nothing, partial(_send, send, sender.rate), stalls.watch)
+        await process.run(
+            _nothing, partial(_send, send, sender.rate), partial(sharing.hurrying, process.member.stir), stalls.watch
+        )
     print(1000 * stalls.longest)
 
 

@@ -246,7 +246,11 @@ async def serve(
         if sweeps and not read_only:
             beside.append(partial(sweeping, services, settings.resync, settings.covers))
         snowflake.breakers.listen(partial(_breaker_moved, process, snowflake, verifies=PROVIDER_CONFIG.path in others))
-        await process.run(partial(_reconcile, by_kind), *(partial(process.alone, each) for each in beside))
+        await process.run(
+            partial(_reconcile, by_kind),
+            partial(sharing.hurrying, process.member.stir),
+            *(partial(process.alone, each) for each in beside),
+        )
 
 
 def _breaker_moved(process: Process, snowflake: Snowflake, provider: str, *, verifies: bool) -> None:

@@ -1,22 +1,26 @@
 """Budgets shared over processes: what a member has to tell the others goes with the renewal of its Lease, and what they
-have told is seen in the live copy of theirs. Nothing is written or read for its own sake.
+have told is seen in the live copy of theirs. A Lease is renewed ahead of its time only when somebody waits for that.
 """
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Iterable, Mapping
+from typing import NoReturn
 
 from pydantic import ValidationError
 
 from freehold.kube.lease import NEVER, Lease, Sightings, monotonic
 from freehold.kube.objects import LEASES, Key, Object
 from freehold.snowflake.budget import Budgets
-from freehold.snowflake.shares import Announcement, Shares
+from freehold.snowflake.shares import WHOLE, Announcement, Shares
 from freehold_controllers.runtime.watches import Wake
 
 SHARES_ANNOTATION = "freehold.dev/budget-shares"
 """Annotation of a Lease: what its holder wants and may use of accounts' budgets, as `shares.Announcement` in JSON."""
+
+_PAUSE = 0.2
+"""Least seconds between two renewals ahead of time."""
 
 
 class Sharing:
@@ -35,7 +39,8 @@ class Sharing:
             clock: that of the Leases.
         """
         self._shares = Shares()
-        self.budgets = Budgets(self._shares.of)
+        self._awaited = asyncio.Event()
+        self.budgets = Budgets(self._shares.of, short=self._awaited.set)
         self._demands: Mapping[str, int] = {}
         self._mine: Lease | None = None
         self._seen: dict[Key, tuple[Object, Announcement]] = {}
@@ -46,6 +51,9 @@ class Sharing:
     def note(self, _before: Object | None, after: Object | None) -> Iterable[Wake]:
         """Take in a change of a Lease. One that is deleted counts until it expires: its holder may not know yet."""
         if after is not None and (announcement := _announced(after)):
+            _, earlier = self._seen.get(after.key, (None, None))
+            if self._mine and after.key != _key(self._mine) and _asks_anew(earlier, announcement):
+                self._awaited.set()
             self._seen[after.key] = after, announcement
             if not self._listening:
                 self._listening = True
@@ -61,6 +69,14 @@ class Sharing:
         self._demands = self.budgets.demands()
         self._listen()
         return {SHARES_ANNOTATION: self._shares.announced.model_dump_json()}
+
+    async def hurrying(self, renew: Callable[[], None]) -> NoReturn:
+        """Have our Lease renewed at once when this process runs short, or another waits for what it can spare."""
+        while True:
+            await self._awaited.wait()
+            self._awaited.clear()
+            renew()
+            await asyncio.sleep(_PAUSE)
 
     def _listen(self) -> None:
         self._listening = False
@@ -84,6 +100,11 @@ class Sharing:
                 del self._seen[lease.key]
                 self._sightings.forget(lease)
         return [announcement for lease, announcement in self._seen.values() if lease.key != _key(mine)]
+
+
+def _asks_anew(earlier: Announcement | None, now: Announcement) -> bool:
+    """Whether a member has just joined, or run short of an account's budget."""
+    return earlier is None or any(part.demand == WHOLE > earlier.of(key).demand for key, part in now.accounts.items())
 
 
 def _key(mine: Lease) -> Key:

@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
 from datetime import timedelta
 
+from freehold.kinds.account.providerconfig import Bucket
 from freehold.kube.lease import Lease
 from freehold.kube.objects import LEASES, Object
+from freehold.snowflake.budget import Limits
 from freehold.snowflake.shares import WHOLE, Announcement
 from freehold_controllers.sharing import SHARES_ANNOTATION, Sharing
 from tests.harness.memory import MemoryKube
+from tests.unit.snowflake.test_budget import LOGIN
 
 DURATION = timedelta(seconds=15)
 EQUAL_OF_TWO = WHOLE // 3
@@ -186,3 +191,59 @@ async def test_leases_that_tell_nothing_of_budgets_are_nobodys() -> None:
         await member.look()
         await member.renew()
     assert member.told.equal == WHOLE // 2
+
+
+async def hurried(member: Member) -> bool:
+    """Whether a member wants to renew its Lease ahead of its time; if so, it does."""
+    asked = asyncio.Event()
+    await member.look()
+    task = asyncio.create_task(member.sharing.hurrying(asked.set))
+    await asyncio.sleep(0)
+    task.cancel()
+    if asked.is_set():
+        await member.renew()
+    return asked.is_set()
+
+
+async def come_to_rest(*members: Member) -> int:
+    """Renewals until nobody is in a hurry."""
+    renewals = [sum([await hurried(each) for each in members]) for _ in range(5)]
+    assert renewals[-1] == 0
+    return sum(renewals)
+
+
+@contextmanager
+def short(member: Member) -> Iterator[None]:
+    """Have a statement wait for the account's budget."""
+    budgets = member.sharing.budgets
+    budgets.limit("account", Limits(per_account=Bucket(rate=1, burst=1)))
+    task = asyncio.create_task(budgets.take(replace(LOGIN, account_key="account")))
+    try:
+        yield
+    finally:
+        task.cancel()
+
+
+async def test_who_joins_a_member_that_uses_all_and_runs_short_has_half_before_any_renewal_is_due() -> None:
+    world = World()
+    first = await world.held("a")
+    with short(first):
+        assert await come_to_rest(first) == 1
+        assert first.share == WHOLE
+        second = await world.held("b")
+        assert second.share == 0
+        assert await come_to_rest(first, second) <= 2
+        assert second.share > 0
+        with short(second):
+            assert await come_to_rest(first, second) == 2
+            assert first.share == second.share == WHOLE // 2
+
+
+async def test_renewals_in_their_time_hurry_nobody() -> None:
+    world = World()
+    members = [await world.held(name) for name in "ab"]
+    with short(members[0]):
+        await come_to_rest(*members)
+        for member in members:
+            await member.renew()
+        assert await come_to_rest(*members) == 0

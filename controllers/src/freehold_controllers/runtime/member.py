@@ -131,6 +131,10 @@ class Member:
             self._stirred.set()
         return ()
 
+    def stir(self) -> None:
+        """Have the next round begin at once."""
+        self._stirred.set()
+
     def leave(self) -> None:
         """Begin nothing more, release partitions as they drain, and abort what outlasts the grace period."""
         self._stopping = True

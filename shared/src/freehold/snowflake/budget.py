@@ -29,6 +29,9 @@ _FAIR = 4
 _WINDOW = 1.0
 """Least seconds over which demand is measured."""
 
+_BEARABLE = 0.1
+"""Seconds that a token of the account's budget may take before more of it is asked for at once."""
+
 
 @dataclass(frozen=True, slots=True)
 class Limits:
@@ -117,10 +120,11 @@ class _Line:
     """Those who want to send to one account.
 
     Attributes:
-        wanted: what `demand` has answered last.
+        wanted: what `demand` has answered last, or is to answer at once.
     """
 
-    def __init__(self, limits: Limits, share: int, clock: Callable[[], float]) -> None:
+    def __init__(self, limits: Limits, share: int, clock: Callable[[], float], short: Callable[[], None]) -> None:
+        self._short = short
         self._clock = clock
         self._limits = limits
         # A dict keeps order like a list, and lets go of anybody at once.
@@ -202,6 +206,9 @@ class _Line:
     def _wait(self) -> float:
         now = self._clock()
         self._starved = self._starved or self._is_starved()
+        if self.wanted < WHOLE and self._shared.wait(now) > max(self._own.wait(now), _BEARABLE):
+            self.wanted = WHOLE
+            self._short()
         return max(self._own.wait(now), self._shared.wait(now))
 
     def _is_starved(self) -> bool:
@@ -218,14 +225,20 @@ class Budgets:
     """
 
     def __init__(
-        self, share: Callable[[str], int] = lambda _: WHOLE, *, clock: Callable[[], float] = time.monotonic
+        self,
+        share: Callable[[str], int] = lambda _: WHOLE,
+        *,
+        short: Callable[[], None] = lambda: None,
+        clock: Callable[[], float] = time.monotonic,
     ) -> None:
         """
         Args:
             share: as the attribute; `resize` is called when it changes.
+            short: called when a share begins to be too small, which `demands` tells from then on.
             clock: monotonic seconds.
         """
         self.share = share
+        self._short = short
         self._clock = clock
         self._limits: dict[str, Limits] = {}
         self._lines: dict[str, _Line] = {}
@@ -236,7 +249,7 @@ class Budgets:
         """Wait until one more statement may be sent; as long as no account is proven, nothing but that is asked."""
         if account := settings.account_key:
             if account not in self._lines:
-                self._lines[account] = _Line(self.limits(account), self.share(account), self._clock)
+                self._lines[account] = _Line(self.limits(account), self.share(account), self._clock, self._short)
             await self._lines[account].take()
 
     def limits(self, account: str) -> Limits:

@@ -128,3 +128,21 @@ async def test_what_a_key_is_worked_on_for_is_as_urgent_wherever_it_waits(priori
     await asyncio.wait_for(work(queue, reconcile, timedelta(seconds=300)), 10)
     assert ranks == [priority]
     assert urgency.present().rank == 0
+
+
+async def test_a_step_of_an_edit_waits_for_one_resync_however_many_workers_are_free() -> None:
+    queue, steps = Queue(Backoff(first=1, most=1), Lines(Workers())), list[str]()
+
+    async def reconcile(key: Key, _not_before: float) -> Done:
+        if key == KEY:
+            for _ in range(5):
+                await asyncio.sleep(0)
+            queue.close()
+        steps.append(key.name)
+        return Done()
+
+    queue.add(KEY)
+    for number in range(200):
+        queue.add(Key("Thing", "n", str(number)), Priority.RESYNC)
+    await asyncio.wait_for(work(queue, reconcile, timedelta(seconds=300)), 10)
+    assert steps.index(KEY.name) <= 5

@@ -113,6 +113,8 @@ async def work(queue: Queue, reconcile: Reconcile, resync: timedelta) -> None:
         with suppress(Closed):
             while True:
                 workers.create_task(_take_turn(await queue.get(), queue, reconcile, resync))
+                # A resync may never have to wait. Begun all at once, all would go before each step of what is urgent.
+                await asyncio.sleep(0)
 
 
 async def _take_turn(turn: Turn, queue: Queue, reconcile: Reconcile, resync: timedelta) -> None:

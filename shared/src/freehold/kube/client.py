@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
-from contextlib import nullcontext
+from collections.abc import AsyncGenerator, Mapping
 from typing import Any
 
 import aiohttp
 import orjson
-from kubernetes_asyncio.client import Configuration
 
 from freehold.kinds.resource import GroupResource
 from freehold.kube.errors import Unavailable, refusal
-from freehold.kube.objects import LEASES, Object, Page, WatchEvent
+from freehold.kube.objects import Object, Page, WatchEvent
 from freehold.kube.transport import Body, Query, Transport, url_of
 
 PAGE = 500
@@ -25,12 +22,6 @@ SILENCE = 90.0
 
 class Kube(Transport):
     """A client of one API server. Every method raises a subclass of `ApiError`."""
-
-    def __init__(self, load: Callable[[Configuration], Awaitable[None]], *, timeout: float = 30.0) -> None:
-        """The arguments are those of `Transport`."""
-        super().__init__(load, timeout=timeout)
-        # Many lists at once, as at the start of a process, would only be answered with 429.
-        self._listing = asyncio.Semaphore(8)
 
     async def get(self, path: GroupResource, name: str, namespace: str | None = None) -> Object:
         """Read an object.
@@ -65,9 +56,7 @@ class Kube(Transport):
         query = {"labelSelector": label_selector, "fieldSelector": field_selector, "limit": str(limit)}
         token: str | None = None
         while token != "":
-            # A member that waits for the Leases behind long lists would lose its own.
-            async with nullcontext() if path == LEASES else self._listing:
-                answer = await self._call("GET", path, namespace, query={**query, "continue": token})
+            answer = await self._call("GET", path, namespace, query={**query, "continue": token})
             metadata = answer["metadata"]
             # Items of built-in types don't say what they are.
             head = {"apiVersion": path.api_version, "kind": path.kind}

@@ -30,6 +30,7 @@ from freehold.kinds.resource import GroupResource
 from freehold.kube import connection
 from freehold.kube.backoff import Backoff
 from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, refusal, unavailable
+from freehold.kube.seats import Seats
 from freehold.kube.text import serialized
 from freehold.metrics import REGISTRY
 
@@ -78,6 +79,7 @@ class Transport:
         self._configuration.connection_pool_maxsize = 0
         # Python 3.13 wants extensions in a CA that many clusters' CAs lack, and that no other client asks for.
         self._configuration.disable_strict_ssl_verification = True
+        self._seats = Seats()
         self._reloading = asyncio.Lock()
         self._backoff = Backoff(first=0.2, most=5.0)
         self._session: aiohttp.ClientSession
@@ -146,18 +148,20 @@ class Transport:
         """One request and its answer, repeated where that is safe."""
         url = url_of(path, namespace, *names)
         failures = 0
-        while True:
-            try:
-                async with self._send(
-                    method, path, url, query or {}, timeout=self._timeout, body=body, content_type=content_type
-                ) as response:
-                    return orjson.loads(await response.read())  # type: ignore[no-any-return]  # JSON of an API object
-            except ApiError as error:
-                failures += 1
-                wait = max(self._backoff.delay(failures), error.retry_after or 0.0)
-                if failures == ATTEMPTS or wait > LONGEST_WAIT or not _repeatable(method, error):
-                    raise
-            await asyncio.sleep(wait)
+        # Also between attempts: a server that asks for patience gets no other request in this one's place.
+        async with self._seats.taken(path, listing=method == "GET" and not names):
+            while True:
+                try:
+                    async with self._send(
+                        method, path, url, query or {}, timeout=self._timeout, body=body, content_type=content_type
+                    ) as response:
+                        return orjson.loads(await response.read())  # type: ignore[no-any-return]  # JSON of an API object
+                except ApiError as error:
+                    failures += 1
+                    wait = max(self._backoff.delay(failures), error.retry_after or 0.0)
+                    if failures == ATTEMPTS or wait > LONGEST_WAIT or not _repeatable(method, error):
+                        raise
+                await asyncio.sleep(wait)
 
     @asynccontextmanager
     async def _send(

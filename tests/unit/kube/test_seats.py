@@ -1,0 +1,67 @@
+"""Seats: requests that hang, or are many, hold up those of their own tenant and urgency alone."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+
+import pytest
+
+from freehold import urgency
+from freehold.kinds.resource import GroupResource
+from freehold.kube.objects import LEASES, SECRETS
+from freehold.kube.seats import LISTS, OF_A_TENANT, Seats
+
+MANY = 50
+
+
+class Requests:
+    """Requests that get no answer."""
+
+    def __init__(self) -> None:
+        self._seats = Seats()
+        self.tasks: list[asyncio.Task[None]] = []
+        self.sent = 0
+
+    async def make(self, tenant: str, rank: int = 1, path: GroupResource = SECRETS, *, listing: bool = False) -> int:
+        """How many of many go out."""
+
+        async def request() -> None:
+            async with self._seats.taken(path, listing=listing):
+                self.sent += 1
+                await asyncio.Event().wait()
+
+        before = self.sent
+        with urgency.ranked(rank, tenant):
+            self.tasks += [asyncio.create_task(request()) for _ in range(MANY)]
+        await asyncio.sleep(0)
+        return self.sent - before
+
+
+@pytest.fixture
+async def requests() -> AsyncIterator[Requests]:
+    requests = Requests()
+    yield requests
+    for task in requests.tasks:
+        task.cancel()
+
+
+async def test_a_flood_takes_no_seat_from_another_tenant_nor_from_an_edit(requests: Requests) -> None:
+    sent = [await requests.make(*asking) for asking in (("a", 1), ("a", 1), ("b", 1), ("a", 0))]
+    assert sent == [OF_A_TENANT, 0, OF_A_TENANT, OF_A_TENANT]
+
+
+async def test_a_request_that_is_cancelled_leaves_its_seat_to_the_next(requests: Requests) -> None:
+    await requests.make("a")
+    requests.tasks[0].cancel()
+    await asyncio.wait(requests.tasks[:1])
+    assert requests.sent == OF_A_TENANT + 1
+
+
+async def test_one_tenants_lists_leave_seats_for_those_of_others(requests: Requests) -> None:
+    await requests.make("a", listing=True)
+    assert await requests.make("", listing=True) == LISTS - OF_A_TENANT > 0
+
+
+async def test_leases_and_what_is_no_tenants_wait_for_nothing(requests: Requests) -> None:
+    assert await requests.make("a", path=LEASES, listing=True) == await requests.make("") == MANY

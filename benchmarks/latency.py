@@ -1,8 +1,9 @@
-"""From apply to Ready, through the webhook: while nothing else happens, and under load.
+"""From apply to the first statement and to Ready, through the webhook: while nothing else happens, and under load.
 
-New resources of mixed kinds are applied one after the other, and a watch tells when each is Ready. The endpoint answers
-at once, so this is Freehold's own part; Snowflake adds its time for each statement. The loads are a resync of 10,000
-resources that never pauses, and another tenant who applies 5,000, without and within the default budget.
+One after the other, resources of mixed kinds are applied and then edited, and a watch tells when each is Ready. The
+endpoint answers at once, so this is Freehold's own part; Snowflake adds its time for each statement. The loads are a
+resync of 10,000 resources that never pauses, and another tenant who applies 5,000: the first half within the default
+budget, which lets them pile up, and the second without any, which keeps all processors busy.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ from __future__ import annotations
 import asyncio
 import statistics
 import time
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import aclosing, closing
 from dataclasses import dataclass
 
@@ -21,21 +22,40 @@ from benchmarks.harness.installation import USER, Installation, reconciled, tota
 from benchmarks.harness.report import Report
 from benchmarks.harness.results import Record
 from freehold.kube.client import Kube
+from freehold.kube.objects import Object
 from freehold_controllers.reconciler.status import well
 from freehold_devstack.pki import Authority
 from tests.harness.chart import register_webhook
 from tests.harness.controllers import Controller
+from tests.integration.controllers.tenant import AMPLE
 from tests.integration.webhook.harness import Site, eventually
 
 HEAD_START = 5
 """Seconds that a load has before anything is measured."""
 PAUSE = 0.3
 """Seconds between applies, so that they meet more than one moment of the load."""
+MOST = 1000
+"""Resources that are applied and edited while one load lasts."""
+
+
+@dataclass(frozen=True)
+class Sample:
+    """One apply.
+
+    Attributes:
+        name: of the resource.
+        sent: time of day at which the request went to the API server, in seconds.
+        ready: seconds from then until it was Ready.
+    """
+
+    name: str
+    sent: float
+    ready: float
 
 
 @dataclass(frozen=True)
 class Times:
-    """Seconds from each apply, under one load.
+    """Seconds from each apply, under one load; by what was applied, `new` or `edit`.
 
     Attributes:
         acted: until the first statement for the resource.
@@ -44,38 +64,53 @@ class Times:
         waiting: keys in the controller's queue at the end.
     """
 
-    acted: Sequence[float]
-    ready: Sequence[float]
+    acted: dict[str, Sequence[float]]
+    ready: dict[str, Sequence[float]]
     others: float
     waiting: float
 
 
-async def _apply(kube: Kube, item: Item) -> None:
-    """Apply a resource, and wait until it is Ready."""
-    path = item.kind.resource.path
-    version = (await kube.create(path, item.manifest(), NAMESPACE)).resource_version
-    events = kube.watch(path, NAMESPACE, resource_version=version, field_selector=f"metadata.name={item.name}")
+async def _sample(kube: Kube, item: Item, request: Awaitable[Object]) -> Sample:
+    """Send a request, and wait until the resource is Ready for what that has made of it."""
+    await asyncio.sleep(PAUSE)
+    sent, applied = time.time(), await request
+    path, selector = item.kind.resource.path, f"metadata.name={item.name}"
+    events = kube.watch(path, NAMESPACE, resource_version=applied.resource_version, field_selector=selector)
     async with aclosing(events):
         async for event in events:
-            if well(event.object):
-                return
+            if well(event.object) and event.object.status["observedGeneration"] == applied.generation:
+                return Sample(item.name, sent, time.time() - sent)
     raise TimeoutError(f"{item.kind.name} {item.name} did not get Ready")
 
 
-async def _times(estate: Estate, member: Controller, items: Sequence[Item]) -> Times:
+async def _times(
+    estate: Estate, member: Controller, items: Sequence[Item], over: Callable[[], bool] = lambda: False
+) -> Times:
     await asyncio.sleep(HEAD_START)
-    endpoint, applied, ready = estate.tenant.endpoint, {}, []
+    endpoint, new, edits = estate.tenant.endpoint, [], []
     sequence, before = endpoint.sequence, reconciled(member)
     async with Kube.from_kubeconfig(estate.tenant.control_plane.kubeconfig) as kube:
         for item in items:
-            applied[item.name] = time.time()
-            await _apply(kube, item)
-            ready.append(time.time() - applied[item.name])
-            await asyncio.sleep(PAUSE)
-    others = max(0, reconciled(member) - before - len(items)) / (time.time() - min(applied.values()))
-    sent = endpoint.statements(since=sequence)
-    acted = [next(e.time for e in sent if f'"{name}"' in e.query_tag) / 1000 - at for name, at in applied.items()]
-    return Times(acted, ready, others, total(member.metrics, "freehold_queue_ready"))
+            path, edit = item.kind.resource.path, {"spec": {"comment": "edited"}}
+            new.append(await _sample(kube, item, kube.create(path, item.manifest(), NAMESPACE)))
+            edits.append(await _sample(kube, item, kube.patch(path, item.name, NAMESPACE, edit)))
+            if over():
+                break
+    others = max(0, reconciled(member) - before - len(new) - len(edits)) / (time.time() - new[0].sent)
+    waiting = total(member.metrics, "freehold_queue_ready")
+    statements = endpoint.statements(since=sequence)
+
+    def acted(sample: Sample) -> float:
+        own = (each.time / 1000 - sample.sent for each in statements if f'"{sample.name}"' in each.query_tag)
+        return next(seconds for seconds in own if seconds > 0)
+
+    samples = {"new": new, "edit": edits}.items()
+    return Times(
+        {what: [acted(each) for each in taken] for what, taken in samples},
+        {what: [each.ready for each in taken] for what, taken in samples},
+        others,
+        waiting,
+    )
 
 
 async def _measure(
@@ -94,41 +129,49 @@ async def _measure(
 
         estate.seed(resources)
         member = installation.member("--resync-interval=10")
-        wait(lambda: reconciled(member) > 0, "the resync to begin")
+        wait(lambda: member.why_not() is None, "the lists")
         times["resync"] = await _times(estate, member, estate.items("resync", samples))
         member.stop()
 
         estate.forget("synced")
         member = installation.member()
-        wait(lambda: reconciled(member) > 0, "the controller to begin")
-        async with asyncio.TaskGroup() as tasks:
-            applying = tasks.create_task(estate.declaring(estate.items("many", flood), neighbour.namespace))
-            times["flood"] = await _times(estate, member, estate.items("flood", samples))
+        wait(lambda: member.why_not() is None, "the lists")
+        for load, prefix, budget in (("flood_within_budget", "slow", None), ("flood", "fast", AMPLE)):
             # The default holds only where no ProviderConfig of the account sets a budget.
             for tenant in (estate.tenant, neighbour):
-                tenant.provider(USER, budget=None)
-            times["flood_within_budget"] = await _times(estate, member, estate.items("budget", max(2, samples // 4)))
-            applying.cancel()
+                tenant.provider(USER, budget=budget)
+                tenant.ready("ProviderConfig", "default")
+            many = estate.items(f"many{prefix}", flood // 2)
+            async with asyncio.TaskGroup() as tasks:
+                applying = tasks.create_task(estate.declaring(many, neighbour.namespace))
+                times[load] = await _times(estate, member, estate.items(prefix, MOST), applying.done)
     return times
 
 
 def run(*, resources: int = 10_000, flood: int = 5_000, samples: int = 20, record: Record = False) -> None:
-    """Measure the time from apply to Ready."""
+    """Measure the time from apply to Ready. A flood is sampled for as long as it is being applied."""
     with Installation.open() as installation:
         times = asyncio.run(_measure(installation, Estate(installation), resources, flood, samples))
 
     columns = ("load", "applies", "others/s", "queued", "acted p50", "acted max", "Ready p50", "Ready max")
     report = Report("latency", "Seconds from apply to the first statement (goal: ≤ 1) and to Ready", *columns)
-    acted, ready = report.panels("load", "seconds to the first statement", "seconds to Ready")
+    panels = report.panels("load", "seconds to the first statement", "seconds to Ready")
     figures: dict[str, float] = {}
-    for load, each in times.items():
-        name = load.replace("_", " ")
-        summaries = [summary(values) for values in (each.acted, each.ready) for summary in (statistics.median, max)]
-        report.row(name, len(each.ready), each.others, each.waiting, *summaries)
-        for panel, values in ((acted, each.acted), (ready, each.ready)):
-            panel.plot([name] * len(values), values, "C0o", alpha=0.4)
-        figures |= {f"p50_seconds_{load}": statistics.median(each.ready), f"max_seconds_{load}": max(each.ready)}
-    acted.axhline(1, color="k", linestyle=":", label="goal")
+    names = [load.replace("_", " ") for load in times]
+    for place, (load, each) in enumerate(times.items()):
+        for what, style, aside in (("new", "C0o", -0.1), ("edit", "C1o", 0.1)):
+            series = each.acted[what], each.ready[what]
+            summaries = [summary(values) for values in series for summary in (statistics.median, max)]
+            report.row(f"{names[place]}: {what}", len(series[0]), each.others, each.waiting, *summaries)
+            for panel, values in zip(panels, series, strict=True):
+                panel.plot([place + aside] * len(values), values, style, alpha=0.4, label=None if place else what)
+                panel.set_xticks(range(len(names)), names)
+        figures |= {
+            f"p50_seconds_{load}": statistics.median(each.ready["new"]),
+            f"max_seconds_{load}": max(each.ready["new"]),
+            f"max_seconds_to_act_on_edit_{load}": max(each.acted["edit"]),
+        }
+    panels[0].axhline(1, color="k", linestyle=":", label="goal")
     report.end(figures, record=record)
 
 

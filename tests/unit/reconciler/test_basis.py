@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
+from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
@@ -81,7 +82,9 @@ def vanish(world: World) -> None:
 
 async def test_a_resync_that_finds_all_well_asks_the_api_server_nothing_and_follows_its_claim(world: World) -> None:
     process, looks = Behind(world), world.snowflake.looks
+    before = deepcopy(world.kube.objects)
     await process.reconcile()
+    assert world.kube.objects == before
     assert (process.requests, world.snowflake.looks) == ([], looks + 1)
     (claim,) = world.stored_claims
     assert [key for key, _ in process.services.following.wakes(claim, None)] == [world.key]
@@ -171,3 +174,22 @@ async def test_a_claim_that_tells_of_unfinished_work_is_read_live(world: World) 
     process = Behind(world)
     await process.reconcile()
     assert ("get", "claims") in process.requests
+
+
+@pytest.mark.parametrize(("unseen", "reason"), [(paused, "ReconcilePaused"), (taken, "ConflictDetected")])
+async def test_no_status_is_written_by_a_copy_that_is_behind(
+    world: World, unseen: Callable[[World], None], reason: str
+) -> None:
+    process = Behind(world)
+    unseen(world)
+    world.snowflake.rows["W"]["owner"] = "ANOTHER"
+    await process.reconcile()
+    assert world.conditions["Synced"]["reason"] == reason
+
+
+async def test_what_only_observes_costs_no_request_either(world: World) -> None:
+    edited(world, managementPolicies={"observeOnly": True})
+    await world.settle()
+    process = Behind(world)
+    await process.reconcile()
+    assert not process.requests

@@ -64,7 +64,7 @@ def at_rest(services: Services, basis: Basis, managed: Managed, identities: Sequ
     hashes = [each.hash for each in identities]
     if FINALIZER not in managed.object.finalizers or any(bulk.of(each.name) for each in identities):
         return None
-    if not services.reflectors[CLAIM.kind].synced.is_set() or services.inventory.held_by(managed.holder) != {*hashes}:
+    if _copied(services, managed) != frozenset(hashes):
         return None
     holdings = []
     for name in hashes:
@@ -220,11 +220,20 @@ async def let_go(services: Services, managed: Managed) -> bool:
     return not any(each.spec.unsettled for each in held)
 
 
+def holds_nothing(services: Services, managed: Managed) -> bool:
+    """Whether a resource has nothing to let go of."""
+    return FINALIZER not in managed.object.finalizers and _copied(services, managed) == frozenset()
+
+
+def _copied(services: Services, managed: Claimant) -> frozenset[str] | None:
+    """Names of a resource's claims by the live copy; None until that is complete."""
+    return services.inventory.held_by(managed.holder) if services.reflectors[CLAIM.kind].synced.is_set() else None
+
+
 async def _held(services: Services, managed: Claimant, *known: str) -> Sequence[Claim]:
     """The claims of a resource; none, without a question, when it has no others than those that are known already."""
     # To list is to have the API server look at every claim there is.
-    listed = services.reflectors[CLAIM.kind].synced.is_set()
-    if listed and services.inventory.held_by(managed.holder) <= set(known):
+    if (copied := _copied(services, managed)) is not None and copied <= set(known):
         return ()
     return await _listed(services, managed)
 

@@ -20,6 +20,7 @@ from freehold.lifecycle.reasons import Reason
 from freehold.metrics import REGISTRY
 from freehold.observation import Observation, Row
 from freehold_controllers.reconciler import status
+from freehold_controllers.reconciler.basis import Basis
 from freehold_controllers.reconciler.managed import asked_now, status_of
 from freehold_controllers.reconciler.provider import Login
 from freehold_controllers.reconciler.services import Services
@@ -65,7 +66,8 @@ class Report:
         applied_hash: hash of that; empty before the references are resolved.
     """
 
-    def __init__(self, services: Services, found: Object) -> None:
+    def __init__(self, services: Services, found: Object, basis: Basis) -> None:
+        self._basis = basis
         self._services = services
         self._kind = KINDS[found.key.kind]
         # There from the first pass on: a series that begins at 1 has no increase.
@@ -181,6 +183,9 @@ class Report:
         await self._apply(status_of(self.found).model_copy(update=update))
 
     async def _apply(self, new: SnowflakeStatus) -> None:
+        if not self._basis.confirmed and status.has(self.found, new):
+            return
+        await self._basis.confirm()
         path = self._kind.resource.path
         self.found = await status.write(self._services.kube, path, self.found, new, self._services.manager)
 

@@ -43,7 +43,7 @@ from freehold_controllers.reconciler.deletion import delete, take_away
 from freehold_controllers.reconciler.holding import Holding
 from freehold_controllers.reconciler.managed import Managed, asked_now, status_of
 from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.ownership import Owned, at_rest, hold, let_go, require_recorded
+from freehold_controllers.reconciler.ownership import Owned, at_rest, hold, holds_nothing, let_go, require_recorded
 from freehold_controllers.reconciler.provider import Login
 from freehold_controllers.reconciler.rehearsal import rehearse
 from freehold_controllers.reconciler.remote import Remote
@@ -81,7 +81,7 @@ class Run:
         self._depth = depth
         self._not_before = not_before
         self._stuck = stuck
-        self.report = Report(services, found)
+        self.report = Report(services, found, basis)
         self.looked_deep = False
 
     async def delete(self) -> None:
@@ -146,6 +146,7 @@ class Run:
         works += [partial(take_away, services, managed, each) for each in owned.surplus]
         found = await all_of(works)
         if self.looked_deep:
+            await self._basis.confirm()
             # The slots of a resource are all on the same.
             report.uncovered(await uncovered(remote_of(resolved.names[0])))
         # Status last: it is worth nothing before, and after a crash here the next pass finds all in order.
@@ -204,11 +205,8 @@ class Run:
     async def _watch(self, managed: Managed, remotes: Sequence[Remote], login: Login) -> None:
         """Only look: who watches owns nothing."""
         report = self.report
-        await self._basis.confirm()
-        # The claims before the finalizer: after a crash in between, the next pass finds none and goes straight on.
-        if not self._services.read_only and await let_go(self._services, managed):
-            path = self._kind.resource.path
-            report.found = await finalizer.remove(self._services.kube, path, report.found, self._services.manager)
+        if not holds_nothing(self._services, managed):
+            await self._let_go(managed)
         self.looked_deep = self._depth == "deep"
         found = []
         for remote in remotes:
@@ -219,6 +217,14 @@ class Run:
             if isinstance(view, Observation):
                 found.append(Found(remote.target, InSync(), view))
         await report.ended(managed.spec, login, found)
+
+    async def _let_go(self, managed: Managed) -> None:
+        report = self.report
+        await self._basis.confirm()
+        # The claims before the finalizer: after a crash in between, the next pass finds none and goes straight on.
+        if not self._services.read_only and await let_go(self._services, managed):
+            path = self._kind.resource.path
+            report.found = await finalizer.remove(self._services.kube, path, report.found, self._services.manager)
 
     async def _rehearse(self, managed: Managed, remote: Remote, subject: Subject) -> tuple[InSync | Tell, Observation]:
         """Look at all of the object, and tell what would be sent."""

@@ -117,6 +117,12 @@ def conditions(found: Object, verdicts: Verdicts, now: datetime) -> list[Conditi
     return sorted((*kept, *new), key=lambda each: (each.type not in (READY, SYNCED), each.type))
 
 
+def has(found: Object, status: Status) -> bool:
+    """Whether a resource has a status already."""
+    present = _present(found, type(status))
+    return present is not None and _body(present) == _body(status)
+
+
 async def write(kube: Kube, path: GroupResource, found: Object, status: Status, manager: str) -> Object:
     """Apply a status, unless the resource has it already. It is that of the resource which was read: of one that was
     deleted and applied anew meanwhile it would tell fields that were never sent. (The API server takes no notice of a
@@ -136,14 +142,13 @@ async def write(kube: Kube, path: GroupResource, found: Object, status: Status, 
         Conflict: it changed since it was read.
         NotFound: it is gone.
     """
-    body, present = _body(status), _present(found, type(status))
-    if present is not None and _body(present) == body:
+    if has(found, status):
         return found
     manifest = {
         "apiVersion": path.api_version,
         "kind": path.kind,
         "metadata": {"name": found.name, "namespace": found.namespace, "resourceVersion": found.resource_version},
-        "status": body,
+        "status": _body(status),
     }
     return await kube.apply(path, found.name, found.namespace, manifest, field_manager=manager, subresource="status")
 

@@ -13,7 +13,7 @@ from pydantic import ValidationError
 from freehold.kube.lease import NEVER, Lease, Sightings, monotonic
 from freehold.kube.objects import LEASES, Key, Object
 from freehold.snowflake.budget import Budgets
-from freehold.snowflake.shares import WHOLE, Announcement, Shares
+from freehold.snowflake.shares import Announcement, Shares, is_awaited
 from freehold_controllers.runtime.watches import Wake
 
 SHARES_ANNOTATION = "freehold.dev/budget-shares"
@@ -36,14 +36,16 @@ class Sharing:
     def __init__(self, *, clock: Callable[[], float] = monotonic) -> None:
         """
         Args:
-            clock: that of the Leases.
+            clock: that of the Leases, and of the budgets.
         """
         self._shares = Shares()
         self._awaited = asyncio.Event()
-        self.budgets = Budgets(self._shares.of, short=self._awaited.set)
+        self.budgets = Budgets(self._shares.of, short=self._awaited.set, clock=clock)
         self._demands: Mapping[str, int] = {}
         self._mine: Lease | None = None
         self._seen: dict[Key, tuple[Object, Announcement]] = {}
+        self._news: list[tuple[Announcement | None, Announcement]] = []
+        self._told = Announcement()
         self._sightings = Sightings(clock)
         self._as_of = NEVER
         self._listening = False
@@ -51,9 +53,9 @@ class Sharing:
     def note(self, _before: Object | None, after: Object | None) -> Iterable[Wake]:
         """Take in a change of a Lease. One that is deleted counts until it expires: its holder may not know yet."""
         if after is not None and (announcement := _announced(after)):
-            _, earlier = self._seen.get(after.key, (None, None))
-            if self._mine and after.key != _key(self._mine) and _asks_anew(earlier, announcement):
-                self._awaited.set()
+            if self._mine is not None and after.key != _key(self._mine):
+                _, earlier = self._seen.get(after.key, (None, None))
+                self._news.append((earlier, announcement))
             self._seen[after.key] = after, announcement
             if not self._listening:
                 self._listening = True
@@ -68,7 +70,8 @@ class Sharing:
             self._shares.begin()
         self._demands = self.budgets.demands()
         self._listen()
-        return {SHARES_ANNOTATION: self._shares.announced.model_dump_json()}
+        self._told = self._shares.announced
+        return {SHARES_ANNOTATION: self._told.model_dump_json()}
 
     async def hurrying(self, renew: Callable[[], None]) -> NoReturn:
         """Have our Lease renewed at once when this process runs short, or another waits for what it can spare."""
@@ -83,6 +86,9 @@ class Sharing:
         if self._mine is not None:
             self._shares.hear(self._heard(self._mine), self._demands, self._others(self._mine))
             self.budgets.resize()
+            if any(is_awaited(self._told, self._shares.announced, *each) for each in self._news):
+                self._awaited.set()
+            self._news.clear()
 
     def _heard(self, mine: Lease) -> int | None:
         """The revision of our announcement that the others can see."""
@@ -100,11 +106,6 @@ class Sharing:
                 del self._seen[lease.key]
                 self._sightings.forget(lease)
         return [announcement for lease, announcement in self._seen.values() if lease.key != _key(mine)]
-
-
-def _asks_anew(earlier: Announcement | None, now: Announcement) -> bool:
-    """Whether a member has just joined, or run short of an account's budget."""
-    return earlier is None or any(part.demand == WHOLE > earlier.of(key).demand for key, part in now.accounts.items())
 
 
 def _key(mine: Lease) -> Key:

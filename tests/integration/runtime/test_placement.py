@@ -3,23 +3,29 @@ endpoint's journal is the judge."""
 
 from __future__ import annotations
 
+import json
 import signal
 import time
 from collections.abc import Iterator
 from contextlib import closing
+from pathlib import Path
 
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.placement import PARTITIONS
+from freehold.placement import PARTITIONS, is_member
+from freehold.snowflake.shares import WHOLE, Announcement, Part
 from freehold_controllers.reconciler.attempts import ARRIVAL
 from freehold_controllers.reconciler.placing import place
+from freehold_controllers.sharing import SHARES_ANNOTATION
 from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.processes import until
 from freehold_devstack.snowflake.journal import Entry
-from tests.harness.chart import install_without_pods
+from tests.harness.chart import NAMESPACE, install_without_pods
+from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint
 from tests.harness.placement import sent, terms, violations
-from tests.integration.controllers.tenant import Tenant
+from tests.integration.controllers.tenant import DEADLINE, Tenant
 from tests.integration.runtime.crew import Crew, Member
 
 PASSWORD = "correct horse battery staple"
@@ -120,6 +126,36 @@ def site(team: Tenant, crew: Crew) -> Site:
     team.endpoint.clear_faults()
     crew.whole()
     return Site(team, crew)
+
+
+def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is_due(
+    team: Tenant, tmp_path: Path
+) -> None:
+    plane = team.control_plane
+    short = Announcement(accounts={"WANTED": Part(demand=WHOLE, share=0)})
+    lease = {
+        "apiVersion": "coordination.k8s.io/v1",
+        "kind": "Lease",
+        "metadata": {"name": "short", "annotations": {SHARES_ANNOTATION: short.model_dump_json()}},
+        "spec": {"holderIdentity": "short", "leaseDurationSeconds": 60},
+    }
+
+    def answered() -> bool:
+        leases = map(Object, json.loads(plane.kubectl("get", "leases", f"-n={NAMESPACE}", "-o=json").stdout)["items"])
+        return any(
+            "WANTED" in each.annotations[SHARES_ANNOTATION] for each in leases if is_member(each, "freehold-schema")
+        )
+
+    member = Controller(plane, "schema", tmp_path, "--lease-duration=3600")
+    member.begin()
+    try:
+        member.ready()
+        until(lambda: f"freehold_partitions {PARTITIONS}" in member.metrics(), DEADLINE, "it to hold all")
+        plane.kubectl("create", f"-n={NAMESPACE}", "-f", "-", input=json.dumps(lease))
+        until(answered, DEADLINE, "its answer")
+    finally:
+        member.stop()
+        plane.kubectl("delete", "lease", "short", f"-n={NAMESPACE}", "--ignore-not-found")
 
 
 def test_each_member_works_on_its_own_partitions(site: Site) -> None:

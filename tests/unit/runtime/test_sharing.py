@@ -234,6 +234,10 @@ async def test_who_joins_a_member_that_uses_all_and_runs_short_has_half_before_a
         assert second.share == 0
         assert await come_to_rest(first, second) <= 2
         assert second.share > 0
+        for member in (second, first):
+            await member.renew()
+            await come_to_rest(first, second)
+        assert second.share < WHOLE // 50
         with short(second):
             assert await come_to_rest(first, second) == 2
             assert first.share == second.share == WHOLE // 2
@@ -247,3 +251,15 @@ async def test_renewals_in_their_time_hurry_nobody() -> None:
         for member in members:
             await member.renew()
         assert await come_to_rest(*members) == 0
+
+
+async def test_who_has_nothing_to_spare_is_not_hurried() -> None:
+    world = World()
+    busy, idle, other = members = [await world.held(name) for name in "abc"]
+    with short(busy):
+        for member in members * 2:
+            await come_to_rest(*members)
+            await member.renew()
+        await come_to_rest(*members)
+        with short(other):
+            assert [await hurried(each) for each in (other, idle, busy)] == [True, False, True]

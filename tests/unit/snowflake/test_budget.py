@@ -207,10 +207,10 @@ async def test_accounts_do_not_wait_for_one_another_and_one_that_is_not_proven_w
 
 @pytest.mark.parametrize(
     ("statements", "seconds", "demand"),
-    [(0, 10, 0), (10, 10, 12_500), (40, 10, 50_000), (100, 10, WHOLE), (115, 40, WHOLE), (250, 10, WHOLE)],
-    ids=["idle", "some", "more", "all", "all for a while", "more than there is"],
+    [(0, 10, 0), (10, 10, 12_500), (40, 10, 50_000), (100, 10, WHOLE), (115, 40, 35_938), (250, 10, WHOLE)],
+    ids=["idle", "some", "more", "all", "all for a moment", "more than there is"],
 )
-async def test_demand_is_what_was_sent_and_some_more_or_all_of_it_where_that_held_anybody_up(
+async def test_demand_is_what_was_sent_and_some_more_and_grows_with_what_was_held_up(
     world: World, statements: int, seconds: float, demand: int
 ) -> None:
     world.budgets.limit(ACCOUNT, Limits(MANY, Bucket(rate=10, burst=110)))
@@ -225,3 +225,21 @@ async def test_demand_is_what_was_sent_and_some_more_or_all_of_it_where_that_hel
         world.budgets.demands()
     await world.wait(1)
     assert world.budgets.demands() == {ACCOUNT: 0}
+
+
+@pytest.mark.parametrize(("waiting", "demand"), [(1, 8_000), (32, WHOLE)])
+async def test_a_short_burst_asks_for_little_and_a_crowd_for_all(world: World, waiting: int, demand: int) -> None:
+    world.share = 0
+    world.budgets.limit(ACCOUNT, Limits(MANY, Bucket(rate=50, burst=100)))
+    await world.ask(waiting)
+    await world.wait(3)
+    assert world.budgets.demands() == {ACCOUNT: demand}
+
+
+async def test_one_sender_who_is_held_up_again_and_again_asks_for_all(world: World) -> None:
+    world.share = WHOLE // 3
+    world.budgets.limit(ACCOUNT, Limits(MANY, Bucket(rate=48, burst=1)))
+    for _ in range(30):
+        await world.ask(1)
+        await world.wait(0.07)
+    assert world.budgets.demands() == {ACCOUNT: WHOLE}

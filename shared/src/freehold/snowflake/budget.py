@@ -18,7 +18,7 @@ from freehold import urgency
 from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, Bucket, Budget
 from freehold.snowflake import metrics
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.shares import WHOLE
+from freehold.snowflake.shares import MUCH_MORE, WHOLE
 
 _HEADROOM = 1.25
 """What is wanted for each statement a second that is sent, so that there is room for a few more."""
@@ -29,8 +29,11 @@ _FAIR = 4
 _WINDOW = 1.0
 """Least seconds over which demand is measured."""
 
-_BEARABLE = 0.1
-"""Seconds that a token of the account's budget may take before more of it is asked for at once."""
+_RELIEF = 4
+"""Statements a second that are wanted for each that waits for the account's budget, and for each a second that had to.
+
+A crowd has all at once, and a steady want after a renewal or two; a short burst keeps little from the others.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,6 +138,7 @@ class _Line:
         self._served = 0
         self._served_as: dict[str, int] = {}
         self._sent = 0
+        self._held_up = 0
         self._starved = False
         self.wanted = 0
         self.resize(limits, share)
@@ -142,7 +146,7 @@ class _Line:
     def resize(self, limits: Limits, share: int) -> None:
         """Go on with other limits, or another share of the account's."""
         own, account, now = limits.per_controller, limits.per_account, self._clock()
-        self._limits = limits
+        self._limits, self._share = limits, share
         self._own.resize(own.rate, own.burst, now)
         part = share / WHOLE
         # The smallest share, too, is to be worth a statement at a time.
@@ -163,6 +167,7 @@ class _Line:
             self._own.take(now)
             self._shared.take(now)
             self._sent += 1
+            self._held_up, self._starved = self._held_up + self._starved, False
             self._served += 1
             self._served_as[me.urgency.tenant] = self._served
         finally:
@@ -172,14 +177,17 @@ class _Line:
             self._stir()
 
     def demand(self) -> int:
-        """What this process has wanted of the account's budget lately; all of it, when that held anybody up."""
+        """What this process has wanted of the account's budget lately; the more, the more that has held up."""
         elapsed = self._clock() - self._measured_at
         if elapsed >= _WINDOW:
-            used = self._sent / elapsed / self._limits.per_account.rate
-            starved = self._starved or (bool(self._waiting) and self._is_starved())
-            self.wanted = WHOLE if starved else min(WHOLE, round(used * _HEADROOM * WHOLE))
-            self._sent, self._starved, self._measured_at = 0, False, self._clock()
+            held_up = self._held_up / elapsed + (len(self._waiting) if self._is_starved() else 0)
+            self.wanted = self._part(max(self._sent / elapsed * _HEADROOM, held_up * _RELIEF))
+            self._sent, self._held_up, self._measured_at = 0, 0, self._clock()
         return self.wanted
+
+    def _part(self, rate: float) -> int:
+        """Statements a second as a part of the account's budget."""
+        return min(WHOLE, round(rate / self._limits.per_account.rate * WHOLE))
 
     def _first(self) -> _Waiter | None:
         """Who is to go next."""
@@ -205,10 +213,11 @@ class _Line:
 
     def _wait(self) -> float:
         now = self._clock()
-        self._starved = self._starved or self._is_starved()
-        if self.wanted < WHOLE and self._shared.wait(now) > max(self._own.wait(now), _BEARABLE):
-            self.wanted = WHOLE
-            self._short()
+        if self._is_starved():
+            self._starved, needed = True, self._part(len(self._waiting) * _RELIEF)
+            if needed >= MUCH_MORE * max(self.wanted, self._share):
+                self.wanted = needed
+                self._short()
         return max(self._own.wait(now), self._shared.wait(now))
 
     def _is_starved(self) -> bool:
@@ -234,7 +243,7 @@ class Budgets:
         """
         Args:
             share: as the attribute; `resize` is called when it changes.
-            short: called when a share begins to be too small, which `demands` tells from then on.
+            short: called when a share is much too small, which `demands` tells from then on.
             clock: monotonic seconds.
         """
         self.share = share

@@ -18,8 +18,14 @@ from pydantic import BaseModel, Field
 WHOLE = 100_000
 """A whole budget. Shares are whole numbers, so that their sum is exact."""
 
+MUCH_MORE = 2
+"""A demand that has grown by this factor is announced, and answered, at once."""
+
 _FLOORS = WHOLE * 3 // 100
 """What is kept for those who want nothing, all together: enough to begin with."""
+
+_WORTH_TELLING = WHOLE // 200
+"""The least that is given up at once, since that takes a write."""
 
 
 class Part(BaseModel, frozen=True):
@@ -88,6 +94,21 @@ def announce(before: Announcement, demands: Mapping[str, int], others: Collectio
     if (equal, accounts) == (before.equal, before.accounts):
         return before
     return Announcement(revision=before.revision + 1, equal=equal, accounts=accounts)
+
+
+def is_awaited(told: Announcement, next_: Announcement, before: Announcement | None, other: Announcement) -> bool:
+    """Whether another member, who has just joined or run short, waits for a member's next announcement.
+
+    Args:
+        told: what the member has announced.
+        next_: what it is to announce.
+        before: what the other had announced until now; None where it is new.
+        other: what that announces now.
+    """
+    if before is None:
+        return next_ != told
+    short = (key for key, part in other.accounts.items() if part.demand >= MUCH_MORE * before.of(key).demand)
+    return any(told.of(key).share - next_.of(key).share >= _WORTH_TELLING for key in short)
 
 
 def _part(account: str, demand: int, others: Collection[Announcement]) -> Part:

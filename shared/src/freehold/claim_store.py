@@ -13,6 +13,8 @@ from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from freehold.resolve import Get, live
 
+_AT_A_TIME = 16
+
 
 class ClaimStore:
     """The claims of one cluster.
@@ -65,8 +67,11 @@ class ClaimStore:
             await self._kube.delete(CLAIM.path, claim.name, uid=claim.uid, resource_version=claim.resource_version)
 
     async def read_all(self, names: Sequence[str]) -> dict[str, Claim | None]:
-        """Several claims by their names, read at the same time as by `read`."""
-        return dict(zip(names, await asyncio.gather(*map(self.read, names)), strict=True))
+        """Several claims by their names, as by `read`. A few at a time: thousands would go ahead of all else."""
+        found: list[Claim | None] = []
+        for first in range(0, len(names), _AT_A_TIME):
+            found += await asyncio.gather(*map(self.read, names[first : first + _AT_A_TIME]))
+        return dict(zip(names, found, strict=True))
 
     async def of_holder(self, holder: Holder) -> tuple[Claim, ...]:
         """All claims that a resource holds, whatever its identity may be by now."""

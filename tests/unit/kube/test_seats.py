@@ -10,7 +10,7 @@ import pytest
 from freehold import urgency
 from freehold.kinds.resource import GroupResource
 from freehold.kube.objects import LEASES, SECRETS
-from freehold.kube.seats import LISTS, OF_A_TENANT, Seats
+from freehold.kube.seats import LISTS, LISTS_OF_A_TENANT, OF_A_TENANT, Seats
 
 MANY = 50
 
@@ -58,9 +58,11 @@ async def test_a_request_that_is_cancelled_leaves_its_seat_to_the_next(requests:
     assert requests.sent == OF_A_TENANT + 1
 
 
-async def test_one_tenants_lists_leave_seats_for_those_of_others(requests: Requests) -> None:
-    await requests.make("a", listing=True)
-    assert await requests.make("", listing=True) == LISTS - OF_A_TENANT > 0
+async def test_one_tenants_lists_leave_seats_for_those_of_others_and_for_its_other_requests(requests: Requests) -> None:
+    for rank in range(5):
+        await requests.make("a", rank, listing=True)
+    assert await requests.make("", listing=True) == LISTS - LISTS_OF_A_TENANT > 0
+    assert await requests.make("a") == OF_A_TENANT
 
 
 async def test_leases_and_what_is_no_tenants_wait_for_nothing(requests: Requests) -> None:

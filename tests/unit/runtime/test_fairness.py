@@ -82,6 +82,14 @@ def test_what_is_fresh_is_done_within_a_second_while_10000_resync_and_a_tenant_a
         assert site.add(tenant, priority) <= site.run(1.0)
 
 
+@pytest.mark.parametrize("priority", [Priority.CHANGE, Priority.CREATION, Priority.DELETION])
+def test_a_tenant_that_deletes_5000_holds_nobody_up(site: Site, priority: Priority) -> None:
+    site.add("busy", Priority.DELETION, 5_000)
+    for _ in range(10):
+        site.run(0.73)
+        assert site.add("other", priority) <= site.run(1.0)
+
+
 def test_tenants_get_alike_however_much_each_has_applied(site: Site) -> None:
     site.add("large", Priority.CREATION, 5_000)
     site.run(10)

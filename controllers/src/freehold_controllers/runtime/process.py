@@ -11,6 +11,7 @@ from __future__ import annotations
 import asyncio
 import signal
 from collections.abc import Callable, Coroutine, Iterable, Sequence
+from contextvars import Context
 from datetime import timedelta
 from functools import partial
 
@@ -198,7 +199,8 @@ class Process:
     def _start(self, reflector: Reflector) -> None:
         if self._tasks is None:
             raise RuntimeError("only a running process can watch")
-        self._running[reflector] = self._tasks.create_task(reflector.run())
+        # It serves all, and outlives the pass that may have asked for it: it has neither its urgency nor its tenant.
+        self._running[reflector] = self._tasks.create_task(reflector.run(), context=Context())
 
     def _changed(self, watch: Watch, before: Object | None, after: Object | None) -> None:
         if watch.reconciled:

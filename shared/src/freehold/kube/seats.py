@@ -18,6 +18,9 @@ from freehold.kube.objects import LEASES
 OF_A_TENANT = 4
 """Requests of one urgency for one tenant. With answers in 20 ms, that is more than a process has the time for."""
 
+LISTS_OF_A_TENANT = 2
+"""Of whatever urgency. They take none of those seats, since they may have to wait for one of the following."""
+
 LISTS = 8
 """Many lists at once, as at the start of a process, would only be answered with 429."""
 
@@ -27,7 +30,7 @@ class Seats:
 
     def __init__(self) -> None:
         self._lists = asyncio.Semaphore(LISTS)
-        self._tenants: WeakValueDictionary[tuple[float, str], asyncio.Semaphore] = WeakValueDictionary()
+        self._tenants: WeakValueDictionary[tuple[float | None, str], asyncio.Semaphore] = WeakValueDictionary()
 
     @asynccontextmanager
     async def taken(self, path: GroupResource, *, listing: bool) -> AsyncIterator[None]:
@@ -41,11 +44,12 @@ class Seats:
         if path == LEASES:
             yield
             return
-        async with self._of_tenant() or nullcontext(), self._lists if listing else nullcontext():
+        async with self._of_tenant(listing=listing) or nullcontext(), self._lists if listing else nullcontext():
             yield
 
-    def _of_tenant(self) -> asyncio.Semaphore | None:
+    def _of_tenant(self, *, listing: bool) -> asyncio.Semaphore | None:
         asking = urgency.present()
         if not asking.tenant:
             return None
-        return self._tenants.setdefault((asking.rank, asking.tenant), asyncio.Semaphore(OF_A_TENANT))
+        rank, seats = (None, LISTS_OF_A_TENANT) if listing else (asking.rank, OF_A_TENANT)
+        return self._tenants.setdefault((rank, asking.tenant), asyncio.Semaphore(seats))

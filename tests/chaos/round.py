@@ -77,7 +77,7 @@ class Round:
         await asyncio.gather(*(_attempt(run, step(run)) for run in self._runs if not run.violations))
 
     async def _judge(self, since: int) -> None:
-        claims = [each async for page in self._world.kube.list(CLAIM.path) for each in page.objects]
+        claims = await self._world.kube.list_all(CLAIM.path)
         entries = await asyncio.to_thread(self._world.endpoint.since, since)
         sent = [each for each in entries if each.kind == "statement" and not each.reads]
 

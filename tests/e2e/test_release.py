@@ -312,7 +312,7 @@ def life(stage: Stage) -> Iterator[Life]:
 @pytest.mark.parametrize("step", STEPS, ids=lambda step: step.__name__)
 def test_life(life: Life, step: Callable[[Life], None]) -> None:
     if life.told != STEPS.index(step):
-        pytest.skip("an earlier step has failed")
+        pytest.skip(f"it builds on the step {STEPS[life.told].__name__}, which has failed or wasn't selected")
     try:
         step(life)
     except Exception as error:

@@ -29,7 +29,7 @@ async def test_events_and_their_series_are_accepted(kube: Kube, namespace: str) 
         now[0] += timedelta(minutes=3)
     await recorder.flush(timedelta(seconds=10))
     writing.cancel()
-    events = [each async for page in kube.list(EVENTS, namespace) for each in page.objects]
+    events = await kube.list_all(EVENTS, namespace)
     assert [(each.raw["reason"], each.raw["series"]["count"]) for each in events] == [("Failed", 3)]
     assert events[0].raw["regarding"]["uid"] == about.uid
 

@@ -84,7 +84,7 @@ class Platform:
 
     async def claimed(self) -> set[str]:
         """What is claimed on the cluster."""
-        claims = [each async for page in self.kube.list(CLAIM.path) for each in page.objects]
+        claims = await self.kube.list_all(CLAIM.path)
         mine = [each.spec["identity"] for each in claims if self.mark in each.spec["identity"]["account"]["key"]]
         return {f"{each['namespaceClass']} {each['fqn']}" for each in mine}
 

@@ -315,7 +315,7 @@ async def test_who_owns_another_object_under_an_earlier_name_makes_no_second_one
     process = world.process()
     await process(world.key)
     world.kube.objects[world.place]["spec"]["name"] = "OTHER"
-    (stored,) = [each async for page in world.kube.list(CLAIM.path) for each in page.objects]
+    (stored,) = await world.kube.list_all(CLAIM.path)
     world.inventory.note(None, stored)
     await process(world.key)
     assert world.reason == "IdentityChanged"

@@ -225,8 +225,8 @@ class ProviderConfigs:
         """All of a kind; of a disabled one those that can't go without their ProviderConfig, once it is enabled."""
         if kind in self._services.disabled:
             with suppress(NotServed):
-                pages = self._services.kube.list(DECLARED[kind].resource.path)
-                return [each async for page in pages for each in page.objects if each.finalizers]
+                listed = await self._services.kube.list_all(DECLARED[kind].resource.path)
+                return [each for each in listed if each.finalizers]
             return ()
         reflector = self._services.reflectors[kind]
         if not reflector.synced.is_set():

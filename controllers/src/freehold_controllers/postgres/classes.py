@@ -66,10 +66,8 @@ class Classes:
         return Done()
 
     async def _users(self, name: str) -> list[str]:
-        users: list[str] = []
-        async for page in self._services.kube.list(CLUSTERS):
-            users += [f"{each.namespace}/{each.name}" for each in page.objects if each.spec.get("class") == name]
-        return sorted(users)
+        clusters = await self._services.kube.list_all(CLUSTERS)
+        return sorted(f"{each.namespace}/{each.name}" for each in clusters if each.spec.get("class") == name)
 
 
 def _verdict(found: Object) -> Verdict:

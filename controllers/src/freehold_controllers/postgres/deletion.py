@@ -70,9 +70,8 @@ async def _require_unused(run: Pass) -> None:
     Raises:
         Undone: some are.
     """
-    users: list[str] = []
-    async for page in run.services.kube.list(DATABASES):
-        users += [f"{each.namespace}/{each.name}" for each in page.objects if await _uses(each, run)]
+    databases = await run.services.kube.list_all(DATABASES)
+    users = [f"{each.namespace}/{each.name}" for each in databases if await _uses(each, run)]
     if users:
         named = ", ".join(sorted(users)[:_NAMED])
         raise Undone("DatabasesRemain", f"{len(users)} PostgresDatabases are still on it, and go first: {named}")

@@ -16,6 +16,7 @@ from freehold.health import Endpoints
 from freehold.kinds.kind import Domain
 from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
+from freehold.kube.conditions import established
 from freehold.kube.objects import DEFINITIONS, Key, Object
 from freehold.options import ConflictDetail, LogFormat, LogLevel, grouped
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
@@ -90,8 +91,7 @@ def _definition(path: GroupResource, following: Following, watching: Watching) -
     """The definition of a type, by which whoever waits for the type is woken."""
 
     def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
-        told = after.status.get("conditions") or () if after else ()
-        watching.defined(path, served=any(each["type"] == "Established" and each["status"] == "True" for each in told))
+        watching.defined(path, served=after is not None and established(after))
         return following.wakes(None, after or before)
 
     return Watch(DEFINITIONS, wakes=wakes, field_selector=f"metadata.name={path.definition}")

@@ -152,8 +152,8 @@ class InUse:
 
     async def _others(self, config: Object) -> Sequence[Object]:
         """The other ProviderConfigs of the namespace, on a live read: what is released is not held again in time."""
-        pages = self._kube.list(PROVIDER_CONFIG.path, config.namespace)
-        return [each async for page in pages for each in page.objects if each.name != config.name]
+        listed = await self._kube.list_all(PROVIDER_CONFIG.path, config.namespace)
+        return [each for each in listed if each.name != config.name]
 
     async def _remember(self, config: Object, name: str | None) -> Object:
         new = status_of(config).model_copy(update={"held_secret": name})

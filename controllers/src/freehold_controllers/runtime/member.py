@@ -192,8 +192,8 @@ class Member:
     async def _settle(self) -> bool:
         """Read all Leases and act on them; answers whether that is done, or is to be tried again."""
         name, as_of = self._settings.name, self._clock()
-        pages = self._kube.list(LEASES, self._settings.namespace, label_selector=f"!{TURN}")
-        leases = {each.name: each async for page in pages for each in page.objects}
+        listed = await self._kube.list_all(LEASES, self._settings.namespace, label_selector=f"!{TURN}")
+        leases = {each.name: each for each in listed}
         stored = leases.get(name)
         try:
             assignment = Assignment.of(stored) if stored else Assignment()

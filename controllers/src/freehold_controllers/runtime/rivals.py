@@ -88,10 +88,8 @@ class Rivals:
         Raises:
             ApiError: it can't be told.
         """
-        found: list[str] = []
-        async for page in self._kube.list(LEASES, field_selector=f"metadata.name={self._name}"):
-            found += [why for lease in page.objects if (why := self._overlap(lease))]
-        return min(found, default=None)
+        leases = await self._kube.list_all(LEASES, field_selector=f"metadata.name={self._name}")
+        return min(filter(None, map(self._overlap, leases)), default=None)
 
     def _overlap(self, lease: Object) -> str | None:
         """How another release's namespaces overlap with ours, if they do and it is at work."""

@@ -88,4 +88,4 @@ class Snapshot:
         return (await self._lists[key]).get(name)
 
     async def _list(self, path: GroupResource, namespace: str) -> dict[str, Object]:
-        return {each.name: each async for page in self._kube.list(path, namespace) for each in page.objects}
+        return {each.name: each for each in await self._kube.list_all(path, namespace)}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncGenerator, Mapping
+from collections.abc import AsyncGenerator, Mapping, Sequence
 from typing import Any
 
 import aiohttp
@@ -63,6 +63,18 @@ class Kube(Transport):
             yield Page(tuple(Object(head | item) for item in answer["items"] or ()), metadata["resourceVersion"])
             token = metadata.get("continue") or ""
             del answer  # not kept while the next one is waited for
+
+    async def list_all(
+        self,
+        path: GroupResource,
+        namespace: str | None = None,
+        *,
+        label_selector: str | None = None,
+        field_selector: str | None = None,
+    ) -> Sequence[Object]:
+        """The objects on all pages of `list`, whose arguments and errors it has."""
+        pages = self.list(path, namespace, label_selector=label_selector, field_selector=field_selector)
+        return [each async for page in pages for each in page.objects]
 
     async def create(
         self,

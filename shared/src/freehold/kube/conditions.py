@@ -30,6 +30,12 @@ def conditions_of(resource: Object) -> tuple[Condition, ...]:
     return tuple(found)
 
 
+def established(definition: Object) -> bool:
+    """Whether the API server serves the type of a CustomResourceDefinition."""
+    told = definition.status.get("conditions") or ()
+    return any(each["type"] == "Established" and each["status"] == "True" for each in told)
+
+
 def says(resource: Object, message: str, **facts: str) -> bool:
     """Whether a condition of a resource has this message, however long, and these values of other fields."""
     stored = shortened(message, MESSAGE_LIMIT)

@@ -89,12 +89,11 @@ class LeaseTurns:
 
     async def sweep(self) -> None:
         """Delete the Leases that nobody has taken for so long that their notes say nothing any more."""
-        async for page in self._kube.list(LEASES, self._namespace, label_selector=LABEL):
-            for lease in page.objects:
-                if self.now - _renewed(lease) > KEPT:
-                    with suppress(NotFound, Conflict):
-                        version = lease.resource_version
-                        await self._kube.delete(LEASES, lease.name, self._namespace, resource_version=version)
+        for lease in await self._kube.list_all(LEASES, self._namespace, label_selector=LABEL):
+            if self.now - _renewed(lease) > KEPT:
+                with suppress(NotFound, Conflict):
+                    version = lease.resource_version
+                    await self._kube.delete(LEASES, lease.name, self._namespace, resource_version=version)
 
     async def _take(self, name: str, heed: Heed) -> Object | None:
         """Wait until the Lease is ours; answers with what it was before."""

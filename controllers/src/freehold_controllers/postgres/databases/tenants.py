@@ -52,8 +52,8 @@ async def serve(services: Services, objects: Objects, key: Key, result: Result) 
     Raises:
         ApiError: the API server doesn't let us.
     """
-    pages = services.kube.list(DATABASES)
-    found = [each async for page in pages for each in page.objects if key_of(DATABASES, each) == key]
+    listed = await services.kube.list_all(DATABASES)
+    found = [each for each in listed if key_of(DATABASES, each) == key]
     found = [each for each in found if not services.works_in or each.namespace in services.works_in]
     cluster = await objects.get(CLUSTERS, key.name, key.namespace)
     if not found and not (cluster and cluster.status.get("managedRolesStatus")):

@@ -15,6 +15,7 @@ from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Domain
 from freehold.kinds.resource import GroupResource
 from freehold.kube import reviews
+from freehold.kube.conditions import established
 from freehold.kube.objects import DEFINITIONS, LEASES, Object
 from freehold.resolve import live
 
@@ -83,7 +84,7 @@ def _fault(path: GroupResource, found: Object | None, wanted: str) -> str | None
         return "missing"
     if found.deleting:
         return "being deleted"
-    if ("Established", "True") not in ((each["type"], each["status"]) for each in found.status.get("conditions") or ()):
+    if not established(found):
         return "not established"
     if path.version not in (each["name"] for each in found.spec["versions"] if each["served"]):
         return f"not serving {path.version}"

@@ -72,7 +72,7 @@ class Installation:
     async def resources(self, path: GroupResource) -> Sequence[Object]:
         """Those of a type that it works on; listed once."""
         if path not in self._resources:
-            self._resources[path] = [each for each in await listed(self.kube, path) if self.covers(each.namespace)]
+            self._resources[path] = [each for each in await self.kube.list_all(path) if self.covers(each.namespace)]
         return self._resources[path]
 
     def logs(self, component: str) -> str:
@@ -83,14 +83,8 @@ class Installation:
 async def installations(kube: Kube, namespace: str | None) -> Sequence[Installation]:
     """The releases of a namespace, or of all for None."""
     releases: dict[tuple[str, str], dict[str, Object]] = {}
-    for each in await listed(kube, DEPLOYMENTS, namespace, f"app.kubernetes.io/name=freehold,{_COMPONENT}"):
+    ours = f"app.kubernetes.io/name=freehold,{_COMPONENT}"
+    for each in await kube.list_all(DEPLOYMENTS, namespace, label_selector=ours):
         component = each.labels[_COMPONENT]
         releases.setdefault((each.namespace, each.name.removesuffix(f"-{component}")), {})[component] = each
     return [Installation(kube, *release, deployments) for release, deployments in releases.items()]
-
-
-async def listed(
-    kube: Kube, path: GroupResource, namespace: str | None = None, labels: str | None = None
-) -> Sequence[Object]:
-    """The objects on all pages of `Kube.list`."""
-    return [each async for page in kube.list(path, namespace, label_selector=labels) for each in page.objects]

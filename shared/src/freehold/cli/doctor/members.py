@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 
 from freehold.cli.doctor.findings import Finding, Findings, Status, some
-from freehold.cli.doctor.installation import Installation, listed
+from freehold.cli.doctor.installation import Installation
 from freehold.kube.objects import LEASES, Object
 from freehold.placement import CONTROLLER_LABEL, PARTITIONS, Assignment, holder_of, is_member
 
@@ -77,7 +77,7 @@ def agreement(found: Iterable[Object], now: datetime, here: datetime) -> Finding
 
 
 async def _leases(installation: Installation) -> Sequence[Object]:
-    return await listed(installation.kube, LEASES, installation.namespace, CONTROLLER_LABEL)
+    return await installation.kube.list_all(LEASES, installation.namespace, label_selector=CONTROLLER_LABEL)
 
 
 def _written(lease: Object) -> datetime:

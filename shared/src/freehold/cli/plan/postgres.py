@@ -65,7 +65,7 @@ async def entries(kube: Kube, manifests: Sequence[Mapping[str, Any]]) -> Sequenc
             stored[after.key] = before
     classes = {key.name for key in resources if key.kind == CLUSTER_CLASSES.kind}
     if classes:
-        listed = [each async for page in kube.list(CLUSTERS) for each in page.objects]
+        listed = await kube.list_all(CLUSTERS)
         users = {each.key: each for each in listed if each.spec.get("class") in classes}
         resources, stored = {**users, **resources}, {**users, **stored}
     planner = _Planner(kube, resources, stored)

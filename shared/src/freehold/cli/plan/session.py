@@ -71,7 +71,6 @@ async def _undeclared(kube: Kube, declared: Mapping[Key, Object], selector: str 
         each
         for kind in kinds
         for namespace in namespaces
-        async for page in kube.list(kind.resource.path, namespace, label_selector=selector)
-        for each in page.objects
+        for each in await kube.list_all(kind.resource.path, namespace, label_selector=selector)
         if each.key not in declared
     ]

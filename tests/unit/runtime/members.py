@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 
 from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
-from freehold.kube.errors import Unavailable
+from freehold.kube.errors import ApiError, Unavailable
 from freehold.kube.objects import Object, Page
 from freehold.placement import PARTITIONS
 from freehold_controllers.runtime.member import Member
@@ -37,6 +37,7 @@ class Link(Kube):
         cut: whether nothing gets through.
         latency: most seconds that a request takes, and its answer. A request arrives even if nobody waits any more.
         loss: part of the answers that are lost.
+        delays: further seconds that answers take, by verb; `search` is a list of all namespaces.
     """
 
     def __init__(self, world: World) -> None:
@@ -44,8 +45,9 @@ class Link(Kube):
         self.cut = False
         self.latency = 0.01
         self.loss = 0.0
+        self.delays: dict[str, float] = {}
         for verb in ("get", "create", "replace", "delete"):
-            setattr(self, verb, partial(self._carry, getattr(world.kube, verb)))
+            setattr(self, verb, partial(self._carry, verb, getattr(world.kube, verb)))
 
     async def list(
         self, path: GroupResource, namespace: str | None = None, *, field_selector: str | None = None, **_: Any
@@ -55,9 +57,9 @@ class Link(Kube):
             named = (each for each in stored if field_selector in (None, f"metadata.name={each.name}"))
             return Page(tuple(each for each in named if namespace in (None, each.namespace)), "")
 
-        yield await self._carry(read)
+        yield await self._carry("list" if namespace else "search", read)
 
-    async def _carry(self, call: Callable[..., Awaitable[T]], *arguments: Any, **options: Any) -> T:
+    async def _carry(self, verb: str, call: Callable[..., Awaitable[T]], *arguments: Any, **options: Any) -> T:
         chance = self._world.random
 
         async def request() -> T:
@@ -66,8 +68,12 @@ class Link(Kube):
 
         if self.cut:
             await asyncio.Event().wait()
-        answer = await asyncio.shield(request())
-        await asyncio.sleep(chance.uniform(0, self.latency))
+        try:
+            answer = await asyncio.shield(request())
+        except ApiError:
+            await asyncio.sleep(self.delays.get(verb, 0))
+            raise
+        await asyncio.sleep(chance.uniform(0, self.latency) + self.delays.get(verb, 0))
         if chance.random() < self.loss:
             raise Unavailable(0, "", "the answer was lost")
         return answer

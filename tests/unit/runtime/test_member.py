@@ -121,6 +121,41 @@ def test_a_slow_member_keeps_working_although_quick_ones_mostly_write_first(worl
     assert (slow.aborted, world.even()) == ([], True)
 
 
+@pytest.mark.parametrize(
+    "delays",
+    [
+        pytest.param({"list": LEASE}, id="Leases can't be read"),
+        pytest.param({"search": LEASE}, id="other releases can't be looked for"),
+        pytest.param({"list": 4, "replace": 0.8}, id="the assignment is written late"),
+        pytest.param({"list": 4, "replace": 2, "get": 2}, id="renewals are answered late"),
+    ],
+)
+def test_a_member_that_renews_but_finishes_no_round_leaves_its_partitions_to_others_until_it_does(
+    world: World, delays: dict[str, float]
+) -> None:
+    slow, other = world.settled(2)
+    slow.link.delays = {"replace": LEASE}
+    world.until(lambda: not slow.acting, LEASE)
+    slow.link.delays = delays
+    world.until(partial(has_all, other), 4 * LEASE)
+    with pytest.raises(TimeoutError):
+        world.until(lambda: not has_all(other), 4 * LEASE)
+    slow.link.delays = {}
+    world.until(world.even, LEASE / 3 + 1)
+
+
+@pytest.mark.parametrize("verb", ["list", "replace"])
+@pytest.mark.parametrize("count", [1, 3])
+def test_members_that_were_all_held_up_work_again_with_their_next_attempt(world: World, count: int, verb: str) -> None:
+    for each in world.settled(count):
+        each.link.delays = {verb: LEASE}
+    world.wait(4 * LEASE)
+    for each in world.replicas:
+        assert not each.acting
+        each.link.delays = {}
+    world.until(world.even, LEASE / 3 + 1)
+
+
 def test_the_fence_stops_a_pass_of_an_earlier_epoch(world: World) -> None:
     (only,) = world.settled(1)
     earlier = tenure.Tenure(0, only.member.partitions.held[0])

@@ -45,6 +45,7 @@ from freehold_controllers.runtime.partitions import NotActive, Partitions
 from freehold_controllers.runtime.rivals import Rivals, watched_by
 from freehold_controllers.runtime.roster import Roll, Roster, lease_name
 from freehold_controllers.runtime.settings import Settings
+from freehold_controllers.runtime.standing import Standing
 
 _log = logging.getLogger(__name__)
 
@@ -99,6 +100,7 @@ class Member:
             clock=clock,
         )
         self._roster = Roster(settings.name, clock)
+        self._standing = Standing()
         self._duration = settings.lease_duration.total_seconds()
         self._offset = (-math.inf, math.inf)
         self._valid_until = NEVER
@@ -164,11 +166,16 @@ class Member:
         return self._stopping or self._rivals.hindrance is not None
 
     @property
+    def _willing(self) -> bool:
+        return not (self._leaving or self._standing.aside)
+
+    @property
     def _annotations(self) -> Mapping[str, str]:
-        leaving = {LEAVING_ANNOTATION: "true"} if self._leaving else {}
+        leaving = {} if self._willing else {LEAVING_ANNOTATION: "true"}
         return {FOLLOWS_ANNOTATION: self._follows, **leaving, **self._rivals.annotations}
 
     async def _attempt(self) -> None:
+        version = self._lease.version
         try:
             async with asyncio.timeout(self._duration / 3):
                 if self._rivals.hindrance and not self._stopping:
@@ -177,14 +184,22 @@ class Member:
                     await self._round()
         except (ApiError, TimeoutError) as error:
             _log.warning("the Lease could not be renewed: %s", str(error) or "no answer in time")
+            if self._lease.version != version and not self.partitions.held:
+                self._standing.futile()
 
     async def _round(self) -> None:
         last = self._leaving and not self.partitions.busy
-        await self._lease.renew()
+        if not self._standing.silent:
+            await self._lease.renew()
         while True:
             with suppress(*OUTDATED):
                 if await self._settle():
                     break
+        if self._standing.aside and not self._leaving:
+            # It must have time for all that a round needs to take partitions.
+            await self._rivals.look()
+            self._stirred.set()
+        self._standing.finished(working=bool(self.partitions.held))
         if last:
             self._valid_until = NEVER
             await self._lease.release()
@@ -212,7 +227,7 @@ class Member:
 
     async def _assign(self, stored: Object | None, before: Assignment, roll: Roll) -> None:
         me, partitions = self.identity, self.partitions
-        wanted = frozenset() if self._leaving else placement.wanted(roll.staying | {me})[me]
+        wanted = placement.wanted(roll.staying | {me})[me] if self._willing else frozenset()
         # Closed before they are released, and opened only after they are taken: the answer may be lost.
         partitions.drain(but=wanted)
         may_take = bool(wanted) and stored is not None and await self._may_take(stored, roll)

@@ -146,6 +146,11 @@ class Lease:
         self._annotations = annotations
         self._written: Object | None = None
 
+    @property
+    def version(self) -> str:
+        """The latest resource version that we know of: also of a renewal whose answer was lost, once that shows."""
+        return self._written.resource_version if self._written else ""
+
     async def renew(self) -> None:
         """Renew the Lease, or make it where it isn't there.
 
@@ -173,7 +178,8 @@ class Lease:
             self._written = await write(self._kube, self._written, metadata, holder, seconds)
         except OUTDATED:
             # Somebody has deleted or edited it, or the answer to a write of ours was lost.
-            self._written = await write(self._kube, await self._read(), metadata, holder, seconds)
+            self._written = await self._read()
+            self._written = await write(self._kube, self._written, metadata, holder, seconds)
         return self._written
 
     async def _read(self) -> Object | None:

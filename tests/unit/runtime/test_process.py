@@ -11,6 +11,7 @@ from aiohttp import web
 
 from freehold.health import Endpoints
 from freehold.kinds.resource import GroupResource
+from freehold.kube.backoff import Backoff
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold_controllers.runtime.lines import Priority, Workers
 from freehold_controllers.runtime.process import Process
@@ -291,5 +292,28 @@ async def test_a_process_that_makes_no_progress_is_not_alive(
         assert answer.status == 503
         assert (await answer.text()).startswith(why)
         go_on.set()
+        process.stop()
+        await running
+
+
+async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partitions(
+    unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("freehold.kube.reflector.Backoff", lambda **_: Backoff(first=3600, most=3600))
+    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    resumed = watched(("ADDED", secret("s", "2")), hold=True)
+    server, failed = Server(secrets=(listed(version="1"), refuse(503, "ServiceUnavailable"), resumed)), asyncio.Event()
+
+    async def handle(request: web.Request) -> web.StreamResponse:
+        if "leases" in request.path:
+            await failed.wait()
+        return await server.handle(request)
+
+    async with client_of(handle) as kube:
+        process = Process(kube, settings, [Watch(SECRETS)])
+        running = asyncio.create_task(process.run(Reconciled()))
+        await until(lambda: process.reflectors["Secret"].failure is not None)
+        failed.set()
+        await until(lambda: bool(process.reflectors["Secret"].store))
         process.stop()
         await running

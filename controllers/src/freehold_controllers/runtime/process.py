@@ -18,7 +18,7 @@ from functools import partial
 from freehold.health import serve_health
 from freehold.kube.backoff import Backoff
 from freehold.kube.client import Kube
-from freehold.kube.errors import ApiError, NotFound, NotServed
+from freehold.kube.errors import ApiError, NotFound, NotServed, Unavailable
 from freehold.kube.events import Recorder
 from freehold.kube.lease import Annotations
 from freehold.kube.objects import DEFINITIONS, LEASES, Key, Object
@@ -86,6 +86,7 @@ class Process:
         self._groups = {watch.path.kind: watch.group for watch in watches}
         self.reflectors = {watch.path.kind: reflector for watch, reflector in self._watches.items()}
         self._dispatch = Dispatch(settings, keys or Keys(), self._queue, self.member.partitions, self.reflectors)
+        self.member.partitions.listen(self._resume_watches)
 
     def stop(self) -> None:
         """End in good order."""
@@ -216,6 +217,12 @@ class Process:
         if isinstance(failure, NotServed) and watch in self._watches:
             self._missing[watch] = self.watch(self._definition_of(watch))
         self.wake(watch.fails(failure))
+
+    def _resume_watches(self, opened: frozenset[int], _closed: frozenset[int]) -> None:
+        """Who gets partitions reaches the API server, and mustn't work from copies whose watches wait out a delay."""
+        for reflector in self._running:
+            if opened and isinstance(reflector.failure, Unavailable) and not reflector.failure.retry_after:
+                reflector.hurry()
 
     def _definition_of(self, watch: Watch) -> Watch:
         """The definition of a type tells when that is served again, and when it is being deleted: then resources whose

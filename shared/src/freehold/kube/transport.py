@@ -1,6 +1,6 @@
 """Requests to an API server: JSON by orjson, one place for credentials and for what is repeated.
 
-Configuration, authentication and TLS are kubernetes_asyncio's; requests go raw over its aiohttp session, which costs
+Configuration and authentication are kubernetes_asyncio's; requests go raw over an aiohttp session, which costs
 a third of what its typed API does.
 """
 
@@ -75,10 +75,6 @@ class Transport:
         self._load = load
         self._timeout = aiohttp.ClientTimeout(total=timeout)
         self._configuration = Configuration()
-        # The pool's default would be used up by the watches alone.
-        self._configuration.connection_pool_maxsize = 0
-        # Python 3.13 wants extensions in a CA that many clusters' CAs lack, and that no other client asks for.
-        self._configuration.disable_strict_ssl_verification = True
         self._seats = Seats()
         self._reloading = asyncio.Lock()
         self._backoff = Backoff(first=0.2, most=5.0)

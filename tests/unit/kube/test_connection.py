@@ -1,0 +1,32 @@
+"""A connection that is cut without a word is noticed, by the kernel."""
+
+from __future__ import annotations
+
+import asyncio
+import socket
+
+import pytest
+
+from freehold.kube.client import Kube
+from freehold.kube.errors import Unavailable
+from freehold.kube.objects import SECRETS
+from tests.unit.kube.script import Script, secret, watched
+
+IP_MINTTL = 21
+"""Option of Linux: a socket drops packets whose time to live is less."""
+
+
+async def test_a_watch_that_is_cut_off_ends_and_one_that_is_only_quiet_does_not(
+    kube: Kube, script: Script, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("freehold.kube.connection.UNACKNOWLEDGED", 2)
+    quiet, cut = (kube.watch(SECRETS, resource_version="1", silence=3600) for _ in range(2))
+    for each in quiet, cut:
+        script.then(watched(("ADDED", secret("a", "2")), hold=True))
+        await anext(each)
+    script.requests[-1].get_extra_info("socket").setsockopt(socket.IPPROTO_IP, IP_MINTTL, 255)
+    waiting = asyncio.ensure_future(anext(quiet))
+    with pytest.raises(Unavailable):
+        await asyncio.wait_for(anext(cut), 60)
+    assert not waiting.done()
+    waiting.cancel()

@@ -23,6 +23,7 @@ from freehold.kinds.kind import Domain
 from freehold.kinds.registry import KINDS, kinds_of
 from freehold.kinds.resource import GroupResource
 from freehold.kinds.resources import UTILITIES
+from freehold.kinds.utility.fieldexport import FIELD_EXPORT
 from freehold.kube.client import Kube
 from freehold.kube.objects import LEASES, NAMESPACES, Key, Object
 from freehold.kube.turns import LABEL as TURN
@@ -58,6 +59,7 @@ from freehold_controllers.reconciler.secret import Secrets
 from freehold_controllers.reconciler.services import Services
 from freehold_controllers.reconciler.sweeping import sweeping
 from freehold_controllers.reconciler.tally import Tally
+from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.connections import reset_unacknowledged
 from freehold_controllers.runtime.dispatch import Keys
 from freehold_controllers.runtime.lines import Priority
@@ -207,6 +209,7 @@ async def serve(
                 attempts,
                 AccountLimits(sharing.budgets, budget),
                 snowflake,
+                exports=field_exports and FIELD_EXPORT.resource.path in others,
             ),
             # Without those of log-ins, of which there may be more than a page: members count as of one moment.
             Watch(LEASES, namespace=settings.namespace, label_selector=f"!{TURN}", wakes=sharing.note),
@@ -290,6 +293,8 @@ def _watches(
     attempts: Attempts,
     limits: AccountLimits,
     snowflake: Snowflake,
+    *,
+    exports: bool,
 ) -> list[Watch]:
     """Everything that may bear on a resource of the domain; Secrets are watched one by one, as they are needed."""
 
@@ -310,22 +315,21 @@ def _watches(
         return resources(before, after)
 
     own = {kind.resource.path for kind in kinds_of(domain)} | others.keys()
-    kinds = [kind.resource.path for kind in KINDS.values()]
+
+    def of_kind(path: GroupResource, group: Callable[[Object], str]) -> Watch:
+        # A FieldExport may name any field of a status.
+        keep = kept.content if path in own or exports else kept.referent
+        return Watch(path, reconciled=path in own, wakes=resources, group=group, keep=keep, many=True)
+
     return [
         # A log-in may hang by itself: it waits for nothing that works with it, nor the other way round.
         Watch(PROVIDER_CONFIG.path, reconciled=PROVIDER_CONFIG.path in own, wakes=configs, group=_itself),
-        *(Watch(path, reconciled=path in own, wakes=resources, group=provider_name, many=True) for path in kinds),
+        *(of_kind(kind.resource.path, provider_name) for kind in KINDS.values()),
         *(
-            Watch(
-                each.resource.path,
-                reconciled=each.resource.path in own,
-                wakes=resources,
-                group=provider_name if each.uses_provider else works_with_nothing,
-                many=True,
-            )
+            of_kind(each.resource.path, provider_name if each.uses_provider else works_with_nothing)
             for each in UTILITIES.values()
             if domain.reads(each.domain)
         ),
-        Watch(CLAIM.path, wakes=claims, many=True),
-        Watch(NAMESPACES, wakes=following.wakes),
+        Watch(CLAIM.path, wakes=claims, keep=kept.claim, many=True),
+        Watch(NAMESPACES, wakes=following.wakes, keep=kept.namespace),
     ]

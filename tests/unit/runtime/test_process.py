@@ -317,3 +317,16 @@ async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partiti
         await until(lambda: bool(process.reflectors["Secret"].store))
         process.stop()
         await running
+
+
+async def test_a_live_copy_holds_no_more_than_its_watch_keeps(unused_tcp_port: int) -> None:
+    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    stored = secret("s", "1")
+    stored["metadata"]["labels"] = {"team": "a", "freehold.dev/x": "y"}
+    async with client_of(Server(secrets=(listed(stored, version="1"),)).handle) as kube:
+        process = Process(kube, settings, [Watch(SECRETS)])
+        running = asyncio.create_task(process.run(Reconciled()))
+        await until(process.reflectors["Secret"].synced.is_set)
+        process.stop()
+        await running
+    assert [each.labels for each in process.reflectors["Secret"].store.values()] == [{"freehold.dev/x": "y"}]

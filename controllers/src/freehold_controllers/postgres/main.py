@@ -28,6 +28,7 @@ from freehold_controllers.postgres.services import Services
 from freehold_controllers.postgres.sql import Psycopg
 from freehold_controllers.postgres.watching import Watching
 from freehold_controllers.reconciler.following import Following
+from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.connections import reset_unacknowledged
 from freehold_controllers.runtime.dispatch import Keys
 from freehold_controllers.runtime.process import Process
@@ -94,7 +95,7 @@ def _definition(path: GroupResource, following: Following, watching: Watching) -
         watching.defined(path, served=after is not None and established(after))
         return following.wakes(None, after or before)
 
-    return Watch(DEFINITIONS, wakes=wakes, field_selector=f"metadata.name={path.definition}")
+    return Watch(DEFINITIONS, wakes=wakes, keep=kept.definition, field_selector=f"metadata.name={path.definition}")
 
 
 async def _reconcile(by_kind: dict[str, Reconcile], key: Key, not_before: float) -> Result:

@@ -24,6 +24,7 @@ from freehold.kube.lease import Annotations
 from freehold.kube.objects import DEFINITIONS, LEASES, Key, Object
 from freehold.kube.reflector import Reflector, hanging
 from freehold.placement import CONTROLLER_LABEL, holder_of
+from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.dispatch import Dispatch, Keys
 from freehold_controllers.runtime.lines import Lines, Priority
 from freehold_controllers.runtime.member import Member
@@ -192,6 +193,7 @@ class Process:
             namespace=watch.namespace,
             label_selector=watch.label_selector,
             field_selector=watch.field_selector,
+            keep=watch.keep,
             packed=watch.many,
             on_change=partial(self._changed, watch),
             on_failure=partial(self._failed, watch),
@@ -234,7 +236,9 @@ class Process:
             going = watch.reconciled and after is not None and after.deleting
             return [(Key(watch.path.kind, *name), Priority.DELETION) for name in reflector.store] if going else ()
 
-        return Watch(DEFINITIONS, wakes=wakes, field_selector=f"metadata.name={watch.path.definition}")
+        return Watch(
+            DEFINITIONS, wakes=wakes, keep=kept.definition, field_selector=f"metadata.name={watch.path.definition}"
+        )
 
     def _hanging(self) -> str | None:
         return hanging(self._running) or self._queue.stalled()

@@ -6,10 +6,11 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.resource import FREEHOLD_GROUP, GroupResource
+from freehold.kinds.resource import GroupResource
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.lifecycle.wishes import RECONCILE_NOW
+from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.lines import Priority
 
 Wake = tuple[Key, Priority]
@@ -35,6 +36,7 @@ class Watch:
         wakes: (before, after) a change to the further keys that it wakes.
         fails: (failure, or None when failing ends) to the keys that it wakes.
         group: object to the name of what it works with, which may hang; empty where that is nothing.
+        keep: what the live copy keeps of an object; `wakes` and `group` see no more.
         many: whether there may be thousands: they are kept packed, and work may begin before all are listed.
         namespace: only this one; None for all.
         label_selector: only objects with these labels.
@@ -46,6 +48,7 @@ class Watch:
     wakes: Callable[[Object | None, Object | None], Iterable[Wake]] = _none
     fails: Callable[[ApiError | None], Iterable[Wake]] = _none
     group: Callable[[Object], str] = works_with_nothing
+    keep: Callable[[Object], Object] = kept.content
     many: bool = False
     namespace: str | None = None
     label_selector: str | None = None
@@ -85,5 +88,4 @@ def at_first_sight(found: Object) -> Priority:
 
 def _wishes(resource: Object) -> object:
     """What people ask for by means of a resource."""
-    ours = {key: value for key, value in resource.annotations.items() if key.startswith(f"{FREEHOLD_GROUP}/")}
-    return resource.generation, resource.deleting, ours
+    return resource.generation, resource.deleting, kept.ours(resource.annotations)

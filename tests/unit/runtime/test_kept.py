@@ -1,0 +1,38 @@
+"""Live copies keep what is read, and nothing else."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Object
+from freehold_controllers.runtime import kept
+
+TYPE = {"apiVersion": "v1", "kind": "Thing"}
+NAMED = {"name": "a", "namespace": "n", "uid": "1", "generation": 2, "resourceVersion": "3"}
+LIFE = {"creationTimestamp": "then", "deletionTimestamp": "now", "finalizers": ["example.com/hold"]}
+OURS = {"freehold.dev/x": "y"}
+MIXED = {**OURS, "example.com/x": "y"}
+SPEC = {"name": "A"}
+TOLD = {"conditions": [{"type": "Ready"}]}
+STATUS = {**TOLD, "account": "O.A", "showOutput": {"name": "A"}}
+
+
+@pytest.mark.parametrize(
+    ("keep", "metadata", "rest"),
+    [
+        (kept.content, {"labels": OURS, "annotations": OURS}, {"spec": SPEC, "status": STATUS}),
+        (kept.referent, {"labels": OURS, "annotations": OURS}, {"spec": SPEC, "status": {**TOLD, "account": "O.A"}}),
+        (kept.claim, {}, {"spec": SPEC}),
+        (kept.namespace, {"labels": MIXED}, {}),
+        (kept.definition, {}, {"status": TOLD}),
+    ],
+)
+def test_only_what_is_read_is_kept(
+    keep: Callable[[Object], Object], metadata: dict[str, Any], rest: dict[str, Any]
+) -> None:
+    whole = {**NAMED, **LIFE, "labels": MIXED, "annotations": MIXED, "ownerReferences": [{}], "managedFields": [{}]}
+    received = Object({**TYPE, "metadata": whole, "spec": SPEC, "status": STATUS})
+    assert keep(received).raw == {**TYPE, "metadata": {**NAMED, **LIFE, **metadata}, **rest}

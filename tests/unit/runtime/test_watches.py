@@ -21,6 +21,10 @@ SEEN = {"observedGeneration": 1}
 ASKED = {"freehold.dev/reconcile-now": "1"}
 
 
+def known(**spec: Any) -> Object:
+    return Object({**thing(SEEN).raw, "spec": spec})
+
+
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -42,6 +46,10 @@ ASKED = {"freehold.dev/reconcile-now": "1"}
             None, thing({**SEEN, "lastHandledReconcileNow": "1"}, annotations=ASKED), Priority.RESYNC, id="answered"
         ),
         pytest.param(None, Object({**thing(SEEN).raw, "kind": "ProviderConfig"}), Priority.RETRY, id="needed by all"),
+        pytest.param(None, Object({**thing(SEEN).raw, "kind": "FieldExport"}), Priority.RETRY, id="exports a value"),
+        pytest.param(None, known(password={"name": "s", "key": "k"}), Priority.RETRY, id="names a Secret"),
+        pytest.param(None, known(a=[{"b": {"name": "s", "key": "k"}}]), Priority.RETRY, id="names one deep inside"),
+        pytest.param(None, known(databaseRef={"name": "d"}), Priority.RESYNC, id="names a resource"),
         pytest.param(None, thing(SEEN), Priority.RESYNC, id="known already when we start"),
         pytest.param(None, thing(SEEN, generation=2), Priority.CHANGE, id="changed while we were away"),
         pytest.param(None, thing(SEEN, **BEING_DELETED), Priority.DELETION, id="deleted while we were away"),

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.resource import GroupResource
+from freehold.kinds.secret_inputs import SecretKeyReference
+from freehold.kinds.utility.fieldexport import FIELD_EXPORT
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.lifecycle.wishes import RECONCILE_NOW
@@ -15,6 +17,8 @@ from freehold_controllers.runtime.lines import Priority
 
 Wake = tuple[Key, Priority]
 """A key to be reconciled, and how urgent that is."""
+
+_SECRET_REFERENCE = frozenset(SecretKeyReference.model_fields)
 
 
 def _none(*_: object) -> Iterable[Wake]:
@@ -82,8 +86,16 @@ def at_first_sight(found: Object) -> Priority:
     conditions = found.status.get("conditions") or ()
     waits = any(each["type"] in ("Ready", "Synced") and each["status"] != "True" for each in conditions)
     asked = found.annotations.get(RECONCILE_NOW) not in (None, found.status.get("lastHandledReconcileNow"))
-    # Until a ProviderConfig follows its Secret, a change of that stops all its resources, in every controller.
-    return Priority.RETRY if waits or asked or found.kind == PROVIDER_CONFIG.kind else Priority.RESYNC
+    # Likewise what passes on values of other objects: a new password mustn't wait for a paced first look.
+    passes_on = found.kind in (PROVIDER_CONFIG.kind, FIELD_EXPORT.name) or _names_secret(found.spec)
+    return Priority.RETRY if waits or asked or passes_on else Priority.RESYNC
+
+
+def _names_secret(part: object) -> bool:
+    """Whether a part of a spec refers to a Secret. Told by its shape: parsing every spec would hold up the start."""
+    if isinstance(part, dict):
+        return part.keys() == _SECRET_REFERENCE or any(map(_names_secret, part.values()))
+    return isinstance(part, list) and any(map(_names_secret, part))
 
 
 def _wishes(resource: Object) -> object:

@@ -20,7 +20,6 @@ from typing import Any
 import orjson
 import yaml
 
-from benchmarks.harness.etcd import Etcd, key
 from benchmarks.harness.installation import ROLE, Installation, total, wait
 from benchmarks.harness.place import LAST_APPLIED
 from freehold.claims import CLAIM, HOLDER_LABEL, ClaimSpec
@@ -32,6 +31,7 @@ from freehold.kube.client import Kube
 from freehold.kube.transport import url_of
 from freehold_devstack import progress
 from tests.harness.controllers import Controller
+from tests.harness.etcd import Etcd, key
 
 MIX = tuple(KINDS[name] for name in ("Table", "View", "Sequence", "FileFormat", "Tag"))
 """In equal parts. All are the schema controller's, so that one process bears them all."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 import ssl
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, aclosing, asynccontextmanager
 
@@ -16,11 +16,12 @@ from freehold.kinds.resource import GroupResource
 from freehold.kube.backoff import Backoff
 from freehold.kube.client import Kube
 from freehold.kube.errors import Gone, NotServed, TooManyRequests
-from freehold.kube.objects import DEFINITIONS
+from freehold.kube.objects import DEFINITIONS, Object
 from freehold.kube.reflector import Reflector
 from freehold.kube.transport import url_of
 from freehold.metrics import REGISTRY
 from freehold_devstack.controlplane import ControlPlane
+from tests.harness.etcd import Etcd
 from tests.unit.kube.script import until
 from tests.unit.kube.test_reflector import Seen
 
@@ -30,6 +31,8 @@ LEVELS = GroupResource(
     FLOW_CONTROL, "v1", "prioritylevelconfigurations", "PriorityLevelConfiguration", namespaced=False
 )
 FLOWS = GroupResource(FLOW_CONTROL, "v1", "flowschemas", "FlowSchema", namespaced=False)
+UNCACHED = GroupResource("", "v1", "events", "Event")
+"""The type that an API server lists and watches in etcd itself, so that a compaction shows at once."""
 
 
 @pytest.fixture(scope="module")
@@ -126,6 +129,52 @@ async def test_changes_whose_history_the_server_has_forgotten_are_found_by_a_lis
             pass
     things.resume()
     await things.told(*changes)
+
+
+async def record(kube: Kube, namespace: str, names: str) -> None:
+    for name in names:
+        await kube.create(UNCACHED, {"metadata": {"name": name}, "involvedObject": {"namespace": namespace}}, namespace)
+
+
+async def run_until(reflector: Reflector, condition: Callable[[], bool]) -> None:
+    async with asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(reflector.run())
+        await until(condition, DEADLINE)
+        running.cancel()
+
+
+async def test_a_compaction_of_etcd_loses_no_change(kube: Kube, control_plane: ControlPlane, namespace: str) -> None:
+    seen = Seen()
+    reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=seen.change)
+    await record(kube, namespace, "abc")
+    await run_until(reflector, reflector.synced.is_set)
+    seen.changes.clear()
+    changed = await kube.patch(UNCACHED, "a", namespace, {"message": "changed"})
+    await kube.delete(UNCACHED, "b", namespace)
+    await record(kube, namespace, "d")
+    Etcd(control_plane).compact()
+    with pytest.raises(Gone):
+        await anext(kube.watch(UNCACHED, namespace, resource_version=changed.resource_version))
+    await run_until(reflector, lambda: len(seen.changes) >= 3)
+    assert sorted(seen.changes) == ["added d", "deleted b", "modified a"]
+
+
+async def test_a_list_whose_continue_token_expires_begins_anew(
+    kube: Kube, control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def compact_after_first_page(before: Object | None, after: Object | None) -> None:
+        if not seen.changes:
+            control_plane.kubectl("delete", "events", "a", "b", "-n", namespace)
+            Etcd(control_plane).compact()
+        seen.change(before, after)
+
+    monkeypatch.setattr("freehold.kube.reflector._PAGE", 1)
+    seen = Seen()
+    reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=compact_after_first_page)
+    await record(kube, namespace, "abc")
+    await run_until(reflector, reflector.synced.is_set)
+    # The first list would have gone on with b.
+    assert seen.changes == ["added a", "added c", "deleted a"]
 
 
 async def test_a_watch_that_is_ended_for_being_slow_loses_no_change(

@@ -50,6 +50,11 @@ class Etcd:
         """Remove all whose key begins so, whatever finalizers it has."""
         self._call("deleterange", {"key": _encoded(prefix), "range_end": _encoded(f"{prefix}~")})
 
+    def compact(self) -> None:
+        """Forget all history up to now."""
+        now = self._call("range", {"key": _encoded("/")})["header"]["revision"]
+        self._call("compaction", {"revision": now, "physical": True})
+
     def _call(self, method: str, body: Mapping[str, object]) -> Any:
         answer = self._http.request("POST", f"{self._url}/v3/kv/{method}", json=body)
         if answer.status != HTTPStatus.OK:

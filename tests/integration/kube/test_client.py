@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import base64
+import gc
+import warnings
 from contextlib import aclosing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -161,3 +164,18 @@ async def test_the_servers_clock_is_known(kube: Kube) -> None:
 async def test_claims_are_cluster_scoped(kube: Kube) -> None:
     with pytest.raises(errors.NotFound):
         await kube.get(CLAIM.path, "absent")
+
+
+def test_a_watch_that_was_given_up_just_before_the_end_leaves_no_socket_open(control_plane: ControlPlane) -> None:
+    async def give_up() -> None:
+        async with Kube.from_kubeconfig(control_plane.kubeconfig) as kube:
+            events = kube.watch(NAMESPACES, resource_version="0")
+            await anext(events)
+            await events.aclose()
+
+    with warnings.catch_warnings(record=True, action="always", category=ResourceWarning) as unclosed:
+        # It is a race with the server's answer.
+        for _ in range(20):
+            asyncio.run(give_up())
+        gc.collect()
+    assert not unclosed

@@ -301,8 +301,7 @@ async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partiti
 ) -> None:
     monkeypatch.setattr("freehold.kube.reflector.Backoff", lambda **_: Backoff(first=3600, most=3600))
     settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
-    resumed = watched(("ADDED", secret("s", "2")), hold=True)
-    server, failed = Server(secrets=(listed(version="1"), refuse(503, "ServiceUnavailable"), resumed)), asyncio.Event()
+    server, failed = Server(secrets=(listed(version="1"), refuse(503, "ServiceUnavailable"))), asyncio.Event()
 
     async def handle(request: web.Request) -> web.StreamResponse:
         if "leases" in request.path:
@@ -313,6 +312,7 @@ async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partiti
         process = Process(kube, settings, [Watch(SECRETS)])
         running = asyncio.create_task(process.run(Reconciled()))
         await until(lambda: process.reflectors["Secret"].failure is not None)
+        server.types["secrets"] = listed(version="1"), watched(("ADDED", secret("s", "2")), hold=True)
         failed.set()
         await until(lambda: bool(process.reflectors["Secret"].store))
         process.stop()
@@ -323,7 +323,7 @@ async def test_a_live_copy_holds_no_more_than_its_watch_keeps(unused_tcp_port: i
     settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     stored = secret("s", "1")
     stored["metadata"]["labels"] = {"team": "a", "freehold.dev/x": "y"}
-    async with client_of(Server(secrets=(listed(stored, version="1"),)).handle) as kube:
+    async with client_of(Server(secrets=(listed(stored, version="1"), watched(hold=True))).handle) as kube:
         process = Process(kube, settings, [Watch(SECRETS)])
         running = asyncio.create_task(process.run(Reconciled()))
         await until(process.reflectors["Secret"].synced.is_set)

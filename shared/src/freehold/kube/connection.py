@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import socket
 import ssl
+from contextlib import suppress
 from urllib.request import getproxies, proxy_bypass
+from weakref import WeakSet
 
 import aiohttp
 from kubernetes_asyncio.client import Configuration
@@ -21,15 +23,13 @@ probes however busy their processes are, so load ends no watch."""
 def session(configuration: Configuration) -> aiohttp.ClientSession:
     """A session with the configured server and client certificates.
 
-    kubernetes_asyncio's own session looks into the environment and into ~/.netrc at every request, in two threads, which takes
-    longer than the request; and what it finds in ~/.netrc contradicts our bearer token.
+    kubernetes_asyncio's own session looks into the environment and into ~/.netrc at every request, in two threads,
+    which takes longer than the request; and what it finds in ~/.netrc contradicts our bearer token.
 
     Args:
         configuration: loaded.
     """
-    # The default limit would be used up by the watches alone.
-    connector = aiohttp.TCPConnector(limit=0, ssl=_tls(configuration), socket_factory=_probed_socket)
-    return aiohttp.ClientSession(connector=connector, read_bufsize=LONGEST_LINE)
+    return aiohttp.ClientSession(connector=_Connector(_tls(configuration)), read_bufsize=LONGEST_LINE)
 
 
 def proxy(configuration: Configuration) -> str | None:
@@ -42,6 +42,24 @@ def proxy(configuration: Configuration) -> str | None:
     if configuration.proxy or proxy_bypass(server.host or ""):
         return configuration.proxy
     return getproxies().get(server.scheme)
+
+
+class _Connector(aiohttp.TCPConnector):
+    def __init__(self, tls: ssl.SSLContext) -> None:
+        # The default limit would be used up by the watches alone.
+        super().__init__(limit=0, ssl=tls, socket_factory=self._open)
+        self._opened: WeakSet[socket.socket] = WeakSet()
+
+    async def close(self, *, abort_ssl: bool = False) -> None:
+        """Also what aiohttp has let go of: a cancelled watch waits for the server to end TLS, past the loop's end."""
+        await super().close(abort_ssl=abort_ssl)
+        for each in self._opened:
+            with suppress(OSError):
+                each.shutdown(socket.SHUT_RDWR)
+
+    def _open(self, address: aiohttp.AddrInfoType) -> socket.socket:
+        self._opened.add(made := _probed_socket(address))
+        return made
 
 
 def _tls(configuration: Configuration) -> ssl.SSLContext:

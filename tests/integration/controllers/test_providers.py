@@ -147,6 +147,15 @@ def test_a_secret_that_may_not_be_read_names_the_role_binding(newcomer: Tenant) 
     newcomer.ready("providerconfig", "default")
 
 
+def test_no_secret_is_asked_for_but_the_one_that_is_named(newcomer: Tenant) -> None:
+    rights = ("--verb=get,list,watch", "--resource=secrets", "--resource-name=default")
+    newcomer.kubectl("create", "role", "one", *rights)
+    newcomer.kubectl("create", "rolebinding", "one", "--role=one", "--serviceaccount=freehold:freehold-account")
+    newcomer.secret("default", PASSWORD)
+    newcomer.provider("ANNA")
+    newcomer.ready("providerconfig", "default")
+
+
 def test_a_host_that_cannot_be_reached_is_said_to_be(newcomer: Tenant) -> None:
     newcomer.let_secrets_be_read()
     newcomer.secret("default", PASSWORD)

@@ -11,7 +11,7 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack import images
+from freehold_devstack import addons, cnpg_images, images
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY
 from freehold_devstack.progress import console
@@ -37,7 +37,8 @@ def main(
     deleted = min(deleted or resources, resources)
     size = Size(resources - resources % PROJECT, replicas, nodes, minutes, deleted - deleted % PROJECT)
     report = Report(size, seed)
-    built = images.project(REPOSITORY)
+    built = [*images.project(REPOSITORY), *cnpg_images.ensure()]
+    addons.coredns()  # built while the network is still the machine's
     with Cluster(nodes=nodes) as cluster, cluster.joined():
         cluster.add_images(built)
         try:

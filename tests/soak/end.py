@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 
 from freehold.claims import CLAIM, ClaimSpec
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import SNOWFLAKE_GROUP, GroupResource
 from freehold.kube.objects import NAMESPACES as NAMESPACE_PATH
 from freehold.kube.objects import Object
 from freehold.lifecycle.reasons import PASSING
@@ -18,6 +18,7 @@ from tests.soak import rules
 from tests.soak.installation import Installation
 from tests.soak.people import People
 from tests.soak.population import NAMESPACES, PREFIX, Place
+from tests.soak.postgres import Postgres
 from tests.soak.strangers import Strangers
 
 _STANDSTILL_SECONDS = 300.0
@@ -40,6 +41,8 @@ class End:
         people: People,
         strangers: Strangers,
         places: Sequence[Place],
+        *,
+        postgres: Postgres,
         show: Callable[[str], None],
     ) -> None:
         """
@@ -48,6 +51,7 @@ class End:
             people: who delete and mend what is theirs.
             strangers: who have made objects, too.
             places: all there are.
+            postgres: PostgreSQL's part.
             show: is told how far it is.
         """
         self._installation = installation
@@ -55,6 +59,7 @@ class End:
         self._strangers = strangers
         self._places = places
         self._kinds = {place.kind.name: place.kind for place in places}.values()
+        self._postgres = postgres
         self._show = show
 
     async def settle(self) -> list[str]:
@@ -73,6 +78,10 @@ class End:
 
         return await self._in_time("resources", wrong)
 
+    async def settle_postgres(self) -> list[str]:
+        """Wait until all is as declared in PostgreSQL's part."""
+        return await self._in_time("things of PostgreSQL", self._postgres.wrong)
+
     async def follow_advice(self) -> list[str]:
         """Have made again what has vanished, and give up what strangers have taken, until all is as declared."""
         for each in self._places:
@@ -85,13 +94,17 @@ class End:
 
     async def leave(self) -> list[str]:
         """Delete projects, and with the last one the namespaces. What strangers have made inside, they take away, and
-        what lies beside stays."""
+        what lies beside stays. PostgreSQL's databases all go, and after them their servers."""
+        await self._postgres.leave()
         going = self._places[: self._installation.size.deleted]
         for each in going:
             if each.theirs is not None and each.within:
                 await self._strangers.leave(each)
         await self._people.leave(going)
         found = await self.settle() or await self._judge()
+        if not found:
+            await self._postgres.close()
+            found = await self.settle_postgres()
         if len(going) < len(self._places):
             return found
         for namespace in NAMESPACES:
@@ -104,6 +117,7 @@ class End:
             *await self._in_time("objects", self._wrong_objects),
             *await self._in_time("claims", self._wrong_claims),
             *await self._in_time("certificates", self._installation.stale_certificates),
+            *await self.settle_postgres(),
         ]
 
     async def _wrong_objects(self) -> list[str]:
@@ -128,7 +142,7 @@ class End:
 
     async def _wrong_claims(self) -> list[str]:
         claims = [ClaimSpec.model_validate(each.spec) async for each in self._all(CLAIM.path)]
-        return list(rules.wrong_claims(self._places, claims))
+        return list(rules.wrong_claims(self._places, (each for each in claims if each.holder.group == SNOWFLAKE_GROUP)))
 
     async def _held(self) -> list[str]:
         left = {each.name async for each in self._all(NAMESPACE_PATH)}

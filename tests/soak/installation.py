@@ -1,4 +1,4 @@
-"""A whole Freehold in a cluster of its own, installed by helm; Snowflake beside it, and teams."""
+"""A whole Freehold in a cluster of its own, installed by helm; Snowflake and CloudNativePG beside it, and teams."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 
-from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
 from freehold.kube.objects import SECRETS
 from freehold.kube.reflector import Reflector
@@ -25,8 +24,9 @@ from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import Tenant
 from tests.soak.population import NAMESPACES
 from tests.soak.processes import Processes
+from tests.soak.servers import OPERATOR, PODS, install_cloudnativepg
 
-DOMAINS = ("account", "schema")
+DOMAINS = ("account", "schema", "postgres")
 COMPONENTS = ("webhook", *DOMAINS)
 
 CERTIFICATE = "freehold-webhook"
@@ -45,7 +45,6 @@ _STATEMENT_SECONDS = 10
 
 _RESYNCS_A_SECOND = 35
 _ADMISSION_PORT = 9443
-_PODS = GroupResource("", "v1", "pods", "Pod")
 
 
 @dataclass(frozen=True)
@@ -128,7 +127,7 @@ async def installed(cluster: Cluster, size: Size) -> AsyncIterator[Installation]
         stack.callback(endpoint.stop)
         kube = await stack.enter_async_context(Kube.from_kubeconfig(cluster.kubeconfig))
         processes = Processes(cluster.state.directory)
-        pods = Reflector(kube, _PODS, namespace=NAMESPACE, on_change=processes.see)
+        pods = Reflector(kube, PODS, namespace=NAMESPACE, on_change=processes.see)
         stack.callback(asyncio.create_task(pods.run()).cancel)
         leases = await stack.enter_async_context(recorded(kube, NAMESPACE))
         await asyncio.to_thread(_install, cluster, endpoint, size)
@@ -138,11 +137,15 @@ async def installed(cluster: Cluster, size: Size) -> AsyncIterator[Installation]
 def _install(cluster: Cluster, endpoint: Endpoint, size: Size) -> None:
     for index in range(1, size.nodes + 1):
         cluster.kubectl("label", f"node/node{index}", f"topology.kubernetes.io/zone=zone{index}")
-    options = [f"--statement-timeout={_STATEMENT_SECONDS}", f"--resync-interval={size.resync}"]
+    install_cloudnativepg(cluster)
+    resync = f"--resync-interval={size.resync}"
+    snowflake = {"replicas": size.replicas, "extraArgs": [resync, f"--statement-timeout={_STATEMENT_SECONDS}"]}
     values = {
         "image": {"registry": "registry.example"},
         "allowedHosts": [endpoint.host],
-        **{each: {"replicas": size.replicas, "extraArgs": options} for each in DOMAINS},
+        "account": snowflake,
+        "schema": snowflake,
+        "postgres": {"enabled": True, "replicas": size.replicas, "extraArgs": [resync]},
     }
     file = cluster.state.directory / "logs/values.json"
     file.write_text(json.dumps(values))
@@ -151,4 +154,5 @@ def _install(cluster: Cluster, endpoint: Endpoint, size: Size) -> None:
     for number, namespace in enumerate(NAMESPACES):
         cluster.kubectl("create", "namespace", namespace)
         Tenant(cluster, endpoint, namespace).provide(_USERS[number % len(_USERS)], PASSWORD)
+    cluster.kubectl("rollout", "status", *OPERATOR, TIMEOUT)
     cluster.kubectl("wait", "providerconfigs", "--all", "--all-namespaces", "--for=condition=Ready", TIMEOUT)

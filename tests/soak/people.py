@@ -92,7 +92,7 @@ class People:
         heir = f"{place.name.partition('--')[0]}--{self._random.randrange(10**6)}"
         annotation = {"metadata": {"annotations": {"freehold.dev/hand-over-to": f"{place.namespace}/{heir}"}}}
         former, path = place.name, place.kind.resource.path
-        await _insist(lambda: self._kube.patch(path, former, place.namespace, annotation))
+        await insist(lambda: self._kube.patch(path, former, place.namespace, annotation))
         if await self._allowed("hand over", place, lambda: self._apply(place, place.namespace, heir)):
             place.name = heir
             await self._delete(place, place.namespace, former)
@@ -105,7 +105,7 @@ class People:
         namespace = self._random.choice([each for each in NAMESPACES if each != place.namespace])
         thief = f"thief-{self._random.randrange(10**6)}"
         try:
-            await _insist(lambda: self._apply(place, namespace, thief, **place.parents_from_elsewhere))
+            await insist(lambda: self._apply(place, namespace, thief, **place.parents_from_elsewhere))
         except ApiError:
             return True
         self.doubted += 1
@@ -116,11 +116,11 @@ class People:
         """Ask for another try of what waits for somebody."""
         body = {"metadata": {"annotations": {"freehold.dev/reconcile-now": str(self._random.randrange(10**6))}}}
         with suppress(NotFound):
-            await _insist(lambda: self._kube.patch(place.kind.resource.path, place.name, place.namespace, body))
+            await insist(lambda: self._kube.patch(place.kind.resource.path, place.name, place.namespace, body))
 
     async def get(self, place: Place) -> Object | None:
         try:
-            return await _insist(lambda: self._kube.get(place.kind.resource.path, place.name, place.namespace))
+            return await insist(lambda: self._kube.get(place.kind.resource.path, place.name, place.namespace))
         except NotFound:
             return None
 
@@ -134,7 +134,7 @@ class People:
 
     async def _allowed(self, deed: str, place: Place, ask: Callable[[], Awaitable[object]]) -> bool:
         try:
-            await _insist(ask)
+            await insist(ask)
         except ApiError as refusal:
             self.wronged.append(f"{deed} {place} was refused: {refusal}")
             return False
@@ -149,7 +149,7 @@ class People:
 
     async def _delete(self, place: Place, namespace: str, name: str) -> None:
         with suppress(NotFound):
-            await _insist(lambda: self._kube.delete(place.kind.resource.path, name, namespace))
+            await insist(lambda: self._kube.delete(place.kind.resource.path, name, namespace))
 
 
 def told(resource: Object) -> tuple[str, str]:
@@ -170,7 +170,8 @@ async def _side_by_side(act: Callable[[Place], Awaitable[bool]], places: Sequenc
     await asyncio.gather(*(person() for _ in range(_AT_ONCE)))
 
 
-async def _insist(ask: Callable[[], Awaitable[T]]) -> T:
+async def insist(ask: Callable[[], Awaitable[T]]) -> T:
+    """Ask until the API server answers."""
     while True:
         try:
             return await ask()

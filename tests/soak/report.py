@@ -19,13 +19,21 @@ from freehold_devstack.progress import QUIET_SECONDS, console
 from freehold_devstack.snowflake.journal import Entry, entry_facts
 from tests.harness.chart import NAMESPACE
 from tests.soak.installation import Size
+from tests.soak.postgres import APPLICATIONS, SERVERS
 from tests.soak.processes import Life
+from tests.soak.servers import HOME
 
 _TOLD = 20
 """Violations of a stage that are shown one by one."""
 
 _KEPT = {
-    "resources.json": ("get", "snowflake,claims", "--all-namespaces", "--output=json"),
+    "resources.json": ("get", "snowflake,postgres,claims", "--all-namespaces", "--output=json"),
+    "servers.yaml": (
+        "get",
+        "pods,clusters.postgresql.cnpg.io,databases.postgresql.cnpg.io,events",
+        f"--namespace={HOME}",
+        "--output=yaml",
+    ),
     "release.yaml": ("get", "pods,leases", f"--namespace={NAMESPACE}", "--output=yaml"),
     "events.txt": ("events", f"--namespace={NAMESPACE}"),
 }
@@ -106,6 +114,8 @@ class Report:
         """All in short, for JSON."""
         return {
             **asdict(self._size),
+            "postgresClusters": len(SERVERS),
+            "postgresDatabases": APPLICATIONS,
             "seed": self.seed,
             **{group: counts.total() for group, counts in self.counts.items()},
             "statements": sum(each.kind == "statement" for each in self.journal),

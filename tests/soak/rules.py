@@ -13,6 +13,7 @@ from freehold_devstack.snowflake.journal import OK, Entry
 from tests.chaos.account import STRANGERS, Parts, Row
 from tests.soak.people import told
 from tests.soak.population import Place
+from tests.soak.servers import Catalogue, Server
 
 Objects = Mapping[tuple[str, Parts], Row]
 """Objects in Snowflake, by kind and name."""
@@ -117,6 +118,18 @@ def uncalled_for(places: Sequence[Place], sent: Iterable[Entry]) -> Iterator[str
         for verb, most in (("CREATE", place.made + place.lost), ("DROP", place.removed)):
             if done[place, verb] > most:
                 yield f"{verb} of {place} succeeded {done[place, verb]} times, where {most} were called for"
+
+
+def wrong_catalogue(server: Server, ours: set[str], found: Catalogue) -> Iterator[str]:
+    """Databases and roles of PostgreSQL that aren't the declared ones, made once, or as strangers have made them."""
+    for name, made in server.theirs.items():
+        if found.get(name) != made:
+            yield f"a stranger's {name} was touched: {made} has become {found.get(name)}"
+    yield from (f"{name} isn't there" for name in ours - found.keys())
+    yield from (f"{name} is left" for name in found.keys() - ours - server.theirs.keys())
+    for name, oids in server.oids.items():
+        if name not in server.theirs and len(oids) > server.asked[name]:
+            yield f"{name} was created {len(oids)} times, where {server.asked[name]} were called for"
 
 
 def _name(key: tuple[str, Parts]) -> str:

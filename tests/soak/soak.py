@@ -15,10 +15,14 @@ from tests.soak.faults import Faults
 from tests.soak.installation import Installation
 from tests.soak.people import People
 from tests.soak.population import population
+from tests.soak.postgres import Postgres
 from tests.soak.report import Report
 from tests.soak.strangers import Strangers
 
 _DEEDS_A_SECOND, _FAULTS_A_SECOND, _SAMPLES_A_SECOND = 4.0, 0.5, 0.2
+
+_POSTGRES_DEEDS = 120
+"""Tried in a soak, however long: each costs real servers and their operator seconds of processor time."""
 
 _LOOKALIKES = 10
 """Places beside which there are objects that may be taken for theirs."""
@@ -41,9 +45,11 @@ class Soak:
         self._deeds = Deeds([*people.deeds, *strangers.deeds], places, self._random("deeds"))
         self._faults = Faults(installation.endpoint, self._random("faults"))
         self._disruptions = Disruptions(installation, self._faults, self._random("disruptions"), report.say)
-        self._end = End(installation, people, strangers, places, report.show)
+        self._postgres = Postgres(installation.kube, self._random("postgres"))
+        self._end = End(installation, people, strangers, places, postgres=self._postgres, show=report.show)
         report.counts = {
             "deeds": self._deeds.counts,
+            "postgresDeeds": self._postgres.counts,
             "faults": self._faults.counts,
             "disruptions": self._disruptions.counts,
         }
@@ -53,7 +59,8 @@ class Soak:
         """Run it as far as it comes; what must never happen is judged also where it is interrupted."""
         try:
             if (
-                await self._stage("living", self._live)
+                await self._stage("starting PostgreSQL", self._start_postgres)
+                and await self._stage("living", self._live)
                 and await self._stage("settling", self._end.settle)
                 and await self._stage("following the advice of conditions", self._end.follow_advice)
             ):
@@ -72,10 +79,18 @@ class Soak:
             self._report.blame(found)
         return not found
 
+    async def _start_postgres(self) -> list[str]:
+        await self._postgres.open()
+        if not (found := await self._end.settle_postgres()):
+            await self._postgres.begin()
+        return found
+
     async def _live(self) -> list[str]:
-        """Disruptions from the first resource on; people, strangers and faults once all are ready."""
+        """Disruptions and deeds in PostgreSQL from the first resource on; other deeds and faults once all are ready."""
+        seconds = self._installation.size.minutes * 60
         async with asyncio.TaskGroup() as group:
-            disrupting = group.create_task(self._disruptions.run(self._installation.size.minutes * 60))
+            disrupting = group.create_task(self._disruptions.run(seconds))
+            group.create_task(self._throughout(disrupting, _POSTGRES_DEEDS / seconds, self._postgres.deed))
             with self._report.stage("declaring"):
                 found = await self._declare()
             if found:
@@ -113,6 +128,7 @@ class Soak:
             *(f"statement #{number}, {why}" for number, why in misplaced.items()),
             *self._installation.processes.wrong(),
             *self._people.wronged,
+            *self._postgres.wronged,
             *rules.uncalled_for(self._places, sent),
         ]
 

@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import count
 
 from freehold.claims import CLAIM
-from freehold.kube.objects import CONFIG_MAPS, SECRETS
+from freehold.kube.objects import CONFIG_MAPS, EVENTS, LEASES, SECRETS, Key
+from freehold.placement import PARTITIONS, Assignment
 from freehold.postgres import cluster
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.objects import CNPG_CLUSTERS
+from freehold_controllers.runtime.dispatch import by_key
+from freehold_devstack.processes import until
+from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
-from tests.integration.postgres.clusters.team import Team
+from tests.integration.postgres.clusters.team import DEADLINE, Team
 
 
 def test_a_cluster_is_finished_by_the_next_controller_and_proven_to_be_its_own(
@@ -33,6 +38,43 @@ def test_a_cluster_is_finished_by_the_next_controller_and_proven_to_be_its_own(
     team.gone(CLUSTERS, "orders")
     team.gone(CNPG_CLUSTERS, "orders")
     team.gone(CLAIM.path, claim)
+
+
+def test_two_members_divide_the_clusters_and_one_carries_on_with_what_the_other_has_made(
+    team: Team, controller: Controller
+) -> None:
+    def seconds_share() -> set[int]:
+        seats = Assignment.of(replace(team, namespace=NAMESPACE).there(LEASES, "freehold-postgres")).seats
+        return {partition for partition, seat in seats.items() if seat.member.startswith("second_")}
+
+    def creators(name: str) -> list[str]:
+        events = (each.raw for each in team.all(EVENTS) if each.raw["reason"] == "ClusterCreationStarted")
+        return [each["reportingInstance"] for each in events if each["regarding"]["name"] == name]
+
+    def made(name: str) -> tuple[str, object]:
+        return team.there(CNPG_CLUSTERS, name).uid, team.there(SECRETS, f"{name}-secret").raw["data"]
+
+    second = controller.again("--identity=second")
+    second.start()
+    try:
+        until(lambda: len(seconds_share()) == PARTITIONS // 2, DEADLINE, "the second member to have its half")
+        share, names = seconds_share(), (f"orders{number}" for number in count())
+        moves = next(name for name in names if by_key(Key(CLUSTERS.kind, team.namespace, name)) in share)
+        stays = next(name for name in names if by_key(Key(CLUSTERS.kind, team.namespace, name)) not in share)
+        team.provide()
+        for name in (moves, stays):
+            team.declare(name)
+        until(lambda: bool(creators(moves) and creators(stays)), DEADLINE, "both clusters to be made")
+        before = made(moves), made(stays)
+    finally:
+        second.kill()
+    for name in (moves, stays):
+        team.declare(name, instances=2)
+        team.there(CNPG_CLUSTERS, name, lambda each: each.spec["instances"] == 2)
+    assert (made(moves), made(stays)) == before
+    assert creators(moves) == ["second"]
+    (first,) = creators(stays)
+    assert first != "second"
 
 
 def test_a_controller_of_some_namespaces_works_in_those_alone(team: Team, controller: Controller) -> None:

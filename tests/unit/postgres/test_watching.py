@@ -2,14 +2,19 @@
 
 import asyncio
 import ssl
+import threading
 from typing import Any
 
 import kopf
 import pytest
+from kopf._cogs.structs.references import Insights
 
+from freehold.postgres.objects import CNPG_CLUSTERS
+from freehold_controllers.postgres import watching as module
 from freehold_controllers.postgres.routing import Router
 from freehold_controllers.postgres.watching import Watching, _login
 from freehold_controllers.reconciler.following import Following
+from tests.chaos.waiting import until
 
 
 async def test_a_kopf_that_has_died_is_started_anew_and_shows_in_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -28,6 +33,42 @@ async def test_a_kopf_that_has_died_is_started_anew_and_shows_in_readiness(monke
             await starts.acquire()
         running.cancel()
     assert watching.unready()
+
+
+@pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
+async def test_liveness_fails_for_as_long_as_no_kopf_keeps_running(
+    monkeypatch: pytest.MonkeyPatch, stuck: bool
+) -> None:
+    mended = threading.Event()
+
+    async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
+        if not mended.wait(None if stuck else 0):
+            raise RuntimeError("a watch has failed")
+        await asyncio.to_thread(stop_flag.wait)
+
+    monkeypatch.setattr(kopf, "operator", operator)
+    monkeypatch.setattr(module, "_LASTED", 0.05)
+    monkeypatch.setattr(module, "_DEAD", 0.2)
+    watching = Watching(Router(Following()), ())
+    assert watching.hanging() is None
+    async with asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(watching.run(lambda _: None))
+        await until(watching.hanging, "liveness to fail")
+        mended.set()
+        await until(lambda: not watching.hanging(), "liveness to hold again")
+        running.cancel()
+
+
+async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(module, "_FINDING", 0)
+    watching, insights = Watching(Router(Following()), ()), Insights()
+    watching.defined(CNPG_CLUSTERS, served=True)
+    overlooking = asyncio.create_task(watching._overlooking(insights))
+    for _ in range(10):
+        await asyncio.sleep(0)
+    assert not overlooking.done()
+    insights.ready_resources.set()
+    await asyncio.wait_for(overlooking, 30)
 
 
 def test_the_api_server_is_verified_without_asking_for_extensions_in_its_ca(monkeypatch: pytest.MonkeyPatch) -> None:

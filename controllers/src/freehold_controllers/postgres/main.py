@@ -68,7 +68,15 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
         watching = Watching(router, settings.works_in)
         definitions = [_definition(each, following, watching) for each in INSTALLED_BY_OTHERS]
         keys = Keys(unwatched=router.keys, forget=following.forget)
-        process = Process(kube, settings, definitions, keys=keys, unready=watching.unready, lost=reset_unacknowledged)
+        process = Process(
+            kube,
+            settings,
+            definitions,
+            keys=keys,
+            unready=watching.unready,
+            dead=watching.hanging,
+            lost=reset_unacknowledged,
+        )
         services = Services(
             kube=kube,
             manager=settings.name,

@@ -26,6 +26,7 @@ from prometheus_client import Counter
 
 from freehold.kinds.resource import GroupResource
 from freehold.kube.backoff import Backoff
+from freehold.kube.client import PAGE
 from freehold.kube.objects import Object
 from freehold.metrics import REGISTRY
 from freehold_controllers.postgres.routing import SELECTORS, WATCHED, Router
@@ -41,6 +42,9 @@ _FINDING = 3.0
 
 _LASTED = 60.0
 """Seconds after which an end of kopf's counts as the first one."""
+
+_DEAD = 600.0
+"""Seconds without a kopf that lasts and whose loop turns, after which only a new process may help."""
 
 _log = logging.getLogger(__name__)
 
@@ -66,6 +70,13 @@ class Watching:
         self._defined: set[GroupResource] = set()
         self._changed = asyncio.Event()
         self._doubted_until = 0.0
+        self._lived: float | None = None
+
+    def hanging(self) -> str | None:
+        """Why the process had better be replaced: kopf ends again and again, or its thread is stuck; None otherwise.
+        An API server that is away is no reason: kopf waits for it."""
+        dead = self._lived is not None and time.monotonic() - self._lived > _DEAD
+        return f"kopf hasn't kept running for {_DEAD:.0f} s" if dead else None
 
     def unready(self) -> str | None:
         """Why changes may go unheard, from a death of kopf's until the next one has lasted; None otherwise."""
@@ -92,7 +103,7 @@ class Watching:
             with suppress(RuntimeError):
                 loop.call_soon_threadsafe(told, path, found, gone)
 
-        failures = 0
+        failures, self._lived = 0, time.monotonic()
         while True:
             began = loop.time()
             await self._until_it_ends(loop, deliver)
@@ -104,9 +115,18 @@ class Watching:
         """Run kopf until it ends, or has overlooked a type."""
         stop, ended, insights = threading.Event(), asyncio.Event(), Insights()
 
+        def beat() -> None:
+            if not stop.is_set():
+                self._lived = time.monotonic()
+                asyncio.get_running_loop().call_later(_LASTED, beat)
+
+        async def operate() -> None:
+            asyncio.get_running_loop().call_later(_LASTED, beat)
+            await _operate(deliver, self._namespaces, stop, insights)
+
         def run() -> None:
             try:
-                asyncio.run(_operate(deliver, self._namespaces, stop, insights))
+                asyncio.run(operate())
             except Exception:
                 self._doubted_until = time.monotonic() + _LASTED
                 _log.exception("kopf has ended; it is started anew")
@@ -130,6 +150,10 @@ class Watching:
             await self._changed.wait()
             self._changed.clear()
             await asyncio.sleep(_FINDING)
+            if not insights.ready_resources.is_set():
+                # Its first search takes longer on a busy machine, and so would that of the next one.
+                self._changed.set()
+                continue
             watched = {(each.group, each.plural) for each in tuple(insights.watched_resources)}
             if missing := sorted(each.definition for each in self._defined if (each.group, each.plural) not in watched):
                 _log.info("kopf has overlooked %s; it is started anew", ", ".join(missing))
@@ -197,6 +221,7 @@ def _settings() -> kopf.OperatorSettings:
     settings.networking.error_backoffs = itertools.repeat(_REFUSED_AGAIN)
     # Workers of objects that are idle; kopf waits for them when it ends.
     settings.queueing.idle_timeout = 0.1
+    settings.watching.chunk_size = PAGE
     for path, selector in SELECTORS.items():
         settings.watching.label_selectors[path.group, path.version, path.plural] = selector
     return settings

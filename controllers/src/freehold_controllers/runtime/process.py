@@ -60,6 +60,7 @@ class Process:
         tells: Annotations = lambda _: {},
         lost: Callable[[], None] = lambda: None,
         unready: Callable[[], str | None] = lambda: None,
+        dead: Callable[[], str | None] = lambda: None,
     ) -> None:
         """
         Args:
@@ -70,12 +71,14 @@ class Process:
             tells: what the Lease of this process tells others.
             lost: as `Member` has it.
             unready: why a part that the process doesn't run itself isn't ready; None when it is.
+            dead: why such a part is beyond recovery, which fails the liveness probe; None when it isn't.
         """
         self._rivals = Rivals(kube, settings.namespace, settings.name, settings.works_in, found=self._tell_of_rival)
         self.member = Member(kube, settings, self._rivals, tells=tells, lost=lost)
         self.recorder = Recorder(kube, settings.name, settings.instance)
         self._kube = kube
         self._part_unready = unready
+        self._part_dead = dead
         self._settings = settings
         self._stop = asyncio.Event()
         self._queue = Queue(Backoff(first=1.0, most=900.0), Lines(settings.workers), group=self._group)
@@ -241,7 +244,7 @@ class Process:
         )
 
     def _hanging(self) -> str | None:
-        return hanging(self._running) or self._queue.stalled()
+        return hanging(self._running) or self._queue.stalled() or self._part_dead()
 
     def _tell_of_rival(self, why: str) -> None:
         place = {"name": self._settings.name, "namespace": self._settings.namespace}

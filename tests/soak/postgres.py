@@ -16,7 +16,7 @@ from freehold.claims import CLAIM, ClaimSpec
 from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
 from freehold.kube.errors import ApiError, NotFound
-from freehold.kube.objects import CONFIG_MAPS, NAMESPACES, SECRETS, Object
+from freehold.kube.objects import CONFIG_MAPS, NAMESPACES, SECRETS
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS
 from tests.soak import rules
@@ -174,7 +174,7 @@ class Postgres:
 
     async def _wrong_applications(self) -> AsyncIterator[str]:
         places = product((SECRETS, CONFIG_MAPS), (HOME, _GUESTS))
-        made = {each.name for path, namespace in places async for each in self._all(path, namespace)}
+        made = {each.name for path, namespace in places for each in await self._kube.list_all(path, namespace)}
         for each in self._applications:
             its = {name for name in made if each.name in name.split("-")}
             if each.entry is None and its:
@@ -193,7 +193,7 @@ class Postgres:
         left = {(each.name, name) for each in self._applications for name in each.objects}
         left |= {(each.name, each.name) for each in self._servers}
         waiting = {each.name for each in self._applications if each.squatted and each.entry}
-        async for each in self._all(CLAIM.path):
+        for each in await self._kube.list_all(CLAIM.path):
             if each.spec["holder"]["group"] == CLUSTERS.group:
                 claim = ClaimSpec.model_validate(each.spec)
                 mine = (claim.holder.name, claim.identity.identity.parts[-1])
@@ -248,6 +248,3 @@ class Postgres:
     async def _delete(self, path: GroupResource, name: str, namespace: str) -> None:
         with suppress(NotFound):
             await insist(lambda: self._kube.delete(path, name, namespace))
-
-    def _all(self, path: GroupResource, namespace: str | None = None) -> AsyncIterator[Object]:
-        return (each async for page in self._kube.list(path, namespace) for each in page.objects)

@@ -53,6 +53,8 @@ spec:
     - name: AGE
       jsonPath: .metadata.creationTimestamp
       type: date
+    selectableFields:
+    - jsonPath: .spec.class
     subresources:
       status: {}
     schema:

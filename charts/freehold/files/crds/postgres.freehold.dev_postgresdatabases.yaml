@@ -44,6 +44,9 @@ spec:
     - name: AGE
       jsonPath: .metadata.creationTimestamp
       type: date
+    selectableFields:
+    - jsonPath: .spec.clusterRef.name
+    - jsonPath: .spec.clusterRef.namespace
     subresources:
       status: {}
     schema:

@@ -7,8 +7,9 @@ from pydantic import ValidationError
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.postgres.clusterclass import CLUSTER_CLASS, PostgresClusterClassSpec, PostgresClusterClassStatus
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
+from freehold.postgres.common import CLUSTER_CLASSES
 from freehold.resolve import describe
+from freehold_controllers.postgres.dependents import clusters_of
 from freehold_controllers.postgres.report import READY, Report, Verdict
 from freehold_controllers.postgres.services import Services
 from freehold_controllers.reconciler import finalizer
@@ -46,7 +47,7 @@ class Classes:
             # Before its users are counted: one that comes later finds it held.
             services.require_active()
             found = await finalizer.add(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
-        users = await self._users(found.name)
+        users = sorted(f"{each.namespace}/{each.name}" for each in await clusters_of(services.kube, found.name))
         if found.deleting and not users:
             services.require_active()
             await finalizer.remove(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
@@ -64,10 +65,6 @@ class Classes:
             report.say(READY, Verdict(holds=False, reason="InUse", message=message))
         await report.write()
         return Done()
-
-    async def _users(self, name: str) -> list[str]:
-        clusters = await self._services.kube.list_all(CLUSTERS)
-        return sorted(f"{each.namespace}/{each.name}" for each in clusters if each.spec.get("class") == name)
 
 
 def _verdict(found: Object) -> Verdict:

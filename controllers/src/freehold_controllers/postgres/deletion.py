@@ -14,8 +14,8 @@ from freehold.resolve import account_by
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.adapter import Provisioner
 from freehold_controllers.postgres.cluster_pass import Pass
+from freehold_controllers.postgres.dependents import databases_on
 from freehold_controllers.postgres.objects import Undone, refusals
-from freehold_controllers.postgres.routing import key_of
 from freehold_controllers.reconciler import finalizer
 
 _NAMED = 5
@@ -70,8 +70,8 @@ async def _require_unused(run: Pass) -> None:
     Raises:
         Undone: some are.
     """
-    databases = await run.services.kube.list_all(DATABASES)
-    users = [f"{each.namespace}/{each.name}" for each in databases if await _uses(each, run)]
+    found = await databases_on(run.services.kube, run.key)
+    users = [f"{each.namespace}/{each.name}" for each in found if await _uses(each, run)]
     if users:
         named = ", ".join(sorted(users)[:_NAMED])
         raise Undone("DatabasesRemain", f"{len(users)} PostgresDatabases are still on it, and go first: {named}")
@@ -79,8 +79,6 @@ async def _require_unused(run: Pass) -> None:
 
 async def _uses(databases: Object, run: Pass) -> bool:
     """One that was never let in holds nothing: anybody, anywhere, can name a cluster and write our finalizer."""
-    if key_of(DATABASES, databases) != run.key:
-        return False
     if databases.namespace == run.found.namespace:
         return True
     if finalizer.FINALIZER not in databases.finalizers:

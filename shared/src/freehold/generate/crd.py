@@ -47,6 +47,8 @@ def definition(resource: Resource) -> dict[str, Any]:
             for c in resource.columns
         ],
     }
+    if resource.selectable:
+        version["selectableFields"] = [{"jsonPath": each} for each in resource.selectable]
     if resource.status is not None:
         top["status"] = {**schema(resource.status), "default": {"observedGeneration": UNOBSERVED}}
         version["subresources"] = {"status": {}}

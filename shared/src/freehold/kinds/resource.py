@@ -154,6 +154,7 @@ class Resource:
         rules: CEL rules of the spec beside those that follow from its fields.
         name_rules: CEL rules of `self.metadata.name`.
         categories: of `kubectl get`.
+        selectable: JSON paths of the fields that a field selector may name, from Kubernetes 1.31 on.
     """
 
     path: GroupResource
@@ -164,6 +165,7 @@ class Resource:
     rules: tuple[Rule, ...] = ()
     name_rules: tuple[Rule, ...] = ()
     categories: tuple[str, ...] = ("freehold",)
+    selectable: tuple[str, ...] = ()
 
     @property
     def kind(self) -> str:

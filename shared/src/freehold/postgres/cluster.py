@@ -180,6 +180,7 @@ CLUSTER = Utility(
         ),
         name_rules=NAME_RULES,
         categories=CATEGORIES,
+        selectable=(".spec.class",),
     ),
     domain=Domain.POSTGRES,
     identities=_identities,

@@ -269,6 +269,7 @@ DATABASE = Utility(
         ),
         name_rules=NAME_RULES,
         categories=CATEGORIES,
+        selectable=(".spec.clusterRef.name", ".spec.clusterRef.namespace"),
     ),
     domain=Domain.POSTGRES,
     account=AccountReference(CLUSTERS, cluster_of),

@@ -13,7 +13,7 @@ from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
 from freehold.kube.errors import NotFound, NotServed
 from freehold.kube.objects import DEFINITIONS, Object
-from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
+from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS, OBJECT_STORES
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
@@ -153,8 +153,8 @@ class Team:
         return str(condition(found, type_)["message"])
 
     def leave(self) -> None:
-        """Delete the clusters: the operator looks every second at one whose pods never start."""
-        for path in (CLUSTERS, CNPG_CLUSTERS):
+        """Delete databases and clusters: the operator looks every second at a cluster whose pods never start."""
+        for path in (DATABASES, CLUSTERS, CNPG_CLUSTERS):
             for each in self.all(path):
                 with suppress(NotFound):
                     self.runner.run(self.kube.delete(path, each.name, self.namespace))

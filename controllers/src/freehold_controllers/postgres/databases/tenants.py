@@ -26,9 +26,9 @@ from freehold_controllers.postgres.databases import conditions, making, removing
 from freehold_controllers.postgres.databases.conditions import CLAIMED, REMOVED
 from freehold_controllers.postgres.databases.host import Host, Server
 from freehold_controllers.postgres.databases.tenant import Database, Tenant
+from freehold_controllers.postgres.dependents import databases_on
 from freehold_controllers.postgres.objects import Objects, Undone
 from freehold_controllers.postgres.report import PAUSED
-from freehold_controllers.postgres.routing import key_of
 from freehold_controllers.postgres.services import Services
 from freehold_controllers.reconciler import finalizer
 from freehold_controllers.runtime.work import Done, Result
@@ -52,8 +52,7 @@ async def serve(services: Services, objects: Objects, key: Key, result: Result) 
     Raises:
         ApiError: the API server doesn't let us.
     """
-    listed = await services.kube.list_all(DATABASES)
-    found = [each for each in listed if key_of(DATABASES, each) == key]
+    found = await databases_on(services.kube, key)
     found = [each for each in found if not services.works_in or each.namespace in services.works_in]
     cluster = await objects.get(CLUSTERS, key.name, key.namespace)
     if not found and not (cluster and cluster.status.get("managedRolesStatus")):

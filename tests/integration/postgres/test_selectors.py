@@ -1,4 +1,4 @@
-"""Of Secrets and ConfigMaps, of which others have many, the API server sends kopf only those with our labels."""
+"""What kopf hears of Secrets and ConfigMaps: only those with our labels, and also that one was deleted unseen."""
 
 from __future__ import annotations
 
@@ -14,13 +14,35 @@ from freehold_devstack.processes import until
 
 LISTENER = """
 import asyncio, sys
-from types import SimpleNamespace
-from freehold_controllers.postgres.watching import Watching
+from freehold.kube.objects import SECRETS, Object
+from freehold_controllers.postgres import routing, watching
+from freehold_controllers.reconciler.following import Following
 
-router = SimpleNamespace(wakes=lambda path, found, gone: print(path.kind, found.name, flush=True))
-asyncio.run(Watching(router, sys.argv[1:]).run(lambda _: None))
+class Router(routing.Router):
+    def wakes(self, path, found, *, gone):
+        print(*["gone"] * gone, path.kind, found.name, flush=True)
+        return super().wakes(path, found, gone=gone)
+
+namespace, *known = sys.argv[1:]
+router, watching.PAGE = Router(Following()), 1
+for name in known:
+    secret = Object({"kind": "Secret", "metadata": {"namespace": namespace, "name": name}})
+    list(routing.Router.wakes(router, SECRETS, secret, gone=False))
+asyncio.run(watching.Watching(router, [namespace]).run(list))
 """
 """Prints what it hears of. In a process of its own, since kopf's thread outlasts a test."""
+
+
+def heard_until(expected: set[str], control_plane: ControlPlane, folder: Path, namespace: str, *known: str) -> set[str]:
+    """What a new kopf tells a process that has heard of some Secrets from an earlier one."""
+    heard, environment = folder / "heard", {**os.environ, "KUBECONFIG": str(control_plane.kubeconfig)}
+    command = sys.executable, "-c", LISTENER, namespace, *known
+    with heard.open("w") as output, subprocess.Popen(command, stdout=output, env=environment) as listener:
+        try:
+            until(lambda: expected <= set(heard.read_text().splitlines()), 120, f"{expected}", heard.read_text)
+        finally:
+            listener.kill()
+    return set(heard.read_text().splitlines())
 
 
 def test_secrets_and_config_maps_of_others_are_not_watched(
@@ -31,14 +53,15 @@ def test_secrets_and_config_maps_of_others_are_not_watched(
         for name in "foreign", "ours":
             control_plane.kubectl("create", *command, name, "-n", namespace)
         control_plane.kubectl("label", path.plural, "ours", *SELECTORS[path].split(","), "-n", namespace)
-    heard, environment = tmp_path / "heard", {**os.environ, "KUBECONFIG": str(control_plane.kubeconfig)}
-    with (
-        heard.open("w") as output,
-        subprocess.Popen((sys.executable, "-c", LISTENER, namespace), stdout=output, env=environment) as listener,
-    ):
-        try:
-            ours = {"Secret ours", "ConfigMap ours"}
-            until(lambda: ours <= set(heard.read_text().splitlines()), 120, "ours to be heard of", heard.read_text)
-        finally:
-            listener.kill()
-    assert not {"Secret foreign", "ConfigMap foreign"} & set(heard.read_text().splitlines())
+    heard = heard_until({"Secret ours", "ConfigMap ours"}, control_plane, tmp_path, namespace)
+    assert not {"Secret foreign", "ConfigMap foreign"} & heard
+
+
+def test_what_no_page_of_a_new_list_has_is_told_as_gone(
+    control_plane: ControlPlane, namespace: str, tmp_path: Path
+) -> None:
+    for name in "ac":
+        control_plane.kubectl("create", "secret", "generic", name, "-n", namespace)
+    control_plane.kubectl("label", "secrets", "a", "c", SELECTORS[SECRETS], "-n", namespace)
+    heard = heard_until({"Secret a", "gone Secret b", "Secret c"}, control_plane, tmp_path, namespace, *"abc")
+    assert {each for each in heard if each.startswith("gone Secret")} == {"gone Secret b"}

@@ -80,3 +80,25 @@ def test_a_status_wakes_nobody_and_a_wish_does_at_once() -> None:
     assert ORDERS in woken(router, CLUSTERS, seen(CLUSTERS, "orders", asked, spec=cluster))
     changed = {"generation": 2, **asked}
     assert ORDERS in woken(router, CLUSTERS, seen(CLUSTERS, "orders", changed, spec=cluster))
+
+
+@pytest.mark.parametrize(
+    ("path", "found", "keys"),
+    [
+        (CLUSTERS, seen(CLUSTERS, "orders", spec={"class": "standard"}), {ORDERS, STANDARD}),
+        (DATABASES, seen(DATABASES, "app", spec={"clusterRef": {"name": "orders"}}), {ORDERS}),
+        (SECRETS, seen(SECRETS, "orders-secret", {"ownerReferences": [OWNER.reference]}), {ORDERS}),
+    ],
+)
+def test_what_a_list_of_its_type_and_namespace_lacks_is_gone(
+    path: GroupResource, found: Object, keys: set[Key]
+) -> None:
+    router = Router(Following())
+    woken(router, path, found)
+    assert not [
+        *router.listed(path, None, {found.key}),
+        *router.listed(path, "other", ()),
+        *router.listed(POOLERS, None, ()),
+    ]
+    assert {key for key, _ in router.listed(path, "dbs", ())} == keys
+    assert not router.keys()

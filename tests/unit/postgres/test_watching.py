@@ -11,8 +11,9 @@ from kopf._cogs.structs.references import Insights
 
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold_controllers.postgres import watching as module
+from freehold_controllers.postgres.kopf_session import login
 from freehold_controllers.postgres.routing import Router
-from freehold_controllers.postgres.watching import Watching, _login
+from freehold_controllers.postgres.watching import Watching
 from freehold_controllers.reconciler.following import Following
 from tests.chaos.waiting import until
 
@@ -71,15 +72,18 @@ async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(m
     await asyncio.wait_for(overlooking, 30)
 
 
-def test_the_api_server_is_verified_without_asking_for_extensions_in_its_ca(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_ca(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     strict = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     strict.verify_flags |= ssl.VERIFY_X509_STRICT  # the default from Python 3.13 on
     monkeypatch.setattr(ssl, "create_default_context", lambda **_: strict)
     monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server="https://api", token="ours"))
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-    connection = _login()
+    connection = await login(lambda *_: None, ())
     assert connection is not None
-    assert (connection.server, connection.token) == ("https://api", "ours")
-    context = connection.as_ssl_context()
-    assert not context.verify_flags & ssl.VERIFY_X509_STRICT
-    assert (context.verify_mode, context.check_hostname) == (ssl.CERT_REQUIRED, True)
+    async with connection.aiohttp_session as session:
+        assert (connection.server, session.headers["Authorization"]) == ("https://api", "Bearer ours")
+        assert vars(session.connector)["_ssl"] is strict
+    assert not strict.verify_flags & ssl.VERIFY_X509_STRICT
+    assert (strict.verify_mode, strict.check_hostname) == (ssl.CERT_REQUIRED, True)

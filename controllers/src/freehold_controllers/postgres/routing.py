@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from freehold.kinds.resource import GroupResource
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key, Object
@@ -20,6 +20,7 @@ from freehold.postgres.objects import (
 )
 from freehold_controllers.reconciler.following import Following
 from freehold_controllers.reconciler.tally import Tally
+from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.watches import Wake, urgency
 
@@ -53,12 +54,12 @@ class Router:
         """
         self._following = following
         self._asked: dict[Key, Object] = {}
-        self._routes: dict[Key, Key] = {}
+        self._routes: dict[Key, Key | None] = {}
         self._tally = Tally()
 
     def keys(self) -> set[Key]:
         """The keys of all objects that there are."""
-        return set(self._routes.values())
+        return set(filter(None, self._routes.values()))
 
     def wakes(self, path: GroupResource, found: Object, *, gone: bool) -> Iterator[Wake]:
         """The keys that a change wakes.
@@ -71,24 +72,37 @@ class Router:
         priority = self._news(found, gone=gone) if path in OURS else Priority.CHANGE
         if priority is None:
             return
-        self._routes.pop(found.key, None)
-        if key := key_of(path, found):
-            if not gone:
-                self._routes[found.key] = key
+        earlier, key = self._routes.pop(found.key, None), key_of(path, found)
+        if not gone:
+            self._routes[found.key] = key
+        if key := key or earlier:
             yield key, priority
         if path == CLUSTERS and (class_ := found.spec.get("class")):
             # It counts its clusters.
             yield Key(CLUSTER_CLASSES.kind, "", class_), Priority.RETRY
         yield from self._following.wakes(None, found)
 
+    def listed(self, path: GroupResource, namespace: str | None, there: Collection[Key]) -> Iterator[Wake]:
+        """The keys that are woken by what a list lacks: it was deleted while nobody watched.
+
+        Args:
+            path: type of the list.
+            namespace: its namespace; None for all.
+            there: all objects in it.
+        """
+        known = [key for key in self._routes if key.kind == path.kind and namespace in (None, key.namespace)]
+        for key in known:
+            if key not in there:
+                named = Object({"kind": key.kind, "metadata": {"namespace": key.namespace, "name": key.name}})
+                yield from self.wakes(path, self._asked.get(key, named), gone=True)
+
     def _news(self, found: Object, *, gone: bool) -> Priority | None:
         if gone:
             self._tally.note(self._asked.pop(found.key, None), None)
             return Priority.RETRY
         before = self._asked.get(found.key)
-        kept = {key: value for key, value in found.metadata.items() if key != "managedFields"}
-        status = {"conditions": found.status.get("conditions")}
-        self._asked[found.key] = after = Object({"kind": found.kind, "metadata": kept, "status": status})
+        parts = {"spec": {"class": found.spec.get("class")}, "status": {"conditions": found.status.get("conditions")}}
+        self._asked[found.key] = after = Object({**kept.content(found).raw, **parts})
         self._tally.note(before, after)
         return urgency(before, found)
 

@@ -9,13 +9,10 @@ from __future__ import annotations
 import asyncio
 import itertools
 import logging
-import os
-import ssl
 import threading
 import time
 from collections.abc import Awaitable, Callable, Collection, Iterable
 from contextlib import suppress
-from dataclasses import asdict
 from functools import partial
 from typing import Any
 
@@ -29,6 +26,7 @@ from freehold.kube.backoff import Backoff
 from freehold.kube.client import PAGE
 from freehold.kube.objects import Object
 from freehold.metrics import REGISTRY
+from freehold_controllers.postgres.kopf_session import login
 from freehold_controllers.postgres.routing import SELECTORS, WATCHED, Router
 from freehold_controllers.runtime.watches import Wake
 
@@ -51,8 +49,8 @@ _log = logging.getLogger(__name__)
 # It tells of each event otherwise, and of none with what is in it.
 logging.getLogger("kopf").setLevel(logging.WARNING)
 
-Deliver = Callable[[GroupResource, Object, bool], None]
-"""(type, object, whether it is gone) of a change."""
+Deliver = Callable[[Callable[[Router], Iterable[Wake]]], None]
+"""Has the router told of something, in the process's own loop."""
 
 
 class Watching:
@@ -96,12 +94,9 @@ class Watching:
         """
         loop = asyncio.get_running_loop()
 
-        def told(path: GroupResource, found: Object, gone: bool) -> None:
-            wake(self._router.wakes(path, found, gone=gone))
-
-        def deliver(path: GroupResource, found: Object, gone: bool) -> None:
+        def deliver(tell: Callable[[Router], Iterable[Wake]]) -> None:
             with suppress(RuntimeError):
-                loop.call_soon_threadsafe(told, path, found, gone)
+                loop.call_soon_threadsafe(lambda: wake(tell(self._router)))
 
         failures, self._lived = 0, time.monotonic()
         while True:
@@ -164,7 +159,7 @@ class Watching:
 async def _operate(deliver: Deliver, namespaces: Collection[str], stop: threading.Event, insights: Insights) -> None:
     try:
         await kopf.operator(
-            registry=_registry(deliver),
+            registry=_registry(deliver, namespaces),
             settings=_settings(),
             insights=insights,
             standalone=True,
@@ -179,10 +174,14 @@ async def _operate(deliver: Deliver, namespaces: Collection[str], stop: threadin
         stop.set()
 
 
-def _registry(deliver: Deliver) -> kopf.OperatorRegistry:
+def _registry(deliver: Deliver, namespaces: Collection[str]) -> kopf.OperatorRegistry:
     """Handlers of events alone: kopf then writes nothing."""
     registry = kopf.OperatorRegistry()
-    kopf.on.login(registry=registry)(_login)
+
+    @kopf.on.login(registry=registry)
+    async def log_in(**arguments: Any) -> kopf.AiohttpSession | None:
+        return await login(lambda *found: deliver(lambda router: router.listed(*found)), namespaces, **arguments)
+
     for path in WATCHED:
         handler: Callable[..., Awaitable[None]] = partial(_heard, deliver, path)
         kopf.on.event(path.group, path.version, path.plural, registry=registry, id=path.definition)(handler)
@@ -191,25 +190,8 @@ def _registry(deliver: Deliver) -> kopf.OperatorRegistry:
 
 async def _heard(deliver: Deliver, path: GroupResource, *, event: kopf.RawEvent, **_: Any) -> None:
     # What is listed has a type of its own in kopf: none.
-    deliver(path, Object({"kind": path.kind, **event["object"]}), event["type"] == "DELETED")
-
-
-class _Connection(kopf.ConnectionInfo):
-    """Verifies the API server as `Transport` does: many clusters' CAs lack extensions that Python 3.13 asks for."""
-
-    def as_ssl_context(self) -> ssl.SSLContext:
-        context = super().as_ssl_context()
-        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-        return context
-
-
-def _login(**arguments: Any) -> kopf.ConnectionInfo | None:
-    """As `Transport.from_environment` does."""
-    if "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ:
-        found = kopf.login_with_service_account(**arguments)
-    else:
-        found = kopf.login_with_kubeconfig(**arguments)
-    return None if found is None else _Connection(**asdict(found))
+    found = Object({"kind": path.kind, **event["object"]})
+    deliver(lambda router: router.wakes(path, found, gone=event["type"] == "DELETED"))
 
 
 def _settings() -> kopf.OperatorSettings:

@@ -29,7 +29,7 @@ def session(configuration: Configuration) -> aiohttp.ClientSession:
     Args:
         configuration: loaded.
     """
-    return aiohttp.ClientSession(connector=_Connector(_tls(configuration)), read_bufsize=LONGEST_LINE)
+    return aiohttp.ClientSession(connector=Connector(_tls(configuration)), read_bufsize=LONGEST_LINE)
 
 
 def proxy(configuration: Configuration) -> str | None:
@@ -44,8 +44,12 @@ def proxy(configuration: Configuration) -> str | None:
     return getproxies().get(server.scheme)
 
 
-class _Connector(aiohttp.TCPConnector):
+class Connector(aiohttp.TCPConnector):
+    """Connections to an API server, which end when the network is cut."""
+
     def __init__(self, tls: ssl.SSLContext) -> None:
+        # Python 3.13 wants extensions in a CA that many clusters' CAs lack, and that no other client asks for.
+        tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
         # The default limit would be used up by the watches alone.
         super().__init__(limit=0, ssl=tls, socket_factory=self._open)
         self._opened: WeakSet[socket.socket] = WeakSet()
@@ -64,8 +68,6 @@ class _Connector(aiohttp.TCPConnector):
 
 def _tls(configuration: Configuration) -> ssl.SSLContext:
     context = ssl.create_default_context(cafile=configuration.ssl_ca_cert)
-    # Python 3.13 wants extensions in a CA that many clusters' CAs lack, and that no other client asks for.
-    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     if not configuration.verify_ssl:
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     if configuration.cert_file:

@@ -14,6 +14,7 @@ from aiohttp import web
 from kubernetes_asyncio.client import Configuration
 from kubernetes_asyncio.config import ConfigException
 
+from freehold import tenure
 from freehold.kinds.resource import GroupResource
 from freehold.kube import errors
 from freehold.kube.client import Kube
@@ -302,3 +303,18 @@ def test_times_of_an_object_are_aware() -> None:
     assert Object({"metadata": {"creationTimestamp": "2030-01-01T00:00:00Z"}}).created == datetime(
         2030, 1, 1, tzinfo=UTC
     )
+
+
+async def test_the_fence_stops_the_repetition_of_a_write_of_a_pass_and_nothing_else(kube: Kube, script: Script) -> None:
+    def fence() -> None:
+        if script.requests:
+            raise RuntimeError("lost")
+
+    kube.fence = fence
+    script.then(refuse(429, "TooManyRequests"), *[reply(secret("a", "1"))] * 2)
+    with tenure.under(tenure.Tenure(1, 1)):
+        with pytest.raises(RuntimeError, match="lost"):
+            await kube.delete(SECRETS, "a", "n")
+        await kube.get(SECRETS, "a", "n")
+    await kube.patch(SECRETS, "a", "n", {})
+    assert [each.method for each in script.requests] == ["DELETE", "GET", "PATCH"]

@@ -10,7 +10,8 @@ import pytest
 from freehold import urgency
 from freehold.kinds.resource import GroupResource
 from freehold.kube.objects import LEASES, SECRETS
-from freehold.kube.seats import LISTS, LISTS_OF_A_TENANT, OF_A_TENANT, Seats
+from freehold.kube.seats import LISTS, LISTS_OF_A_TENANT, LONGEST, OF_A_TENANT, Seats
+from tests.harness.virtual_time import Loop
 
 MANY = 50
 
@@ -39,7 +40,8 @@ class Requests:
 
 
 @pytest.fixture
-async def requests() -> AsyncIterator[Requests]:
+async def requests(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Requests]:
+    monkeypatch.setattr("freehold.kube.seats.LONGEST", 3600)
     requests = Requests()
     yield requests
     for task in requests.tasks:
@@ -67,3 +69,13 @@ async def test_one_tenants_lists_leave_seats_for_those_of_others_and_for_its_oth
 
 async def test_leases_and_what_is_no_tenants_wait_for_nothing(requests: Requests) -> None:
     assert await requests.make("a", path=LEASES, listing=True) == await requests.make("") == MANY
+
+
+def test_requests_that_hang_give_their_seats_up_and_do_so_once() -> None:
+    requests = Requests()
+    with asyncio.Runner(loop_factory=Loop) as runner:
+        runner.run(requests.make("a"))
+        runner.run(asyncio.sleep(1.2 * LONGEST))
+        requests.tasks[0].cancel()
+        runner.run(asyncio.sleep(0.2 * LONGEST))
+        assert requests.sent == 2 * OF_A_TENANT

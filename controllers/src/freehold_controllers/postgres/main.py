@@ -77,6 +77,8 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
             dead=watching.hanging,
             lost=reset_unacknowledged,
         )
+        # Here a write to Kubernetes is what creates and drops.
+        kube.fence = process.member.require_active
         services = Services(
             kube=kube,
             manager=settings.name,

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, nullcontext
+from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
 from weakref import WeakValueDictionary
 
 from freehold import urgency
@@ -17,6 +17,9 @@ from freehold.kube.objects import LEASES
 
 OF_A_TENANT = 4
 """Requests of one urgency for one tenant. With answers in 20 ms, that is more than a process has the time for."""
+
+LONGEST = 0.5
+"""Seconds for which a request keeps one of these: a few that hang, as on somebody's webhook, mustn't stop a tenant."""
 
 LISTS_OF_A_TENANT = 2
 """Of whatever urgency. They take none of those seats, since they may have to wait for one of the following."""
@@ -40,16 +43,22 @@ class Seats:
             path: resource type.
             listing: whether it asks for a page of a list.
         """
-        # Who waited for a Lease behind others would lose it.
-        if path == LEASES:
-            yield
-            return
-        async with self._of_tenant(listing=listing) or nullcontext(), self._lists if listing else nullcontext():
+        asking = urgency.present()
+        async with AsyncExitStack() as seats:
+            # Who waited for a Lease behind others would lose it.
+            if path != LEASES and asking.tenant:
+                rank, count = (None, LISTS_OF_A_TENANT) if listing else (asking.rank, OF_A_TENANT)
+                own = self._tenants.setdefault((rank, asking.tenant), asyncio.Semaphore(count))
+                await seats.enter_async_context(own if listing else _for_a_while(own))
+            if path != LEASES and listing:
+                await seats.enter_async_context(self._lists)
             yield
 
-    def _of_tenant(self, *, listing: bool) -> asyncio.Semaphore | None:
-        asking = urgency.present()
-        if not asking.tenant:
-            return None
-        rank, seats = (None, LISTS_OF_A_TENANT) if listing else (asking.rank, OF_A_TENANT)
-        return self._tenants.setdefault((rank, asking.tenant), asyncio.Semaphore(seats))
+
+@asynccontextmanager
+async def _for_a_while(seats: asyncio.Semaphore) -> AsyncIterator[None]:
+    await seats.acquire()
+    with ExitStack() as once:
+        once.callback(seats.release)
+        once.callback(asyncio.get_running_loop().call_later(LONGEST, once.close).cancel)
+        yield

@@ -26,6 +26,7 @@ from kubernetes_asyncio.config import ConfigException, load_incluster_config, lo
 from prometheus_client import Counter
 from yarl import URL
 
+from freehold import tenure
 from freehold.kinds.resource import GroupResource
 from freehold.kube import connection
 from freehold.kube.backoff import Backoff
@@ -64,6 +65,9 @@ class Transport:
 
     Its methods raise a subclass of `ApiError`. What the server certainly didn't handle (429, a refused connection) and
     what may safely be asked twice (GET) is repeated, `Retry-After` honoured; all else is the caller's to decide.
+
+    Attributes:
+        fence: raises when a pass must not write any more; asked before each attempt, after all waiting.
     """
 
     def __init__(self, load: Callable[[Configuration], Awaitable[None]], *, timeout: float = 30.0) -> None:
@@ -72,6 +76,7 @@ class Transport:
             load: fills in server, CA and credentials; called again when the server no longer accepts these.
             timeout: seconds for each attempt of a request that is no watch.
         """
+        self.fence: Callable[[], None] = lambda: None
         self._load = load
         self._timeout = aiohttp.ClientTimeout(total=timeout)
         self._configuration = Configuration()
@@ -144,9 +149,10 @@ class Transport:
         """One request and its answer, repeated where that is safe."""
         url = url_of(path, namespace, *names)
         failures = 0
-        # Also between attempts: a server that asks for patience gets no other request in this one's place.
         async with self._seats.taken(path, listing=method == "GET" and not names):
             while True:
+                if method != "GET" and tenure.present():
+                    self.fence()
                 try:
                     async with self._send(
                         method, path, url, query or {}, timeout=self._timeout, body=body, content_type=content_type

@@ -243,3 +243,15 @@ async def test_who_hears_that_a_failure_may_be_over_has_it_tried_again_at_once(k
     await until(lambda: names(reflector) == ["a"])
     task.cancel()
     await asyncio.wait({task})
+
+
+@pytest.mark.parametrize("packed", [True, False])
+async def test_other_tasks_go_on_in_the_middle_of_a_page_of_a_type_with_many_objects_alone(
+    kube: Kube, script: Script, packed: bool
+) -> None:
+    script.then(listed(*(secret(f"s{number}", "1") for number in range(100)), version="3"))
+    async with running(kube, packed=packed) as reflector, asyncio.timeout(30):
+        await reflector.begun.wait()
+        assert (len(reflector.store) < 100) == packed
+        await reflector.synced.wait()
+        assert len(reflector.store) == 100

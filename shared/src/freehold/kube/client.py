@@ -58,11 +58,10 @@ class Kube(Transport):
         while token != "":
             answer = await self._call("GET", path, namespace, query={**query, "continue": token})
             metadata = answer["metadata"]
-            # Items of built-in types don't say what they are.
+            # Items of built-in types don't say what they are. Popped, so that they go when the caller lets go.
             head = {"apiVersion": path.api_version, "kind": path.kind}
-            yield Page(tuple(Object(head | item) for item in answer["items"] or ()), metadata["resourceVersion"])
+            yield Page(tuple(Object(head | item) for item in answer.pop("items") or ()), metadata["resourceVersion"])
             token = metadata.get("continue") or ""
-            del answer  # not kept while the next one is waited for
 
     async def list_all(
         self,

@@ -15,6 +15,7 @@ from contextlib import aclosing, suppress
 from types import MappingProxyType
 from typing import NoReturn
 
+import orjson
 from prometheus_client import Counter
 
 from freehold.kinds.resource import GroupResource
@@ -36,6 +37,14 @@ HANGING = 300.0
 
 _PAGE = 200
 """Objects that are listed at a time. Decoded, each takes tens of KiB, which a process rarely gives back."""
+
+_AT_A_TIME = 3
+"""Of many objects, how many are taken in before other tasks go on. Else each step of theirs, of a Lease's renewal, too,
+would wait for a page of each type."""
+
+_HEAD_START = 2.5
+"""Seconds between the very first page of many objects and the next. That page is work for as long, and a process that
+starts needs its processor to list other types, join and log in."""
 
 _CLIENT_SIDE_APPLY = "kubectl.kubernetes.io/last-applied-configuration"
 
@@ -92,7 +101,8 @@ class Reflector:
             label_selector: only objects with these labels.
             field_selector: only objects with these fields, for example `metadata.name=X`.
             keep: what is kept of an object; name, namespace and resourceVersion must be.
-            packed: whether that is kept `Packed`: for types of which there are many, each rarely read.
+            packed: whether that is kept `Packed`: for types of which there are many, each rarely read. Other tasks
+                go on between the objects of a page then.
             on_change: told of each change, after the store has it; must not block.
             on_failure: told when failing begins, changes its status, and ends; must not block.
             silence: seconds without a byte after which a watch counts as dead.
@@ -170,8 +180,8 @@ class Reflector:
         return 0.0
 
     async def _list(self) -> None:
-        seen = set()
-        version = ""
+        seen = set[tuple[str, str]]()
+        version, many = "", isinstance(self._objects, Packed)
         pages = self._kube.list(
             self.path,
             self._namespace,
@@ -181,13 +191,18 @@ class Reflector:
         )
         async for page in pages:
             self._active_at = time.monotonic()
-            for each in page.objects:
-                seen.add((each.namespace, each.name))
-                self._put(each)
-            version = page.resource_version
-            self.begun.set()
-            # A page takes megabytes, and all types wait for their next one at the same time.
+            seen.update((each.namespace, each.name) for each in page.objects)
+            version, texts = page.resource_version, [orjson.dumps(self._keep(each).raw) for each in page.objects]
+            # Decoded, a page takes megabytes, and all types may be at one at the same time.
             del page
+            first = not self.begun.is_set()
+            self.begun.set()
+            for count, text in enumerate(texts, 1):
+                self._put(Object(orjson.loads(text)))
+                if many and count % _AT_A_TIME == 0:
+                    await asyncio.sleep(0)
+            if many and first and len(texts) == _PAGE:
+                await asyncio.sleep(_HEAD_START)
         for gone in self._objects.keys() - seen:
             self._remove(gone)
         self._version = version
@@ -210,19 +225,18 @@ class Reflector:
                 self._progress = True
                 self._recover()
                 if event.type in ("ADDED", "MODIFIED"):
-                    self._put(event.object)
+                    self._put(self._keep(event.object))
                 elif event.type == "DELETED":
                     self._remove((event.object.namespace, event.object.name))
                 # Whatever else it is: its version is where the watch goes on.
                 self._version = event.object.resource_version or self._version
 
-    def _put(self, received: Object) -> None:
-        key = (received.namespace, received.name)
+    def _put(self, after: Object) -> None:
+        key = (after.namespace, after.name)
         before = self._objects.get(key)
-        if before is not None and before.resource_version == received.resource_version:
-            return
-        self._objects[key] = after = self._keep(received)
-        self._tell(before, after)
+        if before is None or before.resource_version != after.resource_version:
+            self._objects[key] = after
+            self._tell(before, after)
 
     def _remove(self, key: tuple[str, str]) -> None:
         before = self._objects.pop(key, None)

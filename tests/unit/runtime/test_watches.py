@@ -6,6 +6,8 @@ from typing import Any
 
 import pytest
 
+from freehold.generate.crd import definition
+from freehold.kinds.schema.table import TABLE
 from freehold.kube.objects import Object
 from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.watches import urgency
@@ -72,3 +74,9 @@ def known(**spec: Any) -> Object:
 )
 def test_urgency(before: Object | None, after: Object, expected: Priority | None) -> None:
     assert urgency(before, after) is expected
+
+
+def test_a_resource_with_the_status_that_its_definition_gives_it_is_new_and_no_edit() -> None:
+    (version,) = definition(TABLE.resource)["spec"]["versions"]
+    status = version["schema"]["openAPIV3Schema"]["properties"]["status"]["default"]
+    assert urgency(None, thing(status)) is Priority.CREATION

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
+from freehold.kinds.common import UNOBSERVED
 from freehold.kinds.resource import GroupResource
 from freehold.kinds.secret_inputs import SecretKeyReference
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT
@@ -79,9 +80,9 @@ def at_first_sight(found: Object) -> Priority:
     """How urgent an object is that is new to this process, by what its status says was done for it."""
     if found.deleting:
         return Priority.DELETION
-    seen = found.status.get("observedGeneration")
+    seen = found.status.get("observedGeneration", UNOBSERVED)
     if seen != found.generation:
-        return Priority.CREATION if seen is None else Priority.CHANGE
+        return Priority.CREATION if seen == UNOBSERVED else Priority.CHANGE
     # What waits for something is woken by it only once a pass has noted what that is. It may be ready meanwhile.
     conditions = found.status.get("conditions") or ()
     waits = any(each["type"] in ("Ready", "Synced") and each["status"] != "True" for each in conditions)

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from inspect import cleandoc
 from typing import Any
 
+from freehold.kinds.common import UNOBSERVED
 from freehold.kinds.model import Model, model_in
 from freehold.kinds.property import Change
 from freehold.kinds.registry import refusal
@@ -23,10 +24,6 @@ _SOMETIMES = f"Some changes need {_ANEW}"
 
 NOT_SUPPORTED = "Not supported"
 """How the description of a field begins that this release refuses."""
-
-UNOBSERVED = -1
-"""status.observedGeneration of an object that no controller has looked at yet. Without it, whoever goes by kstatus
-takes an object that has no conditions for one that is ready."""
 
 
 def definition(resource: Resource) -> dict[str, Any]:

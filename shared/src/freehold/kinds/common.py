@@ -101,6 +101,11 @@ class Condition(Model):
     """The generation of the manifest that it speaks of."""
 
 
+UNOBSERVED = -1
+"""status.observedGeneration of an object that no controller has looked at yet. Without it, whoever goes by kstatus
+takes an object that has no conditions for one that is ready."""
+
+
 class Status(Model):
     """Fields that every status has."""
 

@@ -255,3 +255,16 @@ async def test_other_tasks_go_on_in_the_middle_of_a_page_of_a_type_with_many_obj
         assert (len(reflector.store) < 100) == packed
         await reflector.synced.wait()
         assert len(reflector.store) == 100
+
+
+async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: Kube, script: Script) -> None:
+    complete = []
+
+    async def second_list(request: web.Request) -> web.StreamResponse:
+        complete.append((reflector.synced.is_set(), reflector.complete))
+        return await listed(secret("missed", "8"), version="9")(request)
+
+    script.then(listed(version="3"), watched(("ERROR", GONE)), second_list, watched(hold=True))
+    async with running(kube) as reflector:
+        await until(lambda: names(reflector) == ["missed"] and reflector.complete)
+    assert complete == [(True, False)]

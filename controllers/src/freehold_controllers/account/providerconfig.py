@@ -229,7 +229,7 @@ class ProviderConfigs:
                 return [each for each in listed if each.finalizers]
             return ()
         reflector = self._services.reflectors[kind]
-        if not reflector.synced.is_set():
+        if not reflector.complete:
             raise Unfinished(f"it isn't known yet which {reflector.path.plural} use it")
         return reflector.store.values()
 

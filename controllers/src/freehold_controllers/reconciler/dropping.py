@@ -93,7 +93,7 @@ def children(services: Services, managed: Managed, identity: Identity) -> list[s
         Stopped: not all claims and resources are known yet.
     """
     for kind in (CLAIM.kind, *KINDS):
-        if kind not in services.disabled and not services.reflectors[kind].synced.is_set():
+        if kind not in services.disabled and not services.reflectors[kind].complete:
             message = f"it isn't known yet what lies inside {identity.fqn}: resources of kind {kind} are still listed"
             raise Stopped(Stop(Reason.DELETING, message))
     found = [

@@ -227,7 +227,7 @@ def holds_nothing(services: Services, managed: Managed) -> bool:
 
 def _copied(services: Services, managed: Claimant) -> frozenset[str] | None:
     """Names of a resource's claims by the live copy; None until that is complete."""
-    return services.inventory.held_by(managed.holder) if services.reflectors[CLAIM.kind].synced.is_set() else None
+    return services.inventory.held_by(managed.holder) if services.reflectors[CLAIM.kind].complete else None
 
 
 async def _held(services: Services, managed: Claimant, *known: str) -> Sequence[Claim]:

@@ -21,7 +21,7 @@ from prometheus_client import Counter
 from freehold.kinds.resource import GroupResource
 from freehold.kube.backoff import Backoff
 from freehold.kube.client import SILENCE, Kube
-from freehold.kube.errors import ApiError, Gone, TooManyRequests, Unavailable
+from freehold.kube.errors import ApiError, Gone, NotServed, TooManyRequests, Unavailable
 from freehold.kube.objects import Object
 from freehold.kube.packed import Packed
 from freehold.metrics import REGISTRY
@@ -124,6 +124,7 @@ class Reflector:
         self._backoff = backoff or Backoff(first=0.5, most=30.0)
         self._objects: MutableMapping[tuple[str, str], Object] = Packed() if packed else {}
         self._version = ""
+        self._gap = False
         self._progress = False
         self._hurried = asyncio.Event()
         self._active_at = time.monotonic()
@@ -131,6 +132,11 @@ class Reflector:
     @property
     def store(self) -> Mapping[tuple[str, str], Object]:
         return MappingProxyType(self._objects)
+
+    @property
+    def complete(self) -> bool:
+        """Whether it is `synced`, and needs no new list for changes that it has missed. A removed type has none."""
+        return self.synced.is_set() and (not self._gap or isinstance(self.failure, NotServed))
 
     @property
     def idle(self) -> float:
@@ -166,10 +172,11 @@ class Reflector:
         self._active_at = time.monotonic()
         try:
             if not self._version:
+                self._gap = True
                 await self._list()
             await self._watch()
         except Gone:
-            self._version = ""
+            self._version, self._gap = "", True
         except ApiError as error:
             self._fail(error)
             return error.retry_after or 0.0
@@ -205,7 +212,7 @@ class Reflector:
                 await asyncio.sleep(_HEAD_START)
         for gone in self._objects.keys() - seen:
             self._remove(gone)
-        self._version = version
+        self._version, self._gap = version, False
         self._recover()
         self.synced.set()
         self.attempted.set()

@@ -41,8 +41,8 @@ class Seen:
 @asynccontextmanager
 async def running(kube: Kube, seen: Seen | None = None, **options: Any) -> AsyncIterator[Reflector]:
     seen = seen or Seen()
-    backoff = Backoff(first=0.001, most=0.002)
-    reflector = Reflector(kube, SECRETS, on_change=seen.change, on_failure=seen.failure, backoff=backoff, **options)
+    options.setdefault("backoff", Backoff(first=0.001, most=0.002))
+    reflector = Reflector(kube, SECRETS, on_change=seen.change, on_failure=seen.failure, **options)
     task = asyncio.create_task(reflector.run())
     try:
         yield reflector
@@ -268,3 +268,10 @@ async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: Kube, script
     async with running(kube) as reflector:
         await until(lambda: names(reflector) == ["missed"] and reflector.complete)
     assert complete == [(True, False)]
+
+
+async def test_a_copy_is_not_complete_while_it_waits_to_be_listed_anew(kube: Kube, script: Script) -> None:
+    script.then(listed(version="3"), refuse(403, "Forbidden"))
+    async with running(kube, backoff=Backoff(first=3600.0, most=3600.0)) as reflector:
+        await until(lambda: reflector.failure is not None)
+        assert (reflector.synced.is_set(), reflector.complete) == (True, False)

@@ -123,8 +123,8 @@ class Reflector:
         self._silence = silence
         self._backoff = backoff or Backoff(first=0.5, most=30.0)
         self._objects: MutableMapping[tuple[str, str], Object] = Packed() if packed else {}
-        self._version = ""
-        self._gap = False
+        # Where the watch goes on: empty before the first list, None where changes were missed.
+        self._version: str | None = ""
         self._progress = False
         self._hurried = asyncio.Event()
         self._active_at = time.monotonic()
@@ -136,7 +136,7 @@ class Reflector:
     @property
     def complete(self) -> bool:
         """Whether it is `synced`, and needs no new list for changes that it has missed. A removed type has none."""
-        return self.synced.is_set() and (not self._gap or isinstance(self.failure, NotServed))
+        return self.synced.is_set() and (self._version is not None or isinstance(self.failure, NotServed))
 
     @property
     def idle(self) -> float:
@@ -171,22 +171,20 @@ class Reflector:
         """List if need be, then watch until it ends; answers with the seconds that the server asks to wait."""
         self._active_at = time.monotonic()
         try:
-            if not self._version:
-                self._gap = True
-                await self._list()
-            await self._watch()
+            await self._watch(self._version or await self._list())
         except Gone:
-            self._version, self._gap = "", True
+            self._version = None
         except ApiError as error:
             self._fail(error)
             return error.retry_after or 0.0
         except Exception:
             # A bug met in one type's objects must not stop the others.
             _log.exception("the watch of %s failed unexpectedly", self.path.plural)
-            self._version = ""
+            self._version = None
         return 0.0
 
-    async def _list(self) -> None:
+    async def _list(self) -> str:
+        """Take in all objects; answers with the resourceVersion of the list."""
         seen = set[tuple[str, str]]()
         version, many = "", isinstance(self._objects, Packed)
         pages = self._kube.list(
@@ -212,16 +210,17 @@ class Reflector:
                 await asyncio.sleep(_HEAD_START)
         for gone in self._objects.keys() - seen:
             self._remove(gone)
-        self._version, self._gap = version, False
+        self._version = version
         self._recover()
         self.synced.set()
         self.attempted.set()
+        return version
 
-    async def _watch(self) -> None:
+    async def _watch(self, version: str) -> None:
         events = self._kube.watch(
             self.path,
             self._namespace,
-            resource_version=self._version,
+            resource_version=version,
             label_selector=self._label_selector,
             field_selector=self._field_selector,
             silence=self._silence,
@@ -263,7 +262,7 @@ class Reflector:
         _FAILURES.labels(self.path.plural, error.status).inc()
         if not isinstance(error, Unavailable | TooManyRequests):
             # The refusal ends with an answer to a list; a resumed watch gives none while nothing changes.
-            self._version = ""
+            self._version = None
         news = self.failure is None or self.failure.status != error.status
         self.failure = error
         self.begun.set()

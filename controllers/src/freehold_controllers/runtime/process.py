@@ -11,6 +11,7 @@ from __future__ import annotations
 import asyncio
 import signal
 from collections.abc import Callable, Coroutine, Iterable, Sequence
+from contextlib import suppress
 from contextvars import Context
 from datetime import timedelta
 from functools import partial
@@ -36,6 +37,10 @@ from freehold_controllers.runtime.work import Reconcile, work
 
 _FIRST_LISTS = 30.0
 """Seconds that a new member waits for the first lists; one that hangs must not hold up the others."""
+
+_HEAD_START = 2.5
+"""Seconds between the very first page of many objects and the next. That page is work for as long, and a process that
+starts needs its processor to list other types, join and log in."""
 
 Beside = Callable[[], Coroutine[None, None, None]]
 """Work that no event brings about."""
@@ -81,6 +86,7 @@ class Process:
         self._part_dead = dead
         self._settings = settings
         self._stop = asyncio.Event()
+        self._needs_whole_lists = asyncio.Event()
         self._queue = Queue(Backoff(first=1.0, most=900.0), Lines(settings.workers), group=self._group)
         self._running: dict[Reflector, asyncio.Task[None]] = {}
         self._tasks: asyncio.TaskGroup | None = None
@@ -170,11 +176,19 @@ class Process:
             for task in tasks:
                 task.cancel()
 
-    async def _listed(self) -> bool:
+    async def _listed(self) -> None:
         for watch, reflector in self._watches.items():
             await (reflector.begun if watch.many else reflector.attempted).wait()
         rest = [each for each in self._watches.values() if not each.attempted.is_set()]
-        return not rest or await self._deserted() or all([await each.attempted.wait() for each in rest])
+        if rest and not await self._deserted():
+            self._needs_whole_lists.set()
+            for each in rest:
+                await each.attempted.wait()
+
+    async def _head_start(self) -> None:
+        """Hold up a long list for work on its first page, unless no work begins before the last one."""
+        with suppress(TimeoutError):
+            await asyncio.wait_for(self._needs_whole_lists.wait(), _HEAD_START)
 
     async def _deserted(self) -> bool:
         """Whether nobody works meanwhile."""
@@ -198,6 +212,7 @@ class Process:
             field_selector=watch.field_selector,
             keep=watch.keep,
             packed=watch.many,
+            head_start=self._head_start if watch.many else None,
             on_change=partial(self._changed, watch),
             on_failure=partial(self._failed, watch),
         )

@@ -10,7 +10,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
-from collections.abc import Callable, Iterable, Mapping, MutableMapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping, MutableMapping
 from contextlib import aclosing, suppress
 from types import MappingProxyType
 from typing import NoReturn
@@ -41,10 +41,6 @@ _PAGE = 200
 _AT_A_TIME = 3
 """Of many objects, how many are taken in before other tasks go on. Else each step of theirs, of a Lease's renewal, too,
 would wait for a page of each type."""
-
-_HEAD_START = 2.5
-"""Seconds between the very first page of many objects and the next. That page is work for as long, and a process that
-starts needs its processor to list other types, join and log in."""
 
 _CLIENT_SIDE_APPLY = "kubectl.kubernetes.io/last-applied-configuration"
 
@@ -90,6 +86,7 @@ class Reflector:
         packed: bool = False,
         on_change: OnChange | None = None,
         on_failure: OnFailure | None = None,
+        head_start: Callable[[], Awaitable[None]] | None = None,
         silence: float = SILENCE,
         backoff: Backoff | None = None,
     ) -> None:
@@ -105,6 +102,7 @@ class Reflector:
                 go on between the objects of a page then.
             on_change: told of each change, after the store has it; must not block.
             on_failure: told when failing begins, changes its status, and ends; must not block.
+            head_start: awaited between the very first page and the next.
             silence: seconds without a byte after which a watch counts as dead.
             backoff: delays between attempts that achieve nothing.
         """
@@ -120,6 +118,7 @@ class Reflector:
         self._keep = keep
         self._on_change = on_change
         self._on_failure = on_failure
+        self._head_start = head_start
         self._silence = silence
         self._backoff = backoff or Backoff(first=0.5, most=30.0)
         self._objects: MutableMapping[tuple[str, str], Object] = Packed() if packed else {}
@@ -206,8 +205,8 @@ class Reflector:
                 self._put(Object(orjson.loads(text)))
                 if many and count % _AT_A_TIME == 0:
                     await asyncio.sleep(0)
-            if many and first and len(texts) == _PAGE:
-                await asyncio.sleep(_HEAD_START)
+            if self._head_start and first and len(texts) == _PAGE:
+                await self._head_start()
         for gone in self._objects.keys() - seen:
             self._remove(gone)
         self._version = version

@@ -41,7 +41,6 @@ async def hold(services: Services, asker: Key, holder: Holder, identity: Identit
     claim = await services.store.read(identity.hash)
     if claim is not None and claim.spec.holder.same(holder):
         return claim
-    services.require_active()
     outcome = await acquire(services.store, new_claim(identity, account_name, holder))
     if isinstance(outcome, Held):
         return outcome.claim
@@ -68,7 +67,6 @@ async def prove(services: Services, claim: Claim, live: Object, how: Literal["cr
     evidence = claim.spec.evidence
     if evidence is not None and evidence.uid == live.uid:
         return claim
-    services.require_active()
     created = live.created or services.now
     proof = Evidence(how=how, created_on=created, role=services.manager, time=services.now, uid=live.uid)
     return await services.store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
@@ -85,5 +83,4 @@ async def release_within(services: Services, server: str) -> None:
         Conflict: a claim changed meanwhile.
     """
     for claim in [each async for page in services.store.pages() for each in page if proven_on(each.spec, server)]:
-        services.require_active()
         await services.store.delete(claim)

@@ -45,11 +45,9 @@ class Classes:
             return Forget()
         if not found.deleting:
             # Before its users are counted: one that comes later finds it held.
-            services.require_active()
             found = await finalizer.add(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
         users = sorted(f"{each.namespace}/{each.name}" for each in await clusters_of(services.kube, found.name))
         if found.deleting and not users:
-            services.require_active()
             await finalizer.remove(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
             return Done()
         report = Report(services, CLUSTER_CLASSES, PostgresClusterClassStatus, found)

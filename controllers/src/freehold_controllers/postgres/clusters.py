@@ -43,7 +43,7 @@ class Clusters:
         """
         self._services = services
         self._provisioner = provisioner
-        self._objects = Objects(services.kube, services.manager, services.require_active)
+        self._objects = Objects(services.kube, services.manager)
 
     async def __call__(self, key: Key, _not_before: float) -> Result:
         """Work on one cluster, and then on its databases.

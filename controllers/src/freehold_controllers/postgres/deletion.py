@@ -59,7 +59,6 @@ async def let_go(run: Pass, provisioner: Provisioner) -> bool:
         if run.evidence is not None:
             await claims.release_within(run.services, run.evidence)
         await run.services.store.delete(run.claim)
-    run.services.require_active()
     await finalizer.remove(run.services.kube, CLUSTERS, run.found, run.services.manager)
     return True
 

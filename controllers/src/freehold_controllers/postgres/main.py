@@ -86,7 +86,6 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
             recorder=process.recorder,
             following=following,
             conflict_detail=conflict_detail,
-            require_active=process.member.require_active,
             random=SystemRandom(),
             sql=Psycopg(process.member.require_active),
             works_in=settings.works_in,

@@ -124,16 +124,14 @@ def by_owner(owner: Owner, *, adopts: bool = False) -> Title:
 class Objects:
     """What is made, in the API server. All methods raise `ApiError` when there is no answer."""
 
-    def __init__(self, kube: Kube, manager: str, require_active: Callable[[], None]) -> None:
+    def __init__(self, kube: Kube, manager: str) -> None:
         """
         Args:
             kube: the API server.
             manager: field manager of what is written.
-            require_active: raises when another process may be at work.
         """
         self._kube = kube
         self._manager = manager
-        self._require_active = require_active
 
     async def get(self, path: GroupResource, name: str, namespace: str) -> Object | None:
         """An object as it is now; None where there is none of the name.
@@ -167,7 +165,6 @@ class Objects:
         with refusals(f"{path.kind} {name}"):
             if live is not None:
                 return await self._keep(path, wanted, fields, title, live)
-            self._require_active()
             try:
                 return Made(await self._kube.create(path, wanted, namespace, field_manager=self._manager), Did.CREATED)
             except AlreadyExists as error:
@@ -198,7 +195,6 @@ class Objects:
         Raises:
             Conflict: it changed meanwhile.
         """
-        self._require_active()
         return await self._kube.patch(path, live.name, live.namespace, patch, field_manager=self._manager)
 
     async def drop(self, path: GroupResource, live: Object) -> None:
@@ -206,7 +202,6 @@ class Objects:
         made sure of."""
         if live.deleting:
             return
-        self._require_active()
         with suppress(NotFound):
             await self._kube.delete(path, live.name, live.namespace, uid=live.uid)
 

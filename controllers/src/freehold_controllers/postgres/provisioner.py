@@ -103,7 +103,6 @@ async def apply_parameters(run: Pass) -> None:
     live = owned(run)
     application = parameters.application(run.wanted.settings.postgresql_config or {}, live)
     if application.apply is not None:
-        run.services.require_active()
         body = parameters.body(application.apply, live)
         with refusals("spec.postgresqlConfig", "ParametersRefused"):
             run.live = await run.services.kube.apply(

@@ -120,7 +120,6 @@ class Report(Generic[S]):
 
     async def _apply(self, new: S) -> None:
         services = self._services
-        services.require_active()
         self.found = await status.write(services.kube, self._path, self.found, new, services.manager)
 
     def _stalled(self) -> dict[str, Verdict]:

@@ -57,7 +57,6 @@ async def _switch_over(run: Pass, server: str) -> None:
     if patch := actions.switchover(live, server, services.now):
         if fault := actions.switchover_fault(live, server):
             raise Undone("SwitchoverImpossible", fault)
-        services.require_active()
         run.live = await services.kube.patch(
             CNPG_CLUSTERS, live.name, live.namespace, patch, subresource="status", field_manager=services.manager
         )
@@ -73,6 +72,5 @@ async def _back_up(run: Pass, value: str) -> None:
         message = f"annotation {actions.BACKUP}: it waits until the cluster is awake and has its object storage"
         raise Undone("BackupPending", message, waits=True)
     for each in wanted:
-        run.services.require_active()
         with suppress(AlreadyExists):
             await run.services.kube.create(BACKUPS, each, live.namespace, field_manager=run.services.manager)

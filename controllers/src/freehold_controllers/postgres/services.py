@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 from random import Random
@@ -22,13 +21,12 @@ class Services:
     """The outside world, as the reconcilers of this domain see it.
 
     Attributes:
-        kube: the API server.
+        kube: the API server, behind the fence: no write leaves while another process may be at work.
         manager: field manager of what is written there, but for parameters of PostgreSQL.
         store: the claims.
         recorder: of Events.
         following: who is woken by what.
         conflict_detail: what is told of the owner of what a resource can't have.
-        require_active: raises when another process may be working on the same objects.
         random: where passwords come from.
         sql: PostgreSQL's servers.
         works_in: the only namespaces that are ours to work in; none means all.
@@ -40,7 +38,6 @@ class Services:
     recorder: Recorder
     following: Following
     conflict_detail: Detail
-    require_active: Callable[[], None]
     random: Random
     sql: Servers
     works_in: frozenset[str]

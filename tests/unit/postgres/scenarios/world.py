@@ -90,7 +90,6 @@ class World:
             recorder=_Events(self.events),
             following=self._following,
             conflict_detail=Detail.NAMESPACE,
-            require_active=lambda: None,
             random=self._random,
             sql=self.sql,
             works_in=frozenset(works_in),

@@ -107,7 +107,6 @@ class Holdings:
     async def release(self, subjects: Collection[Subject]) -> None:
         """Give up claims, with their evidence."""
         for subject in sorted(self.held.keys() & subjects):
-            self._services.require_active()
             await self._services.store.delete(self.held.pop(subject))
 
     async def hand_over(self, heir: Holder) -> None:
@@ -130,7 +129,6 @@ class Holdings:
     async def _write(self, subject: Subject, **parts: object) -> None:
         claim = self.held[subject]
         if (spec := claim.spec.model_copy(update=parts)) != claim.spec:
-            self._services.require_active()
             self.held[subject] = await self._services.store.replace(claim, spec)
 
 

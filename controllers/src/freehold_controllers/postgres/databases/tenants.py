@@ -193,7 +193,6 @@ async def _finish(tenant: Tenant) -> None:
 async def _conclude(tenant: Tenant) -> None:
     services = tenant.host.services
     if tenant.gone and not tenant.stopped:
-        services.require_active()
         await finalizer.remove(services.kube, DATABASES, tenant.found, services.manager)
     else:
         conditions.conclude(tenant)

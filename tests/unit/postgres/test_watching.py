@@ -7,8 +7,12 @@ from typing import Any
 
 import kopf
 import pytest
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
 from kopf._cogs.structs.references import Insights
 
+from freehold.kube.transport import url_of
+from freehold.metrics import REGISTRY
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold_controllers.postgres import watching as module
 from freehold_controllers.postgres.kopf_session import login
@@ -87,3 +91,25 @@ async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_c
         assert vars(session.connector)["_ssl"] is strict
     assert not strict.verify_flags & ssl.VERIFY_X509_STRICT
     assert (strict.verify_mode, strict.check_hostname) == (ssl.CERT_REQUIRED, True)
+
+
+@pytest.mark.parametrize(("status", "counted"), [(403, 1), (410, 0)], ids=["refused", "expired"])
+async def test_watches_of_kopf_that_fail_are_counted(
+    monkeypatch: pytest.MonkeyPatch, status: int, counted: int
+) -> None:
+    def failures() -> float:
+        labels = {"resource": CNPG_CLUSTERS.plural, "status": str(status)}
+        return REGISTRY.get_sample_value("freehold_watch_failures_total", labels) or 0
+
+    async def answer(_: web.BaseRequest) -> web.Response:
+        return web.Response(status=status)
+
+    before = failures()
+    async with RawTestServer(answer) as server:
+        monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
+        monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+        connection = await login(lambda *_: None, ())
+        assert connection is not None
+        async with connection.aiohttp_session as session:
+            await session.get(server.make_url(url_of(CNPG_CLUSTERS, None)), params={"watch": "true"})
+    assert failures() - before == counted

@@ -6,8 +6,8 @@ kopf keeps no copies, so it says nothing of what was deleted before it had to li
 from __future__ import annotations
 
 import asyncio
-import os
 from collections.abc import Callable, Collection
+from http import HTTPStatus
 from typing import Any
 
 import aiohttp
@@ -18,7 +18,8 @@ from yarl import URL
 from freehold.kinds.resource import GroupResource
 from freehold.kube.connection import Connector
 from freehold.kube.objects import Key, Object
-from freehold.kube.transport import url_of
+from freehold.kube.reflector import WATCH_FAILURES
+from freehold.kube.transport import in_cluster, url_of
 from freehold_controllers.postgres.routing import WATCHED
 
 Listed = Callable[[GroupResource, str | None, Collection[Key]], None]
@@ -36,8 +37,7 @@ async def login(listed: Listed, namespaces: Collection[str], **arguments: Any) -
         namespaces: the only ones that are watched; none means all.
         arguments: those that kopf gives to a log-in handler.
     """
-    in_cluster = "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ
-    found = (kopf.login_with_service_account if in_cluster else kopf.login_with_kubeconfig)(**arguments)
+    found = (kopf.login_with_service_account if in_cluster() else kopf.login_with_kubeconfig)(**arguments)
     if found is None:
         return None
     session = aiohttp.ClientSession(
@@ -51,7 +51,7 @@ async def login(listed: Listed, namespaces: Collection[str], **arguments: Any) -
 
 
 class _Lists:
-    """Reads along, page by page."""
+    """Reads along, page by page, and counts failures as a reflector does."""
 
     def __init__(self, server: str, namespaces: Collection[str], listed: Listed) -> None:
         root = URL(server).path.rstrip("/")
@@ -62,8 +62,14 @@ class _Lists:
         self._so_far: dict[str, set[Key]] = {}
 
     async def __call__(self, request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType) -> aiohttp.ClientResponse:
-        response, url = await send(request), request.url
-        if response.status == 401:
+        url, status = request.url, 0
+        try:
+            response = await send(request)
+            status = response.status
+        finally:
+            if url.path in self._scopes and status not in (HTTPStatus.OK, HTTPStatus.GONE):
+                WATCH_FAILURES.labels(self._scopes[url.path][0].plural, status).inc()
+        if status == HTTPStatus.UNAUTHORIZED:
             await asyncio.sleep(_UNAUTHORIZED_AGAIN)
         elif response.ok and url.path in self._scopes and "watch" not in url.query:
             self._read(url.path, url.query.get("continue"), orjson.loads(await response.read()))

@@ -44,7 +44,7 @@ would wait for a page of each type."""
 
 _CLIENT_SIDE_APPLY = "kubectl.kubernetes.io/last-applied-configuration"
 
-_FAILURES = Counter(
+WATCH_FAILURES = Counter(
     "freehold_watch_failures",
     "Lists and watches that failed, by resource type and status (0: no answer).",
     ["resource", "status"],
@@ -258,7 +258,7 @@ class Reflector:
             _log.exception("handling a change of %s failed", changed.key if changed else self.path.plural)
 
     def _fail(self, error: ApiError) -> None:
-        _FAILURES.labels(self.path.plural, error.status).inc()
+        WATCH_FAILURES.labels(self.path.plural, error.status).inc()
         if not isinstance(error, Unavailable | TooManyRequests):
             # The refusal ends with an answer to a list; a resumed watch gives none while nothing changes.
             self._version = None

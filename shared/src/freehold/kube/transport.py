@@ -60,6 +60,11 @@ Query = Mapping[str, str | None]
 Body = Mapping[str, Any]
 
 
+def in_cluster() -> bool:
+    """Whether the service account of a pod is what to log in with: there is one, and no $KUBECONFIG."""
+    return "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ
+
+
 class Transport:
     """The way to one API server; an asynchronous context manager.
 
@@ -95,7 +100,7 @@ class Transport:
         Args:
             context: of the kubeconfig, by default its current one; when given, a kubeconfig is what is read.
         """
-        if context is None and "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ:
+        if context is None and in_cluster():
             return cls(_load_in_cluster)
         return cls.from_kubeconfig(os.environ.get("KUBECONFIG") or Path.home() / ".kube" / "config", context)
 

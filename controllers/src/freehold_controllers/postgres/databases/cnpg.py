@@ -130,10 +130,8 @@ class Requests:
     async def read(self, services: Services) -> None:
         """Read them all. Without their type there are none."""
         with suppress(NotServed):
-            async for page in services.kube.list(CNPG_DATABASES, self.cluster.namespace):
-                self.live |= {
-                    each.name: each for each in page.objects if each.spec["cluster"]["name"] == self.cluster.name
-                }
+            found = await services.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
+            self.live |= {each.name: each for each in found if each.spec["cluster"]["name"] == self.cluster.name}
 
     def stands(self, names: DatabaseNames, owner: Owner) -> bool:
         """Whether a resource's request for a database is there."""

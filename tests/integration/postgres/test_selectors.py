@@ -52,6 +52,7 @@ def test_secrets_and_config_maps_of_others_are_not_watched(
         # A list has them in this order.
         for name in "foreign", "ours":
             control_plane.kubectl("create", *command, name, "-n", namespace)
+        control_plane.kubectl("label", path.plural, "foreign", "cnpg.io/reload=true", "-n", namespace)
         control_plane.kubectl("label", path.plural, "ours", *SELECTORS[path].split(","), "-n", namespace)
     heard = heard_until({"Secret ours", "ConfigMap ours"}, control_plane, tmp_path, namespace)
     assert not {"Secret foreign", "ConfigMap foreign"} & heard

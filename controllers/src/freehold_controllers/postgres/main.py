@@ -28,6 +28,7 @@ from freehold_controllers.postgres.services import Services
 from freehold_controllers.postgres.sql import Psycopg
 from freehold_controllers.postgres.watching import Watching
 from freehold_controllers.reconciler.following import Following
+from freehold_controllers.reconciler.secret import Secrets
 from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.connections import reset_unacknowledged
 from freehold_controllers.runtime.dispatch import Keys
@@ -85,6 +86,7 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
             store=ClaimStore(kube),
             recorder=process.recorder,
             following=following,
+            follow_secret=Secrets(process, following).follow,
             conflict_detail=conflict_detail,
             random=SystemRandom(),
             sql=Psycopg(process.member.require_active),

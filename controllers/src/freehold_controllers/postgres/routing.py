@@ -14,7 +14,6 @@ from freehold.postgres.objects import (
     LABELS,
     OBJECT_STORES,
     POOLERS,
-    RELOAD,
     SCHEDULED_BACKUPS,
     controller_of,
 )
@@ -35,13 +34,8 @@ WATCHED = (*OURS, *MADE)
 _OF_CLUSTER = frozenset({POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES})
 """Types that name their CloudNativePG Cluster in `spec.cluster`."""
 
-
-def _selector(labels: Mapping[str, str]) -> str:
-    return ",".join(f"{label}={value}" for label, value in labels.items())
-
-
-SELECTORS: Mapping[GroupResource, str] = {SECRETS: _selector(RELOAD), CONFIG_MAPS: _selector(LABELS)}
-"""Label selectors of types that others have many objects of. The Secrets that people bring have this label as well."""
+SELECTORS: Mapping[GroupResource, str] = dict.fromkeys((SECRETS, CONFIG_MAPS), ",".join(map("=".join, LABELS.items())))
+"""Label selectors of types that others have many objects of. The Secrets that people bring are watched by name."""
 
 
 class Router:

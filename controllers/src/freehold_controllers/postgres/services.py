@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import datetime
 from random import Random
@@ -11,7 +12,7 @@ from freehold.claim_store import ClaimStore
 from freehold.conflicts import Detail
 from freehold.kube.client import Kube
 from freehold.kube.events import Recorder
-from freehold.kube.objects import Object
+from freehold.kube.objects import Key, Object
 from freehold_controllers.postgres.sql import Servers
 from freehold_controllers.reconciler.following import Following
 
@@ -26,6 +27,7 @@ class Services:
         store: the claims.
         recorder: of Events.
         following: who is woken by what.
+        follow_secret: (key, namespace, name) as `Secrets.follow`; for those that people bring, which lack our label.
         conflict_detail: what is told of the owner of what a resource can't have.
         random: where passwords come from.
         sql: PostgreSQL's servers.
@@ -37,6 +39,7 @@ class Services:
     store: ClaimStore
     recorder: Recorder
     following: Following
+    follow_secret: Callable[[Key, str, str], Awaitable[None]]
     conflict_detail: Detail
     random: Random
     sql: Servers

@@ -28,15 +28,15 @@ async def step(run: Pass) -> None:
     published = resources.super_user_secret_ref
     name = credentials.superuser_secret(run.spec, published.name if published else None, run.names)
     run.superuser_secret = name
-    run.follow(SECRETS.kind, name)
-    live = await run.objects.get(SECRETS, name, run.owner.namespace)
     if run.spec.password_config:
+        await run.services.follow_secret(run.key, run.owner.namespace, name)
+        live = await run.objects.get(SECRETS, name, run.owner.namespace)
         if unusable := credentials.flaw(name, live, SUPERUSER):
-            # One without its label isn't watched.
-            raise Undone(unusable.flaw, str(unusable), soon=True)
+            raise Undone(unusable.flaw, str(unusable))
     else:
+        run.follow(SECRETS.kind, name)
         wanted = credentials.generated(name, SUPERUSER, credentials.password(run.services.random), run.owner)
-        await run.objects.bring_about(SECRETS, wanted, _FIELDS, by_owner(run.owner), live)
+        await run.objects.bring_about(SECRETS, wanted, _FIELDS, by_owner(run.owner))
     selector = KeySelector(name=name, key="password")
     run.report.note(resources=resources.model_copy(update={"super_user_secret_ref": selector}))
     run.report.say(SECRETS_READY, Verdict(holds=True, reason="SuperUserSecretReady", message=f"Secret {name} is there"))

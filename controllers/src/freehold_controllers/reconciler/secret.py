@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import base64
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from freehold.kinds.account.authentication import secret_name
@@ -41,12 +42,6 @@ class Secret:
     head: Object | None = field(default=None, repr=False)
 
 
-@dataclass(slots=True, eq=False)
-class _Watched:
-    reflector: Reflector
-    refused: asyncio.Event
-
-
 class Secrets:
     """Named Secrets, live from the first time that each is asked for."""
 
@@ -58,7 +53,15 @@ class Secrets:
         """
         self._process = process
         self._following = following
-        self._watched: dict[Name, _Watched] = {}
+        self._watched: dict[Name, Reflector] = {}
+
+    async def follow(self, asker: Key, namespace: str, name: str) -> None:
+        """Have a key woken by each change of a Secret from now on, and of whether Freehold may read it.
+
+        Raises:
+            ApiError: there is no answer.
+        """
+        await self._copy(asker, namespace, name)
 
     async def read(self, asker: Key, namespace: str, name: str) -> Secret:
         """A Secret; whoever asks is woken when it changes.
@@ -67,34 +70,38 @@ class Secrets:
             SecretNotFound: Freehold may not read it.
             ApiError: there is no answer.
         """
-        self._following.follow(asker, Key(SECRETS.kind, namespace, name))
-        watched = self._watched.get((namespace, name)) or self._watch(namespace, name)
-        await _answer(watched)
-        failure = watched.reflector.failure
-        if isinstance(failure, Forbidden):
+        copy = await self._copy(asker, namespace, name)
+        if isinstance(copy.failure, Forbidden):
             raise SecretNotFound(
                 f"Freehold may not read Secret {namespace}/{name}: bind the ClusterRole {BINDING} to the "
                 f"service accounts of its controllers by a RoleBinding {BINDING} in namespace {namespace}"
             )
-        if not watched.reflector.synced.is_set():
-            raise failure or ApiError(0, "", f"Secret {namespace}/{name}: the API server doesn't answer")
-        found = watched.reflector.store.get((namespace, name))
+        found = copy.store.get((namespace, name))
         if found is None:
             return Secret(None, None)
         return Secret(found.resource_version, _decoded(found), Object({"metadata": found.metadata}))
 
-    def _watch(self, namespace: str, name: str) -> _Watched:
+    async def _copy(self, asker: Key, namespace: str, name: str) -> Reflector:
+        """The live copy of a Secret, once that was listed or forbidden."""
+        self._following.follow(asker, Key(SECRETS.kind, namespace, name))
+        copy = self._watched.get((namespace, name)) or self._watch(namespace, name)
+        with suppress(TimeoutError):
+            async with asyncio.timeout(_PATIENCE):
+                await copy.attempted.wait()
+        if not copy.synced.is_set() and not isinstance(copy.failure, Forbidden):
+            raise copy.failure or ApiError(0, "", f"Secret {namespace}/{name}: the API server doesn't answer")
+        return copy
+
+    def _watch(self, namespace: str, name: str) -> Reflector:
         self._unwatch_unused()
-        refused = asyncio.Event()
         topic = Object({"kind": SECRETS.kind, "metadata": {"namespace": namespace, "name": name}})
 
-        def fails(failure: ApiError | None) -> Iterable[Wake]:
-            refused.set() if failure else refused.clear()
+        def fails(_failure: ApiError | None) -> Iterable[Wake]:
             return self._following.wakes(topic, None)
 
         def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
             # The first list is no news to those who wait for it, and another pass would repeat what was refused.
-            return self._following.wakes(before, after) if watched.reflector.synced.is_set() else ()
+            return self._following.wakes(before, after) if copy.synced.is_set() else ()
 
         watch = Watch(
             SECRETS,
@@ -103,28 +110,18 @@ class Secrets:
             namespace=namespace,
             field_selector=f"metadata.name={name}",
         )
-        self._watched[namespace, name] = watched = _Watched(self._process.watch(watch), refused)
-        return watched
+        self._watched[namespace, name] = copy = self._process.watch(watch)
+        return copy
 
     def _unwatch_unused(self) -> None:
         for each in list(self._watched):
             if not self._following.followed(Key(SECRETS.kind, *each)):
-                self._process.unwatch(self._watched.pop(each).reflector)
+                self._process.unwatch(self._watched.pop(each))
 
 
 def secret_of(config: Object) -> str:
     """Name of the Secret that a ProviderConfig logs in with; empty where it needs none."""
     return secret_name(config.spec)
-
-
-async def _answer(watched: _Watched) -> None:
-    """Wait until the Secret was listed or refused for the first time."""
-    if watched.reflector.synced.is_set():
-        return
-    waiting = [asyncio.create_task(each.wait()) for each in (watched.reflector.synced, watched.refused)]
-    await asyncio.wait(waiting, timeout=_PATIENCE, return_when=asyncio.FIRST_COMPLETED)
-    for each in waiting:
-        each.cancel()
 
 
 def _decoded(found: Object) -> dict[str, bytes]:

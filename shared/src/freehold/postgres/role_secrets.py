@@ -113,8 +113,7 @@ def for_applications(source: Object, names: DatabaseNames, part: Part, owner: Ow
         part: which of its roles.
         owner: the PostgresDatabase.
     """
-    # The label is what Secrets are watched by.
-    return made(SECRETS, names.application_secret(part), owner, labels=RELOAD, type=_TYPE, data=_data(source))
+    return made(SECRETS, names.application_secret(part), owner, type=_TYPE, data=_data(source))
 
 
 def for_server(source: Object, names: DatabaseNames, part: Part, owner: Owner) -> dict[str, Any]:

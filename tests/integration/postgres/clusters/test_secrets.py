@@ -41,6 +41,8 @@ def test_a_secret_that_people_bring_is_waited_for_and_never_touched(team: Team) 
     secret = {"username": "cG9zdGdyZXM=", "password": "c2VjcmV0"}
     team.apply(SECRETS, "brought", data={**secret, "username": "YWRtaW4="}, labels={"cnpg.io/reload": "true"})
     team.says("orders", "SecretsReady", "ExternalSecretInvalidUsername")
+    team.apply(SECRETS, "brought", data=secret)
+    team.says("orders", "SecretsReady", "ExternalSecretMissingReloadLabel")
     assert team.get(CNPG_CLUSTERS, "orders") is None
     team.apply(SECRETS, "brought", data=secret, labels={"cnpg.io/reload": "true"})
     live = team.there(CNPG_CLUSTERS, "orders")

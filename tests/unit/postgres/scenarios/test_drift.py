@@ -116,11 +116,11 @@ async def test_nothing_is_changed_while_it_is_paused_and_it_stays_ready(running:
     assert (running.find(), uids(running)) == (None, {})
 
 
-async def test_a_secret_that_people_bring_without_its_label_is_told_of_although_no_watch_sees_it(world: World) -> None:
+async def test_a_secret_that_people_bring_without_its_label_is_told_of_at_once(world: World) -> None:
     world.declare(passwordConfig={"superuserExternalSecretRef": {"name": "brought"}})
     await world.run(5)
     world.api.put(SECRETS, "brought", NAMESPACE, data=encoded({"username": "postgres", "password": "chosen"}))
-    await world.run()
+    await world.run(0)
     assert "ExternalSecretMissingReloadLabel" in world.says("Ready")
     world.edit(SECRETS, "brought", metadata={"labels": RELOAD})
     await world.run()

@@ -17,7 +17,7 @@ from freehold.conflicts import Detail
 from freehold.kinds.resource import GroupResource
 from freehold.kube.errors import ApiError
 from freehold.kube.events import Recorder
-from freehold.kube.objects import DEFINITIONS, Key, Object
+from freehold.kube.objects import DEFINITIONS, SECRETS, Key, Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold_controllers.postgres.classes import Classes
@@ -81,6 +81,7 @@ class World:
         """A new process of the controller, which lists everything; it works in these namespaces, by default in all."""
         self._following = Following()
         self._router = Router(self._following)
+        self._watched_by_name: set[Key] = set()
         self._due: dict[Key, datetime] = {}
         self._failures: Counter[Key] = Counter()
         self.services = services = Services(
@@ -89,6 +90,7 @@ class World:
             store=ClaimStore(self.api),
             recorder=_Events(self.events),
             following=self._following,
+            follow_secret=self._follow_secret,
             conflict_detail=Detail.NAMESPACE,
             random=self._random,
             sql=self.sql,
@@ -198,12 +200,19 @@ class World:
         del self._failures[key]
         return (result.every or timedelta(seconds=RESYNC)) if isinstance(result, Done) else None
 
+    async def _follow_secret(self, asker: Key, namespace: str, name: str) -> None:
+        secret = Key(SECRETS.kind, namespace, name)
+        self._following.follow(asker, secret)
+        self._watched_by_name.add(secret)
+
     def _changed(self, path: GroupResource, before: Object | None, after: Object | None) -> None:
         self.history += [after] if after else []
         if not self.deaf:
             self._heard(path, before, after)
 
     def _heard(self, path: GroupResource, before: Object | None, after: Object | None) -> None:
+        if (changed := after or before) and changed.key in self._watched_by_name:
+            self._wake(self._following.wakes(before, after))
         before, after = (each if each and _selected(path, each) else None for each in (before, after))
         if path == DEFINITIONS:
             self._wake(self._following.wakes(None, after or before))

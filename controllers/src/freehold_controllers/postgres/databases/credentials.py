@@ -61,8 +61,9 @@ async def remove_secrets(database: Database, parts: Iterable[Part], *, retained:
 
 
 async def _brought(database: Database, part: Part, role: str, name: str) -> Object:
-    names = database.names
-    live = await database.read(SECRETS, name, names.namespace)
+    names, host = database.names, database.host
+    await host.services.follow_secret(host.key, names.namespace, name)
+    live = await host.objects.get(SECRETS, name, names.namespace)
     unusable = credentials.flaw(name, live, role)
     if unusable or live is None:
         raise Undone(unusable.flaw if unusable else credentials.Flaw.MISSING, str(unusable))

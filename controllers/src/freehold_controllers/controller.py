@@ -252,6 +252,7 @@ async def serve(
         await process.run(
             partial(_reconcile, by_kind),
             partial(sharing.hurrying, process.member.stir),
+            secrets.sweeping,
             *(partial(process.alone, each) for each in beside),
         )
 

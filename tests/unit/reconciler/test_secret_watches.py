@@ -1,8 +1,11 @@
-"""Whom the watch of a Secret wakes: each wake-up has a statement that was refused for good sent once more."""
+"""Which Secrets are watched, and whom they wake: each wake-up has a statement that was refused sent once more."""
 
 from __future__ import annotations
 
 import asyncio
+
+import pytest
+from aiohttp import web
 
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.kube.reflector import Reflector
@@ -11,6 +14,8 @@ from freehold_controllers.reconciler.secret import Secrets
 from freehold_controllers.runtime.process import Process
 from freehold_controllers.runtime.watches import Watch
 from tests.harness.memory import MemoryKube
+from tests.unit.kube.script import client_of, listed, until, watched
+from tests.unit.runtime.test_process import SETTINGS, Reconciled, Server
 
 USER = Key("User", "n", "anna")
 
@@ -44,3 +49,32 @@ async def test_who_reads_a_secret_is_woken_by_its_change_and_not_by_its_first_li
     kube.put(SECRETS, "password", "n")
     await reflector._list()
     assert process.woken == [USER]
+
+
+async def test_a_secret_is_watched_by_its_name_for_as_long_as_somebody_names_it(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    lists = []
+
+    async def nothing(request: web.Request) -> web.StreamResponse:
+        lists.append(request.query["fieldSelector"])
+        return await listed(version="1")(request)
+
+    async with client_of(Server(secrets=(nothing, watched(hold=True))).handle) as kube:
+        process, following = Process(kube, SETTINGS, []), Following()
+        secrets = Secrets(process, following)
+        running = asyncio.create_task(process.run(Reconciled()))
+        await until(lambda: process.member.active)
+        others = set(process._running)
+        for _ in range(3):
+            await secrets.follow(USER, "n", "password")
+            following.forget(USER)
+            secrets._sweep()
+        assert lists == ["metadata.name=password"]
+        assert process._running.keys() > others
+        monkeypatch.setattr("freehold_controllers.reconciler.secret._SWEEP", 0.01)
+        sweeping = asyncio.create_task(secrets.sweeping())
+        await until(lambda: process._running.keys() == others)
+        sweeping.cancel()
+        process.stop()
+        await running

@@ -80,13 +80,14 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
         )
         # Here a write to Kubernetes is what creates and drops.
         kube.fence = process.member.require_active
+        secrets = Secrets(process, following)
         services = Services(
             kube=kube,
             manager=settings.name,
             store=ClaimStore(kube),
             recorder=process.recorder,
             following=following,
-            follow_secret=Secrets(process, following).follow,
+            follow_secret=secrets.follow,
             conflict_detail=conflict_detail,
             random=SystemRandom(),
             sql=Psycopg(process.member.require_active),
@@ -96,7 +97,7 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
             CLUSTERS.kind: Clusters(services, CLOUDNATIVEPG),
             CLUSTER_CLASSES.kind: Classes(services),
         }
-        await process.run(partial(_reconcile, by_kind), partial(watching.run, process.wake))
+        await process.run(partial(_reconcile, by_kind), partial(watching.run, process.wake), secrets.sweeping)
 
 
 def _definition(path: GroupResource, following: Following, watching: Watching) -> Watch:

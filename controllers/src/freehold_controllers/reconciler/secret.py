@@ -23,6 +23,12 @@ BINDING = "freehold-secrets"
 _PATIENCE = 10.0
 """Seconds that the first answer about a Secret may take."""
 
+_SWEEP = 60.0
+"""Seconds between two looks for Secrets that nobody names."""
+
+_ESCAPES = str.maketrans({each: f"\\{each}" for each in "\\,="})
+"""Of values in field selectors (`EscapeValue` of Kubernetes' apimachinery/pkg/fields)."""
+
 Name = tuple[str, str]
 """Namespace and name."""
 
@@ -54,6 +60,7 @@ class Secrets:
         self._process = process
         self._following = following
         self._watched: dict[Name, Reflector] = {}
+        self._unused: set[Name] = set()
 
     async def follow(self, asker: Key, namespace: str, name: str) -> None:
         """Have a key woken by each change of a Secret from now on, and of whether Freehold may read it.
@@ -81,9 +88,23 @@ class Secrets:
             return Secret(None, None)
         return Secret(found.resource_version, _decoded(found), Object({"metadata": found.metadata}))
 
+    async def sweeping(self) -> None:
+        """End the watches of Secrets that nobody names any more, and forget their values; until cancelled."""
+        while True:
+            await asyncio.sleep(_SWEEP)
+            self._sweep()
+
+    def _sweep(self) -> None:
+        # Not at first sight: a pass lets go of all that it follows, before it asks again.
+        unused = {each for each in self._watched if not self._following.followed(Key(SECRETS.kind, *each))}
+        for each in unused & self._unused:
+            self._process.unwatch(self._watched.pop(each))
+        self._unused = unused
+
     async def _copy(self, asker: Key, namespace: str, name: str) -> Reflector:
         """The live copy of a Secret, once that was listed or forbidden."""
         self._following.follow(asker, Key(SECRETS.kind, namespace, name))
+        self._unused.discard((namespace, name))
         copy = self._watched.get((namespace, name)) or self._watch(namespace, name)
         with suppress(TimeoutError):
             async with asyncio.timeout(_PATIENCE):
@@ -93,7 +114,6 @@ class Secrets:
         return copy
 
     def _watch(self, namespace: str, name: str) -> Reflector:
-        self._unwatch_unused()
         topic = Object({"kind": SECRETS.kind, "metadata": {"namespace": namespace, "name": name}})
 
         def fails(_failure: ApiError | None) -> Iterable[Wake]:
@@ -108,15 +128,10 @@ class Secrets:
             wakes=wakes,
             fails=fails,
             namespace=namespace,
-            field_selector=f"metadata.name={name}",
+            field_selector=f"metadata.name={name.translate(_ESCAPES)}",
         )
         self._watched[namespace, name] = copy = self._process.watch(watch)
         return copy
-
-    def _unwatch_unused(self) -> None:
-        for each in list(self._watched):
-            if not self._following.followed(Key(SECRETS.kind, *each)):
-                self._process.unwatch(self._watched.pop(each))
 
 
 def secret_of(config: Object) -> str:

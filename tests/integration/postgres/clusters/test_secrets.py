@@ -24,9 +24,7 @@ def test_a_generated_password_is_never_written_again_and_made_anew_when_it_is_lo
     assert _data(made)["username"] == "postgres"
     assert len(_data(made)["password"]) == 32
     chosen = base64.b64encode(b"chosen by people").decode()
-    team.patch(
-        SECRETS, "orders-secret", {"data": {"password": chosen}, "metadata": {"labels": {"cnpg.io/reload": None}}}
-    )
+    team.patch(SECRETS, "orders-secret", {"data": {"password": chosen}, "metadata": {"labels": None}})
     healed = team.there(SECRETS, "orders-secret", lambda each: each.labels.get("cnpg.io/reload"))
     assert _data(healed)["password"] == "chosen by people"
     team.delete(SECRETS, "orders-secret")
@@ -49,3 +47,9 @@ def test_a_secret_that_people_bring_is_waited_for_and_never_touched(team: Team) 
     assert live.spec["superuserSecret"] == {"name": "brought"}
     found = team.there(SECRETS, "brought")
     assert "ownerReferences" not in found.metadata
+
+
+def test_a_name_that_reads_like_a_selector_is_that_of_a_missing_secret(team: Team) -> None:
+    team.provide()
+    team.declare("orders", passwordConfig={"superuserExternalSecretRef": {"name": r"a,b\c="}})
+    team.says("orders", "SecretsReady", "ExternalSecretMissing")

@@ -27,7 +27,7 @@ async def test_neither_a_resync_nor_a_new_process_writes_when_nothing_differs(fu
 
 EDITS: Mapping[str, dict[str, Any]] = {
     "orders": {"spec": {"instances": 5}},
-    "orders-secret": {"metadata": {"labels": {"cnpg.io/reload": None}}},
+    "orders-secret": {"metadata": {"labels": None}},
     "orders-configmap": {"data": {"SUPER_USER_NAME": "mallory"}},
     "orders-pooler-rw": {"spec": {"pgbouncer": {"poolMode": "session"}}},
     "orders-backup": {"spec": {"suspend": True}},

@@ -93,7 +93,7 @@ async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_c
     assert (strict.verify_mode, strict.check_hostname) == (ssl.CERT_REQUIRED, True)
 
 
-@pytest.mark.parametrize(("status", "counted"), [(403, 1), (410, 0)], ids=["refused", "expired"])
+@pytest.mark.parametrize(("status", "counted"), [(403, 1), (410, 0), (200, 0)], ids=["refused", "expired", "served"])
 async def test_watches_of_kopf_that_fail_are_counted(
     monkeypatch: pytest.MonkeyPatch, status: int, counted: int
 ) -> None:

@@ -51,7 +51,7 @@ async def login(listed: Listed, namespaces: Collection[str], **arguments: Any) -
 
 
 class _Lists:
-    """Reads along, page by page, and counts failures as a reflector does."""
+    """Reads along, page by page, and counts the lists and watches that are refused or reach no server."""
 
     def __init__(self, server: str, namespaces: Collection[str], listed: Listed) -> None:
         root = URL(server).path.rstrip("/")
@@ -62,18 +62,24 @@ class _Lists:
         self._so_far: dict[str, set[Key]] = {}
 
     async def __call__(self, request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType) -> aiohttp.ClientResponse:
-        url, status = request.url, 0
+        url = request.url
         try:
             response = await send(request)
-            status = response.status
-        finally:
-            if url.path in self._scopes and status not in (HTTPStatus.OK, HTTPStatus.GONE):
-                WATCH_FAILURES.labels(self._scopes[url.path][0].plural, status).inc()
-        if status == HTTPStatus.UNAUTHORIZED:
+        except aiohttp.ClientError:
+            self._count_failure(url.path, 0)
+            raise
+        if response.status not in (HTTPStatus.OK, HTTPStatus.GONE):
+            self._count_failure(url.path, response.status)
+        if response.status == HTTPStatus.UNAUTHORIZED:
             await asyncio.sleep(_UNAUTHORIZED_AGAIN)
         elif response.ok and url.path in self._scopes and "watch" not in url.query:
             self._read(url.path, url.query.get("continue"), orjson.loads(await response.read()))
         return response
+
+    def _count_failure(self, url: str, status: int) -> None:
+        if url in self._scopes:
+            path, _ = self._scopes[url]
+            WATCH_FAILURES.labels(path.plural, status).inc()
 
     def _read(self, url: str, token: str | None, page: dict[str, Any]) -> None:
         path, namespace = self._scopes[url]

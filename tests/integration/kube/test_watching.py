@@ -257,6 +257,10 @@ async def test_what_priority_and_fairness_turns_away_is_asked_again_and_loses_no
 async def test_an_outage_of_the_api_server_loses_no_change(things: Things, control_plane: ControlPlane) -> None:
     await asyncio.to_thread(control_plane.stop_apiserver)
     await until(lambda: things.reflector.failure is not None, DEADLINE)
+    # Others are back before the reflector is.
+    await things.disconnect()
     await asyncio.to_thread(control_plane.start_apiserver)
-    await things.told(*await things.change())
+    changes = await things.change()
+    things.resume()
+    await things.told(*changes)
     assert things.reflector.failure is None

@@ -9,20 +9,30 @@ from typing import Any
 import psycopg
 import pytest
 
+from freehold import tenure
+from freehold.conflicts import Detail
+from freehold.kube.client import Kube
 from freehold.postgres import catalogue, evidence
 from freehold.postgres.catalogue import Catalogue, Row
 from freehold.postgres.evidence import Observed
+from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold.postgres.removal import dropping
 from freehold.sql import words
+from freehold_controllers.postgres import main
 from freehold_controllers.postgres.databases.primary import Primary
 from freehold_controllers.postgres.databases.sweeping import sweep_roles
+from freehold_controllers.postgres.services import Services
 from freehold_controllers.postgres.sql import Login, Psycopg, SqlError
+from freehold_controllers.runtime.member import NotActive
+from freehold_controllers.runtime.process import Process
 from freehold_devstack.pki import Authority
 from freehold_devstack.supervisor import free_ports
 from tests.harness.postgres import server
+from tests.unit.kube.script import Script, client_of
 from tests.unit.postgres.scenarios.world import World
+from tests.unit.runtime.test_process import SETTINGS
 
-SQL = Psycopg()
+SQL = Psycopg(fence=lambda: None)
 
 
 @pytest.fixture(scope="module")
@@ -138,3 +148,24 @@ async def test_an_open_change_of_a_password_doesnt_hold_the_sweep_up(login: Logi
             await early.commit()
     with pytest.raises(psycopg.OperationalError, match="password authentication failed"):
         await log_in(login, "staller")
+
+
+async def test_a_controller_without_a_lease_writes_neither_to_a_server_nor_to_kubernetes(
+    login: Login, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    api, given = Script(), list[Services]()
+
+    async def pass_without_joining(*_: object) -> None:
+        (services,) = given
+        with tenure.under(tenure.Tenure(0, 1)):
+            with pytest.raises(NotActive):
+                await services.sql.run(login, "postgres", [words("CREATE ROLE fenced")])
+            with pytest.raises(NotActive):
+                await services.kube.delete(CNPG_CLUSTERS, "orders", "dbs")
+
+    monkeypatch.setattr(Kube, "from_environment", lambda: client_of(api.handle))
+    monkeypatch.setattr(main, "Classes", given.append)
+    monkeypatch.setattr(Process, "run", pass_without_joining)
+    await main.serve(SETTINGS, Detail.NAMESPACE)
+    assert api.requests == []
+    assert "fenced" not in await observe(login)

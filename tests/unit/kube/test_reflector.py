@@ -79,6 +79,7 @@ async def test_a_watch_that_ends_goes_on_from_the_latest_version(kube: Kube, scr
         await until(lambda: len(script.requests) == 4)
     assert script.asked == ["LIST", "WATCH", "WATCH", "WATCH"]
     assert [each.query["resourceVersion"] for each in script.requests[1:]] == ["1", "2", "7"]
+    assert {each.query["allowWatchBookmarks"] for each in script.requests[1:]} == {"true"}
 
 
 async def test_what_is_selected_is_selected_by_list_and_watch(kube: Kube, script: Script) -> None:
@@ -163,6 +164,22 @@ async def test_a_server_that_ends_each_watch_at_once_is_not_flooded(kube: Kube, 
         async with running(kube):
             await until(lambda: len(asked) == 3)
     assert asked == [1, 2, 1]
+
+
+async def test_a_throttled_watch_waits_for_as_long_as_it_is_asked_to(
+    kube: Kube, script: Script, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    pauses: list[float] = []
+
+    async def pause(_: Reflector, seconds: float) -> bool:
+        pauses.append(seconds)
+        return False
+
+    monkeypatch.setattr(Reflector, "_pause", pause)
+    script.then(listed(version="1"), refuse(429, "TooManyRequests", {"Retry-After": "7"}), watched(hold=True))
+    async with running(kube):
+        await until(lambda: script.asked == ["LIST", "WATCH", "WATCH"])
+    assert pauses == [7]
 
 
 async def test_a_bug_in_a_listener_doesnt_stop_the_copy(

@@ -263,6 +263,26 @@ async def test_a_process_that_is_alone_begins_before_a_long_list_has_ended() -> 
         await running
 
 
+async def test_a_long_list_pauses_for_work_on_its_first_page_only_where_nobody_else_works(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    async def pages(request: web.Request) -> web.StreamResponse:
+        last = "continue" in request.query
+        return await (things("b") if last else listed(secret("a", "1"), version="1", more="more"))(request)
+
+    monkeypatch.setattr("freehold.kube.reflector._PAGE", 1)
+    monkeypatch.setattr("freehold_controllers.runtime.process._HEAD_START", 3600)
+    async with client_of(Server(things=(pages, watched(hold=True))).handle) as kube, asyncio.TaskGroup() as tasks:
+        first, second = (Process(kube, replace(SETTINGS, instance=each), [Watch(THINGS, many=True)]) for each in "12")
+        tasks.create_task(first.run(Reconciled()))
+        await until(lambda: bool(first.member.partitions.open))
+        tasks.create_task(second.run(Reconciled()))
+        await until(second.reflectors["Thing"].synced.is_set)
+        assert not first.reflectors["Thing"].synced.is_set()
+        first.stop()
+        second.stop()
+
+
 @pytest.mark.parametrize(
     ("patience", "why"),
     [

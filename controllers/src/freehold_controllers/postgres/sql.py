@@ -75,7 +75,7 @@ class Servers(Protocol):
 class Psycopg:
     """`Servers` by psycopg. Each call has a connection of its own, so that none leads to a former primary."""
 
-    def __init__(self, fence: Callable[[], None] = lambda: None) -> None:
+    def __init__(self, fence: Callable[[], None]) -> None:
         """
         Args:
             fence: called once connected, right before anything is sent; raises when it must not be.

@@ -1,15 +1,14 @@
 """What befalls the installation, one thing after another: kills, network cuts, rolling updates, renewals, outages.
 
 For memory to tell anything, some processes have to live long. So the first node is never cut off, of each component
-one process is never killed, and rolling updates end after a third of the time.
+one process is never killed, and rolling updates end soon after all resources are ready.
 """
 
 from __future__ import annotations
 
 import asyncio
-import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from random import Random
 
@@ -22,9 +21,6 @@ from tests.soak.processes import Life
 
 _PAUSE = 1 / 60
 """Mean time between two, as a part of the whole."""
-
-_ROLLING = 1 / 3
-"""The part of the time after which no rolling update is repeated."""
 
 _CUT_SECONDS = (5.0, 45.0)
 """From less than a Lease lasts to more than Kubernetes waits before it evicts."""
@@ -46,7 +42,7 @@ class Disruptions:
         self._installation = installation
         self._random = random
         self._say = say
-        self._early: dict[str, Disruption] = {
+        self._rolling: dict[str, Disruption] = {
             f"rolling update of {each}": partial(self._roll, each) for each in COMPONENTS
         }
         self._always: dict[str, Disruption] = {
@@ -57,21 +53,29 @@ class Disruptions:
             "outage of Snowflake": faults.outage,
         }
 
-    async def run(self, seconds: float) -> None:
-        """Go through all of them in a random order, round after round, for so long; the first round is always whole."""
-        begun = time.monotonic()
-        due = self._always | self._early
-        while True:
-            for name in self._random.sample(list(due), len(due)):
-                part = (time.monotonic() - begun) / seconds
-                if self.counts[name] and part >= 1:
-                    return
-                if self.counts[name] and part >= _ROLLING and name in self._early:
-                    continue
-                await asyncio.sleep(self._random.uniform(0, 2 * _PAUSE * seconds))
-                self._say(name)
-                await due[name]()
-                self.counts[name] += 1
+    async def run(self, *, declared: Callable[[], bool], over: Callable[[], bool]) -> None:
+        """Go through them in a random order, round after round.
+
+        Args:
+            declared: whether all resources have been ready. After that each happens once at least, among deeds and
+                faults, however slow the machine is.
+            over: whether it is time to end.
+        """
+        while not declared():
+            await self._round(self._always | self._rolling, until=declared)
+        await self._round(self._rolling)
+        await self._round(self._always)
+        while not over():
+            await self._round(self._always, until=over)
+
+    async def _round(self, due: Mapping[str, Disruption], until: Callable[[], bool] = lambda: False) -> None:
+        for name in self._random.sample(list(due), len(due)):
+            if until():
+                return
+            await asyncio.sleep(self._random.uniform(0, 2 * _PAUSE * self._installation.size.minutes * 60))
+            self._say(name)
+            await due[name]()
+            self.counts[name] += 1
 
     async def _kill(self, component: str) -> None:
         def mortal() -> list[Life]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Awaitable, Callable
 from random import Random
 
@@ -12,7 +13,7 @@ from tests.soak.deeds import Deeds
 from tests.soak.disruptions import Disruptions
 from tests.soak.end import End
 from tests.soak.faults import Faults
-from tests.soak.installation import Installation
+from tests.soak.installation import COMPONENTS, Installation
 from tests.soak.people import People
 from tests.soak.population import population
 from tests.soak.postgres import Postgres
@@ -23,6 +24,9 @@ _DEEDS_A_SECOND, _FAULTS_A_SECOND, _SAMPLES_A_SECOND = 4.0, 0.5, 0.2
 
 _POSTGRES_DEEDS = 120
 """Tried in a soak, however long: each costs real servers and their operator seconds of processor time."""
+
+_LONG_MINUTES = 15
+"""A soak of so many doesn't end before memory can be judged for a process of each component."""
 
 _LOOKALIKES = 10
 """Places beside which there are objects that may be taken for theirs."""
@@ -87,15 +91,22 @@ class Soak:
 
     async def _live(self) -> list[str]:
         """Disruptions and deeds in PostgreSQL from the first resource on; other deeds and faults once all are ready."""
-        seconds = self._installation.size.minutes * 60
+        minutes = self._installation.size.minutes
+        seconds, begun, declared = minutes * 60, time.monotonic(), asyncio.Event()
+
+        def over() -> bool:
+            judged = {each.component for each in self._report.lives if each.growth is not None}
+            return time.monotonic() - begun >= seconds and (minutes < _LONG_MINUTES or judged.issuperset(COMPONENTS))
+
         async with asyncio.TaskGroup() as group:
-            disrupting = group.create_task(self._disruptions.run(seconds))
+            disrupting = group.create_task(self._disruptions.run(declared=declared.is_set, over=over))
             group.create_task(self._throughout(disrupting, _POSTGRES_DEEDS / seconds, self._postgres.deed))
             with self._report.stage("declaring"):
                 found = await self._declare()
             if found:
                 disrupting.cancel()
                 return found
+            declared.set()
             for rate, act in (
                 (_DEEDS_A_SECOND, self._deed),
                 (_FAULTS_A_SECOND, self._faults.strike),
@@ -103,7 +114,7 @@ class Soak:
             ):
                 group.create_task(self._throughout(disrupting, rate, act))
         await self._faults.end()
-        return [] if self._deeds.counts else ["the time was over before all were ready: give it more --minutes"]
+        return []
 
     async def _declare(self) -> list[str]:
         alone = [place for place in self._places if not place.within]

@@ -1,8 +1,8 @@
 """Freehold's schema controller beside the least that an operator in Go does (`comparison_go`), in one run.
 
-One after the other, each starts, looks at the same resources once, and creates some more. The one in Go sends a SHOW
-for each object, and a DESCRIBE for each table. The endpoint answers at once and no budget holds, which favours
-many statements; the table also tells how long they would take within an account's default budget.
+One after the other, each starts, looks at the same resources, does so again five minutes later, and creates some more.
+The one in Go sends a SHOW for each object, and a DESCRIBE for each table. The endpoint answers at once and no budget
+holds, which favours many statements; the table also tells how long they would take within an account's default budget.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ LABELS = {
     "mib": "MiB resident",
     "seconds_to_synced": "seconds until all were reconciled",
     "cpu_seconds": "processor seconds until then",
-    "statements_per_resync": "statements of that pass",
+    "statements_per_resync": "statements of a resync",
     "creates_per_second": "creates a second",
 }
 
@@ -72,13 +72,14 @@ def _manager(
     return process, partial(total, metrics, "controller_runtime_reconcile_total", result="requeue_after")
 
 
-def _first_pass(course: Course, resources: int) -> dict[str, float]:
+def _two_passes(course: Course, resources: int) -> dict[str, float]:
     synced = course.until(resources)
+    resynced = course.until(synced.reconciles + resources, every=2)
     return {
         "mib": synced.usage.mib,
         "seconds_to_synced": synced.seconds,
         "cpu_seconds": synced.usage.seconds,
-        "statements_per_resync": synced.statements,
+        "statements_per_resync": resynced.statements - synced.statements,
     }
 
 
@@ -93,21 +94,21 @@ def _creates_per_second(estate: Estate, prefix: str, count: int) -> float:
 
 
 def run(*, resources: int = 10_000, creates: int = 300, record: Record = False) -> None:
-    """Measure memory, first pass and creation of both."""
+    """Measure memory, first pass, resync and creation of both."""
     program = go.built("comparison_go")
     with Installation.open() as installation:
         estate = Estate(installation)
         estate.seed(resources)
         process, reconciles = _manager(program, installation, estate)
         try:
-            theirs = _first_pass(Course(process.pid, reconciles, installation.endpoint), resources + len(MIX))
+            theirs = _two_passes(Course(process.pid, reconciles, installation.endpoint), resources + len(MIX))
             theirs["creates_per_second"] = _creates_per_second(estate, "go", creates)
         finally:
             process.kill()
             process.wait()
         estate.forget("go")
         member = installation.member()
-        ours = _first_pass(Course(member.pid, partial(reconciled, member), installation.endpoint), estate.size)
+        ours = _two_passes(Course(member.pid, partial(reconciled, member), installation.endpoint), estate.size)
         require_untouched(member)
         ours["creates_per_second"] = _creates_per_second(estate, "new", creates)
 
@@ -117,7 +118,7 @@ def run(*, resources: int = 10_000, creates: int = 300, record: Record = False) 
         report.row(label, ours[name], theirs[name])
         panel.bar_label(panel.bar(list(sides), [ours[name], theirs[name]], color=["C0", "grey"]), fmt="{:,.0f}")
     budgeted = (side["statements_per_resync"] / PER_ACCOUNT.rate for side in sides.values())
-    report.row(f"seconds of an account's budget for that pass (statements / {PER_ACCOUNT.rate})", *budgeted)
+    report.row(f"seconds of an account's budget for a resync (statements / {PER_ACCOUNT.rate})", *budgeted)
     report.end({f"{name}_{who.lower()}": side[name] for name in LABELS for who, side in sides.items()}, record=record)
 
 

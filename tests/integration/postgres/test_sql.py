@@ -23,7 +23,7 @@ from freehold_controllers.postgres.databases.primary import Primary
 from freehold_controllers.postgres.databases.sweeping import sweep_roles
 from freehold_controllers.postgres.services import Services
 from freehold_controllers.postgres.sql import Login, Psycopg, SqlError
-from freehold_controllers.runtime.member import NotActive
+from freehold_controllers.runtime.partitions import NotActive
 from freehold_controllers.runtime.process import Process
 from freehold_devstack.pki import Authority
 from freehold_devstack.supervisor import free_ports

@@ -26,6 +26,7 @@ from freehold_webhook.certificates import Certificates
 from freehold_webhook.readiness import why_not_trusted
 from freehold_webhook.server import LARGEST_REVIEW, Server
 from tests.harness.memory import MemoryKube
+from tests.unit.kube.script import until
 from tests.unit.webhook.test_review import review
 
 SERVICE = "freehold-webhook.freehold.svc"
@@ -119,6 +120,19 @@ async def test_what_is_not_encoded_as_it_says_is_a_bad_request(
     headers = {"Content-Encoding": encoding}
     async with client.post(url, data=b"\x1f\x8bnothing", headers=headers) as response:
         assert response.status == 400
+
+
+async def test_a_request_that_is_broken_off_is_no_error(
+    url: str, authority: Authority, caplog: pytest.LogCaptureFixture
+) -> None:
+    caplog.set_level("INFO", "freehold_webhook.server")
+    trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
+    _, writer = await asyncio.open_connection(URL(url).host, URL(url).port, ssl=trust)
+    writer.write(b"POST /validate HTTP/1.1\r\nHost: webhook\r\nContent-Length: 100\r\n\r\n{")
+    writer.close()
+    await writer.wait_closed()
+    await until(lambda: bool(caplog.records))
+    assert [each.levelname for each in caplog.records] == ["INFO"]
 
 
 async def test_what_is_larger_than_any_review_is_refused(url: str, client: aiohttp.ClientSession) -> None:

@@ -71,6 +71,10 @@ class Server:
         except (MalformedReview, web.RequestPayloadError) as error:
             _log.warning("a request is refused: %s", error)
             return web.Response(status=400, text=f"{error}\n")
+        except OSError as error:
+            # The API server hangs up when its own client does, or its time limit is over.
+            _log.info("a request was broken off: %s", error)
+            return web.Response(status=400)
         with tracing.span("admission", _about(request)) as span:
             verdict = await self._admission.review(request)
             span.set_attribute("freehold.result", verdict.outcome.value)

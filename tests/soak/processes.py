@@ -26,14 +26,14 @@ _SAMPLES = 5
 
 _MOST_GROWTH = 0.1
 
-_UNHANDLED = ("Traceback (most recent call last)", "was never retrieved", "was never awaited")
-"""What logs show of exceptions that nobody has handled."""
+_UNHANDLED = ("Traceback (most recent call last)", "was never retrieved", "was never awaited", "work goes on although")
+"""What logs show of exceptions that nobody has handled, and of a pass that has outlived its cancellation."""
 
 _ASYNCIOS_OWN = "Exception ignored in: <function _SelectorTransport.__del__"
 """Precedes a traceback within asyncio, at the exit of a process whose server was closed just as a probe connected."""
 
 _GAVE_UP = 70
-"""Exit code of a controller that was held up for longer than its Lease."""
+"""Exit code of a controller that can't trust its Lease. Its log says why, and is judged."""
 
 _SIGNALLED = (128 + signal.SIGTERM, 128 + signal.SIGKILL)
 

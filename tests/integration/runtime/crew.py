@@ -120,5 +120,6 @@ class Crew:
                     sink.write(data)
 
         address = urlsplit(self._control_plane.server)
-        answers, server = await asyncio.open_connection(address.hostname, address.port)
-        await asyncio.gather(carry(requests, server), carry(answers, client))
+        with closing(client), suppress(ConnectionError):
+            answers, server = await asyncio.open_connection(address.hostname, address.port)
+            await asyncio.gather(carry(requests, server), carry(answers, client))

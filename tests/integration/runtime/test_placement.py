@@ -217,6 +217,29 @@ def test_a_member_that_reaches_snowflake_alone_aborts_its_statement_and_sends_no
     assert not site.violations()
 
 
+def test_members_outlive_a_restart_of_the_api_server_and_miss_nothing_that_was_done_before_they_are_back(
+    site: Site,
+) -> None:
+    plane, members = site.team.control_plane, site.crew.members
+    site.settle("edited", "first")
+    site.settle("deleted", "first")
+    processes = [each.pid for each in members]
+    plane.stop_apiserver()
+    site.crew.until(lambda: all("freehold_partitions 0" in each.metrics() for each in members), "all to stop working")
+    for each in members:
+        each.cut = True
+    plane.start_apiserver()
+    site.declare("edited", "meanwhile")
+    site.declare("new", "meanwhile")
+    plane.kubectl("delete", "databaserole", "deleted", f"-n={site.team.namespace}", "--wait=false")
+    site.crew.whole()
+    site.crew.until(lambda: site.statements("DROP", "deleted"), "the deletion")
+    for name in ("edited", "new"):
+        site.settle(name, "meanwhile")
+    assert ["meanwhile" in each.text for each in site.statements("ALTER", "edited")] == [True]
+    assert [each.pid for each in members] == processes
+
+
 def test_after_a_kill_only_a_create_of_unknown_outcome_is_waited_for(site: Site) -> None:
     site.endpoint.fault("^CREATE DATABASE ROLE", "hang")
     site.declare("killed", "first")

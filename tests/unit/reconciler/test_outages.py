@@ -10,7 +10,6 @@ from functools import partial
 from types import SimpleNamespace
 from typing import cast
 
-from freehold.kube.backoff import Backoff
 from freehold.kube.objects import Key
 from freehold.snowflake.breaker import FAILURES, FIRST, MOST
 from freehold.snowflake.client import Snowflake
@@ -24,7 +23,7 @@ from freehold.sql import Sql, words
 from freehold_controllers.controller import _breaker_moved
 from freehold_controllers.runtime.lines import Lines, Priority, Workers
 from freehold_controllers.runtime.process import Process
-from freehold_controllers.runtime.queue import Queue
+from freehold_controllers.runtime.queue import RETRIES, Queue
 from freehold_controllers.runtime.watches import Wake
 from freehold_controllers.runtime.work import Hold
 
@@ -104,9 +103,7 @@ class Crowd:
         self.passes: Counter[Key] = Counter()
         self.done: set[Key] = set()
         lines = Lines(Workers())
-        self.queue = Queue(
-            Backoff(first=1.0, most=900.0), lines, group=lambda _: SETTINGS.provider, clock=lambda: account.now
-        )
+        self.queue = Queue(RETRIES, lines, group=lambda _: SETTINGS.provider, clock=lambda: account.now)
         self.woken: list[Wake] = []
         controller = cast("Process", self)
         account.breakers.listen(partial(_breaker_moved, controller, account, verifies=True))

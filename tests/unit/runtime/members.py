@@ -86,6 +86,7 @@ class Replica:
         skew: seconds by which its time of day is wrong.
         exits: codes with which it would have ended.
         aborted: partitions whose pass was aborted.
+        losses: the partitions that it still held, each time that it was told of their loss.
     """
 
     def __init__(self, world: World, namespace: str, works_in: frozenset[str], speed: float) -> None:
@@ -95,10 +96,12 @@ class Replica:
         self.skew, booted = (world.random.uniform(-1e5, 1e5) for _ in range(2))
         self.exits: list[int] = []
         self.aborted: list[int] = []
+        self.losses: list[frozenset[int]] = []
         self.rivals = Rivals(self.link, namespace, NAME, works_in)
         times: dict[str, Any] = {"lease_duration": timedelta(seconds=LEASE), "grace": timedelta(seconds=GRACE)}
-        self.member = Member(
+        self.member: Member = Member(
             *(self.link, Settings(NAME, namespace, "pod", **times), self.rivals),
+            lost=lambda: self.losses.append(frozenset(self.member.partitions.held)),
             clock=lambda: booted + speed * loop.time(),
             wall_clock=lambda: self.skew + speed * loop.time(),
             end=self.exits.append,

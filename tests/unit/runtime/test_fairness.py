@@ -10,12 +10,12 @@ from datetime import timedelta
 import pytest
 
 from freehold.kinds.account.providerconfig import Bucket
-from freehold.kube.backoff import Backoff
 from freehold.kube.objects import Key
 from freehold.snowflake.budget import Budgets, Limits
+from freehold_controllers.reconciler.reconcile import SLOW
 from freehold_controllers.runtime.lines import PATIENCE, Lines, Priority, Workers
-from freehold_controllers.runtime.queue import OVERDUE, Queue
-from freehold_controllers.runtime.work import Forget, work
+from freehold_controllers.runtime.queue import OVERDUE, RETRIES, Queue
+from freehold_controllers.runtime.work import Done, Forget, Result, Unfinished, work
 from tests.harness.virtual_time import Loop
 from tests.unit.snowflake.test_budget import ACCOUNT, LOGIN
 
@@ -29,6 +29,7 @@ class Site:
 
     Attributes:
         latency: seconds that a tenant's statements take, where they aren't quick.
+        outcome: of a tenant's reconciles, where its resources stay.
         done: keys that were reconciled.
     """
 
@@ -36,17 +37,21 @@ class Site:
         self._runner, loop = runner, runner.get_loop()
         self._budgets = Budgets(clock=loop.time)
         self._budgets.limit(ACCOUNT, Limits(BUDGET, BUDGET))
-        self.queue = Queue(Backoff(first=1, most=900), Lines(Workers()), clock=loop.time)
+        self.queue = Queue(RETRIES, Lines(Workers()), clock=loop.time)
         self.latency: dict[str, float] = {}
+        self.outcome: dict[str, Result | type[Unfinished]] = {}
         self.done: list[Key] = []
         self.working = loop.create_task(work(self.queue, self._reconcile, timedelta(minutes=5)))
 
-    async def _reconcile(self, key: Key, _not_before: float) -> Forget:
+    async def _reconcile(self, key: Key, _not_before: float) -> Result:
         for _ in range(STATEMENTS):
             await self._budgets.take(LOGIN)
             await asyncio.sleep(self.latency.get(key.namespace, 0.05))
         self.done.append(key)
-        return Forget()
+        outcome = self.outcome.get(key.namespace, Forget())
+        if isinstance(outcome, type):
+            raise outcome("refused")
+        return outcome
 
     def add(self, tenant: str, priority: Priority, count: int = 1) -> set[Key]:
         keys = [Key(priority.name, tenant, str(number)) for number in range(count)]
@@ -107,6 +112,19 @@ def test_nothing_starves_behind_a_tenant_that_applies_5000(site: Site, priority:
     waiting = site.add("other", priority, 100)
     done = site.run(60)
     assert len(done & waiting) > len(done) / PATIENCE / 2
+
+
+def test_hopeless_resources_leave_the_budget_to_the_healthy_ones(site: Site) -> None:
+    site.outcome = {"terminal": Done(resync=SLOW), "recoverable": Unfinished, "healthy": Done()}
+    site.add("terminal", Priority.CREATION, 200)
+    site.add("recoverable", Priority.CREATION, 50)
+    site.run(3600)
+    site.add("healthy", Priority.CREATION, 1_000)
+    site.run(3600)
+    tries = Counter(key for key in site.done if key.namespace == "recoverable")
+    assert len(tries) == 50
+    assert max(tries.values()) <= 3600 / 600
+    assert sum(key.namespace == "healthy" for key in site.done) >= 0.95 * len(site.done)
 
 
 def test_a_tenant_whose_statements_are_slow_does_not_gather_all_workers(site: Site) -> None:

@@ -113,6 +113,14 @@ def test_a_member_that_is_cut_off_aborts_well_before_another_begins_and_joins_ag
     world.until(world.even, LEASE)
 
 
+def test_a_member_tells_of_a_loss_before_it_aborts_and_of_no_hand_over(world: World) -> None:
+    (first,) = world.settled(1)
+    world.settled(1)
+    held, first.link.cut = first.acting, True
+    world.until(lambda: not first.acting, LEASE)
+    assert first.losses == [held]
+
+
 def test_a_slow_member_keeps_working_although_quick_ones_mostly_write_first(world: World) -> None:
     slow, *_ = world.settled(6)
     slow.begin(min(slow.acting), FOR_EVER)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 import pytest
@@ -14,7 +14,7 @@ from freehold.kube.errors import Conflict
 from freehold.kube.objects import Key
 from freehold_controllers.runtime.lines import Lines, Priority, Workers
 from freehold_controllers.runtime.partitions import NotActive
-from freehold_controllers.runtime.queue import Queue
+from freehold_controllers.runtime.queue import RETRIES, Queue
 from freehold_controllers.runtime.work import Done, Forget, Result, Unfinished, work
 
 KEY = Key("Thing", "n", "a")
@@ -79,7 +79,7 @@ async def test_what_is_not_to_be_hurried_waits_half_a_minute_at_first_and_then_e
     slow = await outcome(Unfinished("unheard of", slowly=True))
     assert slow is not None
     assert slow.failed
-    assert Backoff(first=1, most=900, random=lambda: 0).delay(slow.earlier + 1) == 32
+    assert replace(RETRIES, random=lambda: 0).delay(slow.earlier + 1) == 32
 
 
 async def test_what_is_gone_does_not_come_back() -> None:

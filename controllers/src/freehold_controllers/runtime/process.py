@@ -17,7 +17,6 @@ from datetime import timedelta
 from functools import partial
 
 from freehold.health import serve_health
-from freehold.kube.backoff import Backoff
 from freehold.kube.client import Kube
 from freehold.kube.errors import ApiError, NotFound, NotServed, Unavailable
 from freehold.kube.events import Recorder
@@ -29,7 +28,7 @@ from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.dispatch import Dispatch, Keys
 from freehold_controllers.runtime.lines import Lines, Priority
 from freehold_controllers.runtime.member import Member
-from freehold_controllers.runtime.queue import Queue
+from freehold_controllers.runtime.queue import RETRIES, Queue
 from freehold_controllers.runtime.rivals import Rivals
 from freehold_controllers.runtime.settings import Settings
 from freehold_controllers.runtime.watches import Wake, Watch
@@ -87,7 +86,7 @@ class Process:
         self._settings = settings
         self._stop = asyncio.Event()
         self._needs_whole_lists = asyncio.Event()
-        self._queue = Queue(Backoff(first=1.0, most=900.0), Lines(settings.workers), group=self._group)
+        self._queue = Queue(RETRIES, Lines(settings.workers), group=self._group)
         self._running: dict[Reflector, asyncio.Task[None]] = {}
         self._tasks: asyncio.TaskGroup | None = None
         self._watches = {watch: self._reflector(watch) for watch in watches}

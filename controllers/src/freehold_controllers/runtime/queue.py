@@ -45,6 +45,9 @@ Whoever shares what was seen looks twice an interval at most, as intervals are s
 as it was less than two intervals ago, whoever looked.
 """
 
+RETRIES = Backoff(first=1.0, most=1200.0)
+"""Delays after failures in a row: 10 to 20 minutes in the end, so that hopeless keys leave the budget to the others."""
+
 PACE = 100
 """Keys a second with which a first pass goes on, unless it would take longer than a resync interval."""
 

@@ -1,12 +1,13 @@
-"""A controller that is killed, or replaced by one with other options."""
+"""A controller that is killed, is replaced by one with other options, or loses its API server."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from itertools import count
 
 from freehold.claims import CLAIM
-from freehold.kube.objects import CONFIG_MAPS, EVENTS, LEASES, SECRETS, Key
+from freehold.kube.objects import CONFIG_MAPS, EVENTS, LEASES, SECRETS, Key, Object
 from freehold.placement import PARTITIONS, Assignment
 from freehold.postgres import cluster
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
@@ -38,6 +39,22 @@ def test_a_cluster_is_finished_by_the_next_controller_and_proven_to_be_its_own(
     team.gone(CLUSTERS, "orders")
     team.gone(CNPG_CLUSTERS, "orders")
     team.gone(CLAIM.path, claim)
+
+
+def test_a_controller_hears_of_changes_again_after_a_restart_of_the_api_server(team: Team) -> None:
+    team.provide()
+    team.declare("orders")
+    team.there(CNPG_CLUSTERS, "orders")
+    team.control_plane.stop_apiserver()
+    team.control_plane.start_apiserver()
+    # The second one comes after whatever the controller does by itself when it is back.
+    for instances in (2, 3):
+        team.declare("orders", instances=instances)
+        team.there(CNPG_CLUSTERS, "orders", partial(_has_instances, instances))
+
+
+def _has_instances(count: int, found: Object) -> bool:
+    return bool(found.spec["instances"] == count)
 
 
 def test_two_members_divide_the_clusters_and_one_carries_on_with_what_the_other_has_made(

@@ -116,3 +116,38 @@ metadata:
 spec:
   policyName: {{ $fullname }}-accounts
   validationActions: [Deny]
+---
+# A Lease of such a name tells the controllers that another release is at work, and they wait for it to end. Whoever may
+# edit a namespace may write Leases there, so it takes a right that tenants lack, and every release has.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $fullname }}-leases
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: [{{ .Release.Namespace | quote }}]}
+    resourceRules:
+      - apiGroups: [coordination.k8s.io]
+        apiVersions: ["*"]
+        resources: [leases]
+        resourceNames: [freehold-account, freehold-schema, freehold-postgres]
+        operations: [CREATE, UPDATE]
+  validations:
+    - expression: authorizer.group('freehold.dev').resource('claims').check('update').allowed()
+      message: a Lease of this name would stop Freehold's controllers in the whole cluster; give yours another name
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $fullname }}-leases
+  labels:
+    {{- $labels | nindent 4 }}
+spec:
+  policyName: {{ $fullname }}-leases
+  validationActions: [Deny]

@@ -1,4 +1,4 @@
-"""What no right of a user reaches: the evidence in claims, and the account that a log-in has proved."""
+"""What no right of a user reaches: the evidence in claims, the account that a log-in has proved, releases' Leases."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from freehold.kinds.kind import Domain
 from freehold_devstack.processes import until
 from tests.harness.chart import CHART, REGISTRY
 from tests.integration.chart.release import Release, service_account
@@ -142,6 +143,23 @@ def test_a_backup_restores_claims_where_it_may_and_changes_none(release: Release
         assert ALONE in release.kubectl(*patch, '{"metadata": {"labels": {"a": "b"}}}', check=False).stderr
     finally:
         release.install()
+
+
+@pytest.mark.parametrize("domain", Domain)
+def test_a_tenant_can_not_pose_as_another_release(release: Release, domain: Domain) -> None:
+    def lease(name: str) -> dict[str, Any]:
+        metadata = {"name": name, "namespace": "default"}
+        return {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata}
+
+    tenant, taken = f"tenant-of-{domain.value}", lease(f"freehold-{domain.value}")
+    release.kubectl("create", "role", tenant, "--verb=*", "--resource=leases", "--namespace=default")
+    release.kubectl("create", "rolebinding", tenant, f"--role={tenant}", f"--user={tenant}", "--namespace=default")
+    until(lambda: attempt(release, tenant, "create", "--dry-run=server", manifest=lease("own")) is None, 15.0, "rights")
+    assert "would stop Freehold" in (attempt(release, tenant, "create", manifest=taken) or "")
+    assert attempt(release, ADMINISTRATOR, "create", manifest=taken) is None
+    held = taken | {"spec": {"holderIdentity": "x"}}
+    assert "would stop Freehold" in (attempt(release, tenant, "replace", manifest=held) or "")
+    assert attempt(release, tenant, "delete", manifest=taken) is None
 
 
 @pytest.mark.usefixtures("clean")

@@ -2,7 +2,7 @@
 
 Every release has a Lease of the same name in its own namespace, annotated with the namespaces that it works in. Whoever
 has taken its Lease looks for others that are held and overlap, and gives it back where there is one. As each takes
-before it looks, no two find themselves alone.
+before it looks, no two find themselves alone. An admission policy of the chart keeps tenants from writing such Leases.
 """
 
 from __future__ import annotations

@@ -101,13 +101,14 @@ async def webhook(installation: Installation) -> Findings:
 
 
 async def policies(installation: Installation) -> Findings:
-    """Whether the policies are there that keep everybody else from writing claims and verified accounts."""
+    """Whether the policies are there that keep everybody else from writing claims, verified accounts and Leases."""
     get = live(installation.kube)
-    names = (f"{installation.name}-claims", f"{installation.name}-accounts")
+    names = [f"{installation.name}-{each}" for each in ("claims", "accounts", "leases")]
     if missing := [f"{path.kind} {name}" for name in names for path in _POLICIES if not await get(path, "", name)]:
-        yield Finding(Status.ERROR, f"missing, so that ownership could be forged: {', '.join(missing)}", REAPPLY)
+        harm = "ownership could be forged, or the controllers stopped"
+        yield Finding(Status.ERROR, f"missing, so that {harm}: {', '.join(missing)}", REAPPLY)
     else:
-        yield Finding(Status.OK, "admission policies guard claims and verified accounts")
+        yield Finding(Status.OK, "admission policies guard claims, verified accounts and the controllers' Leases")
 
 
 async def _answers(installation: Installation) -> bool:

@@ -7,6 +7,7 @@ import asyncio
 import pytest
 from aiohttp import web
 
+from freehold.kube.errors import ApiError, Forbidden, Unavailable
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.kube.reflector import Reflector
 from freehold_controllers.reconciler.following import Following
@@ -32,7 +33,10 @@ class Watching(Process):
         def changed(before: Object | None, after: Object | None) -> None:
             self.woken += [key for key, _ in watch.wakes(before, after)]
 
-        reflector = Reflector(self._kube, watch.path, namespace=watch.namespace, on_change=changed)
+        def failed(failure: ApiError | None) -> None:
+            self.woken += [key for key, _ in watch.fails(failure)]
+
+        reflector = Reflector(self._kube, watch.path, namespace=watch.namespace, on_change=changed, on_failure=failed)
         self.begun.put_nowait(reflector)
         return reflector
 
@@ -47,6 +51,33 @@ async def test_who_reads_a_secret_is_woken_by_its_change_and_not_by_its_first_li
     assert (await reading).head is not None
     assert process.woken == []
     kube.put(SECRETS, "password", "n")
+    await reflector._list()
+    assert process.woken == [USER]
+
+
+@pytest.mark.parametrize(("failure", "woken"), [(Unavailable(0, "", "away"), []), (Forbidden(403, "", "no"), [USER])])
+async def test_who_has_read_a_secret_is_woken_by_the_beginning_and_end_of_a_refusal_and_by_no_outage(
+    failure: ApiError, woken: list[Key]
+) -> None:
+    process = Watching(MemoryKube())
+    reading = asyncio.create_task(Secrets(process, Following()).read(USER, "n", "password"))
+    reflector = await process.begun.get()
+    await reflector._list()
+    await reading
+    reflector._fail(failure)
+    assert process.woken == woken
+    await reflector._list()
+    assert process.woken == 2 * woken
+
+
+async def test_who_could_not_read_a_secret_in_an_outage_is_woken_by_its_end() -> None:
+    process = Watching(MemoryKube())
+    reading = asyncio.create_task(Secrets(process, Following()).read(USER, "n", "password"))
+    reflector = await process.begun.get()
+    reflector._fail(Unavailable(0, "", "away"))
+    with pytest.raises(Unavailable):
+        await reading
+    process.woken.clear()
     await reflector._list()
     assert process.woken == [USER]
 

@@ -115,9 +115,14 @@ class Secrets:
 
     def _watch(self, namespace: str, name: str) -> Reflector:
         topic = Object({"kind": SECRETS.kind, "metadata": {"namespace": namespace, "name": name}})
+        forbidden = False
 
-        def fails(_failure: ApiError | None) -> Iterable[Wake]:
-            return self._following.wakes(topic, None)
+        def fails(failure: ApiError | None) -> Iterable[Wake]:
+            # All resources follow the Secret of their provider. An outage changes nothing of what they have read, and
+            # would have them all look anew just when the API server is weak.
+            nonlocal forbidden
+            was, forbidden = forbidden, isinstance(failure, Forbidden)
+            return self._following.wakes(topic, None) if forbidden != was or not copy.synced.is_set() else ()
 
         def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
             # The first list is no news to those who wait for it, and another pass would repeat what was refused.

@@ -103,6 +103,7 @@ async def test_a_replacement_without_a_version_is_refused(kube: Kube) -> None:
         (refuse(429, "TooManyRequests"), errors.TooManyRequests),
         (refuse(500, "InternalError"), errors.Unavailable),
         (cut, errors.Unavailable),
+        (watched(tail=b"<html>Down for maintenance</html>"), errors.Unavailable),
     ],
 )
 async def test_each_refusal_is_its_own_error(

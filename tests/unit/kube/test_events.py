@@ -15,7 +15,7 @@ import pytest
 from freehold.kube.client import Kube
 from freehold.kube.events import DISTINCT, NOTE_LIMIT, Recorder
 from freehold.kube.objects import Object
-from tests.unit.kube.script import Script, refuse, reply
+from tests.unit.kube.script import Script, cut, refuse, reply
 
 RESOURCE = Object(
     {
@@ -111,6 +111,16 @@ async def test_a_series_whose_event_has_expired_is_written_anew(kube: Kube, scri
         recorder.record(RESOURCE, "Warning", "Failed", "no")
     assert script.asked == ["POST", "PATCH", "POST"]
     assert (await bodies(script))[2]["series"]["count"] == 2
+
+
+async def test_an_event_whose_answer_was_lost_is_counted_up(kube: Kube, script: Script) -> None:
+    clock = Clock()
+    script.then(cut, reply({}))
+    async with recording(kube, clock) as recorder:
+        recorder.record(RESOURCE, "Warning", "Failed", "no")
+        clock.now += timedelta(minutes=3)
+        recorder.record(RESOURCE, "Warning", "Failed", "no")
+    assert script.asked == ["POST", "PATCH"]
 
 
 async def test_refused_events_are_dropped(kube: Kube, script: Script) -> None:

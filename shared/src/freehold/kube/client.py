@@ -9,7 +9,7 @@ import aiohttp
 import orjson
 
 from freehold.kinds.resource import GroupResource
-from freehold.kube.errors import Unavailable, refusal
+from freehold.kube.errors import refusal
 from freehold.kube.objects import Object, Page, WatchEvent
 from freehold.kube.transport import Body, Query, Transport, url_of
 
@@ -228,10 +228,7 @@ class Kube(Transport):
 
 
 def _event(line: bytes) -> WatchEvent:
-    try:
-        event = orjson.loads(line)
-    except orjson.JSONDecodeError as error:
-        raise Unavailable(0, "", f"the watch carried a torn line: {error}") from error
+    event = orjson.loads(line)
     if event["type"] == "ERROR":
         raise refusal(event["object"].get("code") or 500, orjson.dumps(event["object"]))
     return WatchEvent(event["type"], Object(event["object"]))

@@ -58,7 +58,7 @@ class _Told:
         count: happenings so far, those not written yet included.
         last: the latest of them.
         written: when it was last to be written.
-        created: whether the API server has it.
+        created: whether the API server may have it.
     """
 
     body: Mapping[str, Any]
@@ -143,8 +143,9 @@ class Recorder:
                 await self._kube.patch(EVENTS, metadata["name"], metadata["namespace"], {"series": series})
                 return
         body = {**told.body, "series": series} if told.count > 1 else told.body
-        await self._kube.create(EVENTS, body, metadata["namespace"])
+        # Before the answer, which may be lost. Where the Event isn't there after all, the next patch finds that out.
         told.created = True
+        await self._kube.create(EVENTS, body, metadata["namespace"])
 
     def _similar(self, series: Series, now: datetime) -> list[_Told]:
         """What was told lately of the same object, type and reason; additions are remembered."""

@@ -192,6 +192,8 @@ class Transport:
                 if status >= 400:
                     raise refusal(status, await response.read(), response.headers.get("Retry-After"))
                 yield response
+        except orjson.JSONDecodeError as error:
+            raise Unavailable(0, "", f"the answer is torn, or not the API server's (a proxy's?): {error}") from error
         except aiohttp.ClientConnectorError as error:
             raise unavailable(error, unsent=True) from error
         except (aiohttp.ClientError, TimeoutError) as error:

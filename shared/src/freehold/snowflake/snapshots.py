@@ -68,7 +68,7 @@ class _Pages:
         self._scope = scope
         self._texts: dict[object, object] = {}
         self._columns: tuple[str, ...] = ()
-        self._rows: dict[str, tuple[_Values, ...]] = {}
+        self._rows: dict[str, list[_Values]] = {}
         self.size = 0
         self.unreadable = False
         self.last: str | None = None
@@ -76,6 +76,8 @@ class _Pages:
     def add(self, page: Sequence[Row]) -> bool:
         """Take a page; answers whether it brought a new name."""
         last, names = self.last, len(self._rows)
+        # FROM leads past the first of several rows of one name only: the others come again.
+        again = () if last is None else tuple(self._rows[last])
         for row in page:
             name = row.get(self._scope.named_by)
             if not isinstance(name, str):
@@ -83,16 +85,14 @@ class _Pages:
                 continue
             self._columns = self._columns or tuple(row)
             values = tuple(self._once(row[column]) for column in self._columns)
-            known = self._rows.get(name, ())
-            # FROM leads past the first of several rows of one name only: the others come again.
-            if name != last or values not in known:
-                self._rows[name] = (*known, values)
+            if name != last or values not in again:
+                self._rows.setdefault(name, []).append(values)
                 self.size += 1
             self.last = name
         return len(self._rows) > names
 
     def snapshot(self, begun: float) -> Snapshot:
-        return Snapshot(begun, self.size, self._columns, self._rows)
+        return Snapshot(begun, self.size, self._columns, {name: tuple(rows) for name, rows in self._rows.items()})
 
     def _once(self, value: object) -> object:
         return self._texts.setdefault(value, value) if isinstance(value, str) else value

@@ -301,7 +301,7 @@ def _watches(
 
     def claims(before: Object | None, after: Object | None) -> Iterable[Wake]:
         inventory.note(before, after)
-        if before is not None and after is None:
+        if before is not None and (after is None or after.uid != before.uid):
             attempts.forget(before.uid)
         return following.wakes(before, after)
 

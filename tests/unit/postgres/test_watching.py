@@ -11,11 +11,13 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 from kopf._cogs.structs.references import Insights
 
+from freehold.kube.objects import Object
 from freehold.kube.transport import url_of
 from freehold.metrics import REGISTRY
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold_controllers.postgres import watching as module
 from freehold_controllers.postgres.kopf_session import login
+from freehold_controllers.postgres.main import _definition
 from freehold_controllers.postgres.routing import Router
 from freehold_controllers.postgres.watching import Watching
 from freehold_controllers.reconciler.following import Following
@@ -74,6 +76,19 @@ async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(m
     assert not overlooking.done()
     insights.ready_resources.set()
     await asyncio.wait_for(overlooking, 30)
+
+
+@pytest.mark.parametrize(("version", "served", "expected"), [("v1", True, 1), ("v1", False, 0), ("v2", True, 0)])
+def test_kopf_is_not_expected_to_find_a_type_whose_definition_does_not_serve_our_version(
+    version: str, served: bool, expected: int
+) -> None:
+    watching = Watching(Router(Following()), ())
+    watch = _definition(CNPG_CLUSTERS, Following(), watching)
+    status = {"conditions": [{"type": "Established", "status": "True"}]}
+    watch.wakes(
+        None, watch.keep(Object({"spec": {"versions": [{"name": version, "served": served}]}, "status": status}))
+    )
+    assert len(watching._defined) == expected
 
 
 async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_ca(

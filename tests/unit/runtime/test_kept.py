@@ -15,7 +15,8 @@ NAMED = {"name": "a", "namespace": "n", "uid": "1", "generation": 2, "resourceVe
 LIFE = {"creationTimestamp": "then", "deletionTimestamp": "now", "finalizers": ["example.com/hold"]}
 OURS = {"freehold.dev/x": "y"}
 MIXED = {**OURS, "example.com/x": "y"}
-SPEC = {"name": "A"}
+VERSION = {"name": "v1", "served": True}
+SPEC = {"name": "A", "versions": [{**VERSION, "schema": {}}]}
 TOLD = {"conditions": [{"type": "Ready"}]}
 STATUS = {**TOLD, "account": "O.A", "showOutput": {"name": "A"}}
 
@@ -27,7 +28,7 @@ STATUS = {**TOLD, "account": "O.A", "showOutput": {"name": "A"}}
         (kept.referent, {"labels": OURS, "annotations": OURS}, {"spec": SPEC, "status": {**TOLD, "account": "O.A"}}),
         (kept.claim, {}, {"spec": SPEC}),
         (kept.namespace, {"labels": MIXED}, {}),
-        (kept.definition, {}, {"status": TOLD}),
+        (kept.definition, {}, {"spec": {"versions": [VERSION]}, "status": TOLD}),
     ],
 )
 def test_only_what_is_read_is_kept(

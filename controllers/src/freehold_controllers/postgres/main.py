@@ -16,7 +16,7 @@ from freehold.health import Endpoints
 from freehold.kinds.kind import Domain
 from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
-from freehold.kube.conditions import established
+from freehold.kube.conditions import established, serves
 from freehold.kube.objects import DEFINITIONS, Key, Object
 from freehold.options import ConflictDetail, LogFormat, LogLevel, grouped
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
@@ -34,6 +34,7 @@ from freehold_controllers.runtime.connections import reset_unacknowledged
 from freehold_controllers.runtime.dispatch import Keys
 from freehold_controllers.runtime.process import Process
 from freehold_controllers.runtime.settings import Options, Settings
+from freehold_controllers.runtime.tuning import tune
 from freehold_controllers.runtime.watches import Wake, Watch
 from freehold_controllers.runtime.work import Reconcile, Result
 
@@ -52,6 +53,7 @@ def run(
     """Make CloudNativePG and PostgreSQL match the custom resources of PostgreSQL's kinds."""
     logs.configure(log_level, log_format)
     settings = options.settings(Domain.POSTGRES, endpoints)
+    tune()
     with tracing.exported(settings.name):
         asyncio.run(serve(settings, conflict_detail))
 
@@ -104,7 +106,7 @@ def _definition(path: GroupResource, following: Following, watching: Watching) -
     """The definition of a type, by which whoever waits for the type is woken."""
 
     def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
-        watching.defined(path, served=after is not None and established(after))
+        watching.defined(path, served=after is not None and established(after) and serves(after, path.version))
         return following.wakes(None, after or before)
 
     return Watch(DEFINITIONS, wakes=wakes, keep=kept.definition, field_selector=f"metadata.name={path.definition}")

@@ -42,8 +42,9 @@ def namespace(received: Object) -> Object:
 
 
 def definition(received: Object) -> Object:
-    """Of a CustomResourceDefinition, whose schema may take megabytes: whether it is established, or being deleted."""
-    return Object({**_head(received), "status": _only(received.status, "conditions")})
+    """Of a CustomResourceDefinition, whose schema may take megabytes: whether it is served, or being deleted."""
+    versions = [_only(each, "name", "served") for each in received.spec.get("versions") or ()]
+    return Object({**_head(received), "spec": {"versions": versions}, "status": _only(received.status, "conditions")})
 
 
 def _head(received: Object, **further: Mapping[str, str]) -> dict[str, Any]:

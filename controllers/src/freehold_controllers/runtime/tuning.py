@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import gc
+import resource
 from asyncio.sslproto import SSLProtocol
+from contextlib import suppress
 
 
 def tune() -> None:
@@ -12,3 +14,7 @@ def tune() -> None:
     gc.freeze()
     # Each kind and each worker has a connection, and each of these a buffer of 256 KiB; a TLS record has 16 at most.
     SSLProtocol.max_size = 32 * 1024
+    # So has each Secret in use. Container runtimes may allow 1,024 files until the process asks for more.
+    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+    with suppress(ValueError, OSError):  # macOS tells of no limit, and refuses to set none
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))

@@ -36,6 +36,11 @@ def established(definition: Object) -> bool:
     return any(each["type"] == "Established" and each["status"] == "True" for each in told)
 
 
+def serves(definition: Object, version: str) -> bool:
+    """Whether a CustomResourceDefinition, once established, has a version of its type served."""
+    return any(each["name"] == version and each["served"] for each in definition.spec.get("versions") or ())
+
+
 def says(resource: Object, message: str, **facts: str) -> bool:
     """Whether a condition of a resource has this message, however long, and these values of other fields."""
     stored = shortened(message, MESSAGE_LIMIT)

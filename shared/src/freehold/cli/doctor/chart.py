@@ -15,7 +15,7 @@ from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Domain
 from freehold.kinds.resource import GroupResource
 from freehold.kube import reviews
-from freehold.kube.conditions import established
+from freehold.kube.conditions import established, serves
 from freehold.kube.objects import DEFINITIONS, LEASES, Object
 from freehold.resolve import live
 
@@ -86,7 +86,7 @@ def _fault(path: GroupResource, found: Object | None, wanted: str) -> str | None
         return "being deleted"
     if not established(found):
         return "not established"
-    if path.version not in (each["name"] for each in found.spec["versions"] if each["served"]):
+    if not serves(found, path.version):
         return f"not serving {path.version}"
     installed = found.labels.get(VERSION, wanted)
     return None if installed == wanted else f"of version {installed}, not {wanted}"

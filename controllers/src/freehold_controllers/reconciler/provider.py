@@ -145,7 +145,7 @@ class Providers:
             ApiError: the Secret can't be read now.
         """
         try:
-            spec = ProviderConfigSpec.model_validate(config.spec)
+            spec = config.parsed(ProviderConfigSpec)
         except ValidationError as error:
             raise ConfigurationError(f"the manifest can't be used: {describe(error)}") from error
         secret = Secret(None, None)

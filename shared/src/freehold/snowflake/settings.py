@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
+from functools import lru_cache
 from typing import Self
 
 from cryptography import x509
@@ -204,6 +205,7 @@ def _checked_parameters(parameters: Mapping[str, str]) -> tuple[tuple[str, str],
     return tuple(sorted(parameters.items()))
 
 
+@lru_cache(maxsize=64)  # each pass over a resource asks, and a bundle may hold a hundred certificates
 def _checked_bundle(bundle: str | None) -> str | None:
     if bundle is not None:
         try:

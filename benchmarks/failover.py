@@ -20,7 +20,7 @@ import typer
 
 from benchmarks.harness.estate import NAMESPACE, Estate
 from benchmarks.harness.installation import Installation, settled, total, wait
-from benchmarks.harness.report import Report
+from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from freehold.kinds.schema.sequence import SEQUENCE
 from freehold.kube.client import Kube
@@ -93,14 +93,14 @@ def run(*, rounds: int = 2, schemas: int = 128, lease_duration: int = 15, record
             times[signal] += _end(installation, members.pop(0), signal, probes)
 
     title = f"Seconds until another member works on a partition, with Leases of {lease_duration} s"
-    report = Report("failover", title, "signal", "partitions", "least", "median", "most", "goal")
+    report = Report("failover", title, "signal", "partitions", "least", "median", "most")
     (panel,) = report.panels("seconds since the signal", "share of the partitions that are worked on again")
     for signal, each in times.items():
-        goal = "≤ 2" if signal is SIGTERM else ""
-        report.row(signal.name, len(each), min(each), statistics.median(each), max(each), goal)
+        report.row(signal.name, len(each), min(each), statistics.median(each), max(each))
         panel.ecdf(each, label=signal.name)
     panel.set_xlim(left=0)
-    report.end({"seconds_after_kill": max(times[SIGKILL]), "seconds_graceful": max(times[SIGTERM])}, record=record)
+    figures = {"seconds_after_kill": max(times[SIGKILL]), "seconds_graceful": max(times[SIGTERM])}
+    report.end(figures, Goal("seconds_graceful", most=2), record=record)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ from benchmarks.harness import stubs
 from benchmarks.harness.course import Course
 from benchmarks.harness.estate import Estate, require_untouched
 from benchmarks.harness.installation import USER, Installation, reconciled
-from benchmarks.harness.report import Report
+from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from benchmarks.harness.usage import Usage
 from freehold.generate.crd import definition
@@ -70,10 +70,10 @@ def run(*, resources: int = 10_000, record: Record = False) -> None:
     empty, synced = few.moments[-1], course.moments[-1]
     above = (synced.usage.mib - empty.usage.mib) * 10_000 / resources
     title = f"Start of a schema controller with {stubs.DECLARED} kinds"
-    report = Report("footprint", title, "figure", f"{len(estate.originals)} resources", f"{resources:,} more", "goal")
+    report = Report("footprint", title, "figure", f"{len(estate.originals)} resources", f"{resources:,} more")
     report.row("MiB resident", empty.usage.mib, synced.usage.mib)
-    report.row("MiB for 10,000 resources", "", above, "≤ 80")
-    report.row("seconds to the first reconcile", first_of_few, first, "≤ 5")
+    report.row("MiB for 10,000 resources", "", above)
+    report.row("seconds to the first reconcile", first_of_few, first)
     report.row("seconds until all were reconciled", empty.seconds, synced.seconds)
     report.row("processor seconds until then", empty.usage.seconds, synced.usage.seconds)
     report.row("statements until then", empty.statements, synced.statements)
@@ -90,7 +90,7 @@ def run(*, resources: int = 10_000, record: Record = False) -> None:
         "seconds_to_first_reconcile": first,
         "seconds_to_synced": synced.seconds,
     }
-    report.end(figures, record=record)
+    report.end(figures, Goal("mib_10000_resources", most=80), Goal("seconds_to_first_reconcile", most=5), record=record)
 
 
 if __name__ == "__main__":

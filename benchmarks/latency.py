@@ -19,7 +19,7 @@ import typer
 
 from benchmarks.harness.estate import NAMESPACE, Estate, Item
 from benchmarks.harness.installation import USER, Installation, reconciled, total, wait
-from benchmarks.harness.report import Report
+from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from freehold.kube.client import Kube
 from freehold.kube.objects import Object
@@ -154,7 +154,7 @@ def run(*, resources: int = 10_000, flood: int = 5_000, samples: int = 20, recor
         times = asyncio.run(_measure(installation, Estate(installation), resources, flood, samples))
 
     columns = ("load", "applies", "others/s", "queued", "acted p50", "acted max", "Ready p50", "Ready max")
-    report = Report("latency", "Seconds from apply to the first statement (goal: ≤ 1) and to Ready", *columns)
+    report = Report("latency", "Seconds from apply to the first statement and to Ready", *columns)
     panels = report.panels("load", "seconds to the first statement", "seconds to Ready")
     figures: dict[str, float] = {}
     names = [load.replace("_", " ") for load in times]
@@ -172,7 +172,7 @@ def run(*, resources: int = 10_000, flood: int = 5_000, samples: int = 20, recor
             f"max_seconds_to_act_on_edit_{load}": max(each.acted["edit"]),
         }
     panels[0].axhline(1, color="k", linestyle=":", label="goal")
-    report.end(figures, record=record)
+    report.end(figures, *(Goal(f"max_seconds_to_act_on_edit_{load}", most=1) for load in times), record=record)
 
 
 if __name__ == "__main__":

@@ -15,7 +15,7 @@ import typer
 from benchmarks.harness.course import Course
 from benchmarks.harness.estate import MIX, Estate, require_untouched
 from benchmarks.harness.installation import USER, Installation, reconciled
-from benchmarks.harness.report import Report
+from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from freehold.kinds.resources import RESOURCES
 from tests.harness.apiserver import WRITES, requests
@@ -55,12 +55,12 @@ def run(
         "cpu_seconds": (end.usage.seconds - begin.usage.seconds) / passes,
     }
     title = f"A resync of {resources:,} idle resources of {len(MIX)} kinds in {len(estate.schemas)} schemas"
-    report = Report("resync", title, "figure", "value", "goal")
+    report = Report("resync", title, "figure", "value")
     report.row("statements", figures["statements_per_resync"])
     report.row(f"of these, SHOW of one of the {len(scopes)} scopes", shared / passes)
     report.row("of these, others: deep looks and single objects", (len(statements) - shared) / passes)
     report.row("reads from the API server", (made["GET"] + made["LIST"]) / passes)
-    report.row("writes to the API server in all resyncs, without Leases", figures["api_writes"], "0")
+    report.row("writes to the API server in all resyncs, without Leases", figures["api_writes"])
     report.row("processor seconds of the controller", figures["cpu_seconds"])
     report.row("seconds", (end.seconds - begin.seconds) / passes)
     report.row("MiB resident before", begin.usage.mib)
@@ -70,7 +70,7 @@ def run(
     for panel, values in zip(panels, series, strict=True):
         panel.plot([each.seconds for each in course.moments], values)
         panel.axvspan(0, begin.seconds, color="0.92", label="first pass")
-    report.end(figures, record=record)
+    report.end(figures, Goal("api_writes", most=0), record=record)
 
 
 if __name__ == "__main__":

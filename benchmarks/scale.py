@@ -20,7 +20,7 @@ import typer
 
 from benchmarks.harness.estate import Estate
 from benchmarks.harness.installation import USER, Installation, settled
-from benchmarks.harness.report import Report
+from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from freehold.kinds.schema.sequence import SEQUENCE
 from tests.harness.endpoint import Endpoint
@@ -116,7 +116,8 @@ def run(
     creates.plot(names, [one * each for each in REPLICAS], "k:", label="in proportion")
     statements.bar([*names, "3, with budget"], [each.statements for each in (*windows, limited)])
     statements.hlines(budget, len(names) - 0.5, len(names) + 0.5, "k", ":", label="budget")
-    report.end({"speedup_3": windows[-1].creates / one, "share_of_budget": limited.statements / budget}, record=record)
+    figures = {"speedup_3": windows[-1].creates / one, "share_of_budget": limited.statements / budget}
+    report.end(figures, Goal("speedup_3", least=2.7), Goal("share_of_budget", least=0.95), record=record)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
+from dataclasses import dataclass
 
 import orjson
 from matplotlib.axes import Axes
@@ -11,6 +13,25 @@ from rich.console import Console
 from rich.table import Table
 
 from benchmarks.harness import results
+
+
+@dataclass(frozen=True, slots=True)
+class Goal:
+    """The bound that a figure is to keep.
+
+    Attributes:
+        figure: its name in the JSON.
+    """
+
+    figure: str
+    least: float = -math.inf
+    most: float = math.inf
+
+    def verdict(self, value: float) -> str:
+        """Whether a value meets it, in the markup of rich."""
+        word = "[green]met[/]" if self.least <= value <= self.most else "[bold red]MISSED[/]"
+        bound = f"at most {self.most:g}" if math.isfinite(self.most) else f"at least {self.least:g}"
+        return f"goal {word}: {self.figure} is {value:.3g}, and should be {bound}"
 
 
 class Report:
@@ -43,8 +64,9 @@ class Report:
             for place, label in enumerate(upwards, 1)
         ]
 
-    def end(self, figures: Mapping[str, float], *, record: bool) -> None:
-        """Print and draw. Unless the run is recorded, its plot goes to results/latest, which is not kept."""
+    def end(self, figures: Mapping[str, float], *goals: Goal, record: bool) -> None:
+        """Print and draw. Unless the run is recorded, its plot goes to results/latest, which is not kept. A goal that
+        is missed is told, and fails nothing: it may be the machine that has missed it."""
         for panel in self._figure.axes:
             panel.set_ylim(bottom=0)
             panel.spines[["top", "right"]].set_visible(False)
@@ -56,6 +78,6 @@ class Report:
         rounded = {name: round(value, 3) for name, value in figures.items()}
         if record:
             results.record(self._benchmark, rounded, table=self._rows)
-        Console().print(self._table)
+        Console(highlight=False).print(self._table, *(each.verdict(figures[each.figure]) for each in goals), sep="\n")
         print(f"plot: {plot}")
         print(orjson.dumps(rounded).decode())

@@ -100,7 +100,7 @@ class End:
         for each in going:
             if each.theirs is not None and each.within:
                 await self._strangers.leave(each)
-        await self._people.leave(going)
+        await self._people.leave(going, self._show)
         found = await self.settle() or await self._judge()
         if not found:
             await self._postgres.close()

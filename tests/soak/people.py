@@ -48,13 +48,14 @@ class People:
             Deed("steal", 4, lambda it: it.sound, self.steal),
         )
 
-    async def begin(self) -> None:
-        """Declare everything."""
-        await _side_by_side(self.add, self._places)
+    async def begin(self, show: Callable[[str], None]) -> None:
+        """Declare everything, and `show` how far that is."""
+        await _side_by_side(self.add, self._places, lambda part: show(f"{part} resources applied"))
 
-    async def leave(self, places: Sequence[Place]) -> None:
-        """Delete what is declared of these."""
-        await _side_by_side(self.remove, [each for each in places if each.spec is not None])
+    async def leave(self, places: Sequence[Place], show: Callable[[str], None]) -> None:
+        """Delete what is declared of these, and `show` how far that is."""
+        declared = [each for each in places if each.spec is not None]
+        await _side_by_side(self.remove, declared, lambda part: show(f"{part} resources deleted"))
 
     async def add(self, place: Place) -> bool:
         if await self.get(place) is not None:
@@ -160,12 +161,15 @@ def told(resource: Object) -> tuple[str, str]:
     return "", ""
 
 
-async def _side_by_side(act: Callable[[Place], Awaitable[bool]], places: Sequence[Place]) -> None:
-    left = iter(places)
+async def _side_by_side(
+    act: Callable[[Place], Awaitable[bool]], places: Sequence[Place], show: Callable[[str], None]
+) -> None:
+    left = enumerate(places, 1)
 
     async def person() -> None:
-        for place in left:
+        for number, place in left:
             await act(place)
+            show(f"{number} of {len(places)}")
 
     await asyncio.gather(*(person() for _ in range(_AT_ONCE)))
 

@@ -120,12 +120,7 @@ class Soak:
         alone = [place for place in self._places if not place.within]
         for place in self._random("lookalikes").sample(alone, min(_LOOKALIKES, len(alone))):
             await self._strangers.look_alike(place)
-        applying = asyncio.create_task(self._people.begin())
-
-        async def show() -> None:
-            self._report.show(f"{sum(each.made for each in self._places)} of {len(self._places)} resources applied")
-
-        await asyncio.gather(applying, self._throughout(applying, 1, show))
+        await self._people.begin(self._report.show)
         return await self._end.settle()
 
     async def _deed(self) -> None:

@@ -47,6 +47,8 @@ def test_a_controller_hears_of_changes_again_after_a_restart_of_the_api_server(t
     team.there(CNPG_CLUSTERS, "orders")
     team.control_plane.stop_apiserver()
     team.control_plane.start_apiserver()
+    # A read is repeated where it meets a connection to the server that is gone; a write is not.
+    team.there(CLUSTERS, "orders")
     # The second one comes after whatever the controller does by itself when it is back.
     for instances in (2, 3):
         team.declare("orders", instances=instances)

@@ -207,7 +207,7 @@ async def test_accounts_do_not_wait_for_one_another_and_one_that_is_not_proven_w
 
 @pytest.mark.parametrize(
     ("statements", "seconds", "demand"),
-    [(0, 10, 0), (10, 10, 12_500), (40, 10, 50_000), (100, 10, WHOLE), (115, 40, 35_938), (250, 10, WHOLE)],
+    [(0, 15, 0), (15, 15, 12_500), (60, 15, 50_000), (100, 10, WHOLE), (115, 40, 35_938), (250, 10, WHOLE)],
     ids=["idle", "some", "more", "all", "all for a moment", "more than there is"],
 )
 async def test_demand_is_what_was_sent_and_some_more_and_grows_with_what_was_held_up(
@@ -225,6 +225,18 @@ async def test_demand_is_what_was_sent_and_some_more_and_grows_with_what_was_hel
         world.budgets.demands()
     await world.wait(1)
     assert world.budgets.demands() == {ACCOUNT: 0}
+
+
+async def test_demand_follows_a_ripple_slowly_and_the_end_of_a_flood_at_once(world: World) -> None:
+    world.budgets.limit(ACCOUNT, Limits(MANY, Bucket(rate=100, burst=1000)))
+    await world.ask(1)
+    await world.wait(60)
+    demands = []
+    for statements in (0, 15, 0, 270, 0):
+        await world.ask(statements)
+        await world.wait(3)
+        demands.append(world.budgets.demands()[ACCOUNT] / WHOLE)
+    assert demands == pytest.approx([0, 0.0125, 0.01, 1, 0.125], abs=0.001)
 
 
 @pytest.mark.parametrize(("waiting", "demand"), [(1, 8_000), (32, WHOLE)])

@@ -18,7 +18,7 @@ from freehold import urgency
 from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, Bucket, Budget
 from freehold.snowflake import metrics
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.shares import MUCH_MORE, WHOLE
+from freehold.snowflake.shares import MUCH_MORE, UNNAMED, WHOLE
 
 _HEADROOM = 1.25
 """What is wanted for each statement a second that is sent, so that there is room for a few more."""
@@ -28,6 +28,12 @@ _FAIR = 4
 
 _WINDOW = 1.0
 """Least seconds over which demand is measured."""
+
+_MEMORY = 15.0
+"""Seconds over which ripples in what is sent are evened out. A share that changes hands is nobody's for a renewal."""
+
+_RIPPLE = 0.1
+"""Part of an account's budget up to which a change in what is sent is a ripple; beyond that, demand follows at once."""
 
 _RELIEF = 4
 """Statements a second that are wanted for each that waits for the account's budget, and for each a second that had to.
@@ -126,7 +132,9 @@ class _Line:
         wanted: what `demand` has answered last, or is to answer at once.
     """
 
-    def __init__(self, limits: Limits, share: int, clock: Callable[[], float], short: Callable[[], None]) -> None:
+    def __init__(
+        self, limits: Limits, share: int, equal: int, clock: Callable[[], float], short: Callable[[], None]
+    ) -> None:
         self._short = short
         self._clock = clock
         self._limits = limits
@@ -138,19 +146,21 @@ class _Line:
         self._served = 0
         self._served_as: dict[str, int] = {}
         self._sent = 0
+        self._usual = 0.0
         self._held_up = 0
         self._starved = False
         self.wanted = 0
-        self.resize(limits, share)
+        self.resize(limits, share, equal)
 
-    def resize(self, limits: Limits, share: int) -> None:
-        """Go on with other limits, or another share of the account's."""
+    def resize(self, limits: Limits, share: int, equal: int) -> None:
+        """Go on with other limits, another share of the account's, or another share that all have alike."""
         own, account, now = limits.per_controller, limits.per_account, self._clock()
         self._limits, self._share = limits, share
         self._own.resize(own.rate, own.burst, now)
-        part = share / WHOLE
-        # The smallest share, too, is to be worth a statement at a time.
-        self._shared.resize(account.rate * part, max(account.burst * part, 1.0) if share else 0.0, now)
+        # Half of the burst is divided alike. Who sends little needs it most: without it, each of its few statements in
+        # a row would wait, and it would ask for a rate that it can't use. The least is worth a statement at a time.
+        burst = max(account.burst * (share + equal) / (2 * WHOLE), 1.0)
+        self._shared.resize(account.rate * share / WHOLE, burst if share else 0.0, now)
         self._stir()
 
     async def take(self) -> None:
@@ -181,7 +191,10 @@ class _Line:
         elapsed = self._clock() - self._measured_at
         if elapsed >= _WINDOW:
             held_up = self._held_up / elapsed + (len(self._waiting) if self._is_starved() else 0)
-            self.wanted = self._part(max(self._sent / elapsed * _HEADROOM, held_up * _RELIEF))
+            sent, ripple = self._sent / elapsed, _RIPPLE * self._limits.per_account.rate
+            evened = self._usual + (sent - self._usual) * min(elapsed / _MEMORY, 1.0)
+            self._usual = min(max(evened, sent - ripple), sent + ripple)
+            self.wanted = self._part(max(self._usual * _HEADROOM, held_up * _RELIEF))
             self._sent, self._held_up, self._measured_at = 0, 0, self._clock()
         return self.wanted
 
@@ -258,7 +271,7 @@ class Budgets:
         """Wait until one more statement may be sent; as long as no account is proven, nothing but that is asked."""
         if account := settings.account_key:
             if account not in self._lines:
-                self._lines[account] = _Line(self.limits(account), self.share(account), self._clock, self._short)
+                self._lines[account] = _Line(*self._sizes(account), self._clock, self._short)
             await self._lines[account].take()
 
     def limits(self, account: str) -> Limits:
@@ -273,12 +286,15 @@ class Budgets:
             return
         self._limits[account] = limits
         if line := self._lines.get(account):
-            line.resize(limits, self.share(account))
+            line.resize(*self._sizes(account))
 
     def resize(self) -> None:
         """Go by the shares as they are now."""
         for account, line in self._lines.items():
-            line.resize(self.limits(account), self.share(account))
+            line.resize(*self._sizes(account))
+
+    def _sizes(self, account: str) -> tuple[Limits, int, int]:
+        return self.limits(account), self.share(account), self.share(UNNAMED)
 
     def demands(self) -> dict[str, int]:
         """What this process wants of accounts' budgets, as `shares.announce` has it."""

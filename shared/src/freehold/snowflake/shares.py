@@ -18,6 +18,9 @@ from pydantic import BaseModel, Field
 WHOLE = 100_000
 """A whole budget. Shares are whole numbers, so that their sum is exact."""
 
+UNNAMED = ""
+"""Stands for any account that no announcement names, and of which a member therefore has the equal share."""
+
 MUCH_MORE = 2
 """A demand that has grown by this factor is announced, and answered, at once."""
 

@@ -1,0 +1,133 @@
+"""Busy and quiet members on one budget, with Leases and renewals as they have them, on virtual time."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import timedelta
+from random import Random
+from statistics import mean
+
+import pytest
+
+from freehold.kinds.account.providerconfig import PER_ACCOUNT, Bucket
+from freehold.kube.lease import Lease
+from freehold.kube.objects import LEASES
+from freehold.snowflake.budget import Limits
+from freehold_controllers.sharing import Sharing
+from tests.harness.memory import MemoryKube
+from tests.harness.virtual_time import Loop
+from tests.unit.snowflake.test_budget import ACCOUNT, LOGIN, MANY
+
+LEASE = timedelta(seconds=15)
+SETTLING, MEASURED = 60, 30
+STATEMENT_SECONDS = 0.2
+WORKERS = 32
+IN_A_ROW = 4
+"""Statements of a quiet member's pass."""
+
+
+@dataclass(frozen=True)
+class Load:
+    """Members that always have work, and others that have one pass in each period of so many seconds."""
+
+    budget: Bucket
+    busy: int
+    quiet: int
+    period: float
+
+
+class Site:
+    """Members under a load.
+
+    Attributes:
+        sent: when each statement was.
+        waits: seconds that statements of quiet members have waited for the budget.
+    """
+
+    def __init__(self, load: Load, seed: int) -> None:
+        self._load, self._random = load, Random(seed)  # noqa: S311  # to be repeated, not a secret
+        self._kube, self._now = MemoryKube(), asyncio.get_running_loop().time
+        self._members: list[Sharing] = []
+        self.sent: list[float] = []
+        self.waits: list[float] = []
+
+    async def run(self) -> None:
+        """Until cancelled."""
+        works = [self._flood] * self._load.busy + [self._trickle] * self._load.quiet
+        await asyncio.gather(*(self._member(f"m{number}", work) for number, work in enumerate(works)))
+
+    async def _member(self, name: str, work: Callable[[Sharing], Awaitable[None]]) -> None:
+        await asyncio.sleep(self._random.uniform(0, self._load.period))
+        sharing, stirred = Sharing(clock=self._now), asyncio.Event()
+        sharing.budgets.limit(ACCOUNT, Limits(MANY, self._load.budget))
+        lease = Lease(self._kube, "freehold", name, name, LEASE, annotations=sharing.tell, clock=self._now)
+        self._members.append(sharing)
+        await asyncio.gather(self._renewing(lease, stirred), sharing.hurrying(stirred.set), work(sharing))
+
+    async def _renewing(self, lease: Lease, stirred: asyncio.Event) -> None:
+        while True:
+            stirred.clear()
+            await lease.renew()
+            await asyncio.sleep(0.03)
+            for stored in await self._kube.list_all(LEASES, "freehold"):
+                for each in self._members:
+                    each.note(None, stored)
+            with suppress(TimeoutError):
+                await asyncio.wait_for(stirred.wait(), self._about(LEASE.total_seconds() / 5))
+
+    async def _flood(self, sharing: Sharing) -> None:
+        async def worker() -> None:
+            while True:
+                await self._send(sharing)
+
+        await asyncio.gather(*(worker() for _ in range(WORKERS)))
+
+    async def _trickle(self, sharing: Sharing) -> None:
+        while True:
+            next_pass = self._now() + self._about(self._load.period)
+            self.waits += [await self._send(sharing) for _ in range(IN_A_ROW)]
+            await asyncio.sleep(next_pass - self._now())
+
+    async def _send(self, sharing: Sharing) -> float:
+        asked = self._now()
+        await sharing.budgets.take(LOGIN)
+        self.sent.append(sent := self._now())
+        await asyncio.sleep(self._about(STATEMENT_SECONDS))
+        return sent - asked
+
+    def _about(self, seconds: float) -> float:
+        return seconds * self._random.uniform(0.9, 1.1)
+
+
+async def settled(load: Load, seed: int) -> Site:
+    """What members have done once their shares have settled."""
+    site = Site(load, seed)
+    running = asyncio.create_task(site.run())
+    await asyncio.wait([running], timeout=SETTLING)
+    site.sent, site.waits = [], []
+    await asyncio.wait([running], timeout=MEASURED)
+    assert running.cancel(), running.result()
+    return site
+
+
+@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize(
+    "load",
+    [Load(Bucket(rate=32, burst=32), 3, 1, 2), Load(PER_ACCOUNT, 1, 1, 10), Load(PER_ACCOUNT, 1, 5, 5)],
+    ids=["three busy", "one seldom", "five quiet"],
+)
+def test_the_budget_is_used_up_and_never_exceeded_and_quiet_members_hardly_wait(load: Load, seed: int) -> None:
+    with asyncio.Runner(loop_factory=Loop) as runner:
+        site = runner.run(settled(load, seed))
+    rate, burst = load.budget.rate, load.budget.burst
+    assert len(site.sent) >= 0.95 * rate * MEASURED
+    assert mean(site.waits) < STATEMENT_SECONDS / 2
+    # In any stretch of time, no more than its tokens and the burst.
+    least = math.inf
+    for count, time in enumerate(site.sent):
+        least = min(least, count - rate * time)
+        assert count + 1 - rate * time - least <= burst

@@ -1,13 +1,15 @@
 """Memory and start of one schema controller that knows 90 kinds and finds 10,000 resources in sync.
 
 Memory is what is resident after a pass over all of them, above that of the same process with one resource of each kind.
-Times count from the start of the process, imports included. The budget is the default one.
+Times count from the start of the process, imports included. That to the first reconcile is a few seconds of one
+processor, which a busy machine stretches: it is the median of several starts. The budget is the default one.
 """
 
 from __future__ import annotations
 
 import sys
 from functools import partial
+from statistics import median
 
 import orjson
 import typer
@@ -44,28 +46,29 @@ def _serve_stubs(control_plane: ControlPlane) -> None:
     control_plane.kubectl("create", "clusterrolebinding", "stubs", "--clusterrole=stubs", account)
 
 
-def _start(installation: Installation, estate: Estate) -> tuple[float, Course]:
-    """Seconds until a new process has ended a reconcile, and its course until it has looked at all."""
+def _start(installation: Installation, reconciles: int) -> tuple[float, Course]:
+    """Seconds until a new process has ended a reconcile, and its course until it has ended so many."""
     member = installation.member(made_by=_WithStubs)
     course = Course(member.pid, partial(reconciled, member), installation.endpoint)
     first = course.until(1, every=0.1)
-    course.until(estate.size)
+    course.until(reconciles)
     require_untouched(member)
     member.stop()
     return first.seconds, course
 
 
-def run(*, resources: int = 10_000, record: Record = False) -> None:
+def run(*, resources: int = 10_000, starts: int = 5, record: Record = False) -> None:
     """Measure memory and start. With another number of resources, mib_10000_resources is scaled to 10,000."""
     with Installation.open() as installation:
         _serve_stubs(installation.control_plane)
         estate = Estate(installation)
         estate.tenant.provider(USER, budget=None)
-        first_of_few, few = _start(installation, estate)
+        first_of_few, few = _start(installation, estate.size)
         account_before = Usage.of(installation.account.pid)
         estate.seed(resources)
-        first, course = _start(installation, estate)
+        first, course = _start(installation, estate.size)
         account = Usage.of(installation.account.pid)
+        firsts = [first, *(_start(installation, 1)[0] for _ in range(starts - 1))]
 
     empty, synced = few.moments[-1], course.moments[-1]
     above = (synced.usage.mib - empty.usage.mib) * 10_000 / resources
@@ -73,7 +76,8 @@ def run(*, resources: int = 10_000, record: Record = False) -> None:
     report = Report("footprint", title, "figure", f"{len(estate.originals)} resources", f"{resources:,} more")
     report.row("MiB resident", empty.usage.mib, synced.usage.mib)
     report.row("MiB for 10,000 resources", "", above)
-    report.row("seconds to the first reconcile", first_of_few, first)
+    report.row("seconds to the first reconcile", first_of_few, median(firsts))
+    report.row(f"the same, least and most of {len(firsts)} starts", "", f"{min(firsts):.2f}, {max(firsts):.2f}")
     report.row("seconds until all were reconciled", empty.seconds, synced.seconds)
     report.row("processor seconds until then", empty.usage.seconds, synced.usage.seconds)
     report.row("statements until then", empty.statements, synced.statements)
@@ -87,7 +91,7 @@ def run(*, resources: int = 10_000, record: Record = False) -> None:
     figures = {
         "mib_10000_resources": above,
         "mib_total": synced.usage.mib,
-        "seconds_to_first_reconcile": first,
+        "seconds_to_first_reconcile": median(firsts),
         "seconds_to_synced": synced.seconds,
     }
     report.end(figures, Goal("mib_10000_resources", most=80), Goal("seconds_to_first_reconcile", most=5), record=record)

@@ -7,6 +7,7 @@ import os
 import signal
 import sys
 import threading
+import time
 from collections.abc import Callable
 from contextlib import AsyncExitStack, closing, suppress
 from functools import partial
@@ -90,6 +91,11 @@ class Crew:
 
     def until(self, condition: Callable[[], object], what: str) -> None:
         until(lambda: bool(condition()), DEADLINE, what, lambda: "\n".join(m.log.read_text() for m in self.members))
+
+    def catch_up(self) -> None:
+        """Wait until the history goes beyond now: its watch may be behind, or waiting out a delay."""
+        now = time.time()
+        self.until(lambda: self.history[-1][0] > now, "the watch to go on")
 
     def share(self, member: Member) -> int:
         """How many partitions the assignment gives a member."""

@@ -91,8 +91,8 @@ class Site:
         self.crew.whole()
 
     def violations(self) -> list[str]:
-        journal, now = self.endpoint.since(self._since), time.time()
-        self.crew.until(lambda: self.crew.history[-1][0] > now, "the watch to go on")
+        journal = self.endpoint.since(self._since)
+        self.crew.catch_up()
         return list(violations(journal, self.crew.history, window=WINDOW).values())
 
 
@@ -238,6 +238,7 @@ def test_members_outlive_a_restart_of_the_api_server_and_miss_nothing_that_was_d
         site.settle(name, "meanwhile")
     assert ["meanwhile" in each.text for each in site.statements("ALTER", "edited")] == [True]
     assert [each.pid for each in members] == processes
+    site.crew.catch_up()
 
 
 def test_after_a_kill_only_a_create_of_unknown_outcome_is_waited_for(site: Site) -> None:

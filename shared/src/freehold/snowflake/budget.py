@@ -30,7 +30,7 @@ _WINDOW = 1.0
 """Least seconds over which demand is measured."""
 
 _MEMORY = 15.0
-"""Seconds over which ripples in what is sent are evened out. A share that changes hands is nobody's for a renewal."""
+"""Seconds over which ripples in what is sent are evened out. Each change of shares wastes some until a renewal."""
 
 _RIPPLE = 0.1
 """Part of an account's budget up to which a change in what is sent is a ripple; beyond that, demand follows at once."""

@@ -104,7 +104,9 @@ def traced(cluster: Cluster) -> Iterator[Traces]:
 def owned() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
     """A cluster of another process, with a pod; and that process, which has a process group of its own."""
     program = (
-        "import sys; from freehold_devstack.cluster import Cluster\n"
+        "import signal, sys; from freehold_devstack.cluster import Cluster\n"
+        # What a shell script starts in the background ignores Ctrl-C, and passes that on.
+        "signal.signal(signal.SIGINT, signal.default_int_handler)\n"
         "with Cluster() as own: print(own.name, flush=True); sys.stdin.read()"
     )
     with subprocess.Popen(

@@ -11,10 +11,13 @@ from release.history import REPOSITORY
 
 SOURCE = "shared/pyproject.toml"
 
+_IN_CHART = r"(^version: |^appVersion: )\S+"
 _IN_PROJECT = r'(^version = "|"freehold(?:\[\w+\])?==)[^"]+'
 
 COPIES = {
-    "charts/freehold/Chart.yaml": r"(^version: |^appVersion: )\S+",
+    "charts/freehold/Chart.yaml": _IN_CHART,
+    "charts/freehold/charts/freehold-crds/Chart.yaml": _IN_CHART,
+    "charts/freehold/charts/freehold-crds/charts/definitions/Chart.yaml": _IN_CHART,
     "controllers/pyproject.toml": _IN_PROJECT,
     "devstack/pyproject.toml": _IN_PROJECT,
     "webhook/pyproject.toml": _IN_PROJECT,

@@ -86,9 +86,9 @@ image:
   # Secrets to pull with, as `[{name: ...}]`.
   pullSecrets: []
 
-# The custom resource definitions.
+# The CustomResourceDefinitions, which are in the subchart freehold-crds.
 crds:
-  # Install and upgrade them with the chart.
+  # Install and upgrade them with the chart freehold. Turn it off if you install freehold-crds alone.
   enabled: true
   # Leave them, and with them all resources and claims, in place on uninstall.
   keep: true

@@ -49,5 +49,5 @@ def _render(control_plane: ControlPlane, *templates: str) -> str:
     return control_plane.helm(
         *("template", "freehold", str(CHART), f"--namespace={NAMESPACE}"),
         *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
-        *(f"--show-only=templates/{name}.yaml" for name in templates),
+        *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
     ).stdout

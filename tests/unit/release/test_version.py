@@ -11,7 +11,7 @@ from release.history import REPOSITORY
 
 def test_a_new_version_fails_the_check_until_it_is_copied_everywhere(tmp_path: Path) -> None:
     for name in (version.SOURCE, *version.COPIES):
-        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(REPOSITORY / name, tmp_path / name)
     (tmp_path / version.SOURCE).write_text('[project]\nversion = "98.7.6"\n')
     with pytest.raises(SystemExit, match="run `make generate`"):

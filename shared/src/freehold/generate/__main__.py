@@ -9,11 +9,15 @@ import typer
 import yaml
 
 from freehold.generate import chart, commands, crd, dashboards, errors, metrics, rbac, reasons, reference
+from freehold.generate.values import Crds, Values
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
+from freehold.kinds.model import Model
 from freehold.kinds.resources import DECLARED, RESOURCES
 
 HEADER = "# Generated from the kind declarations by `make generate`; never edited by hand.\n"
 _VALUES_HEADER = "# Generated from shared/src/freehold/generate/values.py by `make generate`; never edited by hand.\n"
+
+_CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
 
 _OWN = (Path("crds"), Path("docs/reference/kinds"))
 """Folders in which nothing is written by hand."""
@@ -40,8 +44,9 @@ def outputs(samples: Path) -> dict[Path, str]:
     files[Path("docs/reference/metrics.md")] = metrics.page()
     permissions = rbac.permissions(DECLARED.values(), PROVIDER_CONFIG)
     files[Path("charts/freehold/files/permissions.yaml")] = HEADER + permissions
-    files[Path("charts/freehold/values.yaml")] = _VALUES_HEADER + chart.defaults()
-    files[Path("charts/freehold/values.schema.json")] = chart.schema()
+    for folder, values in _CHARTS.items():
+        files[folder / "values.yaml"] = _VALUES_HEADER + chart.defaults(values())
+        files[folder / "values.schema.json"] = chart.schema(values)
     files[Path("docs/reference/values.md")] = chart.page()
     for name in dashboards.DASHBOARDS:
         files[Path(f"charts/freehold/files/dashboards/freehold-{name}.json")] = dashboards.dashboard(name)

@@ -60,10 +60,10 @@ def _choices(annotation: object) -> str:
     return f" One of {', '.join(f'`{each}`' for each in choices)}."
 
 
-def defaults() -> str:
-    """values.yaml, with each value's meaning above it."""
+def defaults(values: Model) -> str:
+    """Return a chart's values.yaml, with each value's description above it."""
     parts = []
-    for value in walk(Values()):
+    for value in walk(values):
         *above, key = value.path
         indent = "  " * len(above)
         comment = textwrap.indent(textwrap.fill(value.description, _WIDTH - len(indent) - 2), "# ")
@@ -88,10 +88,10 @@ class _ForHelm(GenerateJsonSchema):
         return super().model_schema(schema) | {"required": required}
 
 
-def schema() -> str:
-    """values.schema.json, in the draft that every release of helm reads."""
-    found = Values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_ForHelm)
-    found["definitions"] = found.pop("$defs")
+def schema(values: type[Model]) -> str:
+    """Return a chart's values.schema.json, in the draft that every release of helm reads."""
+    found = values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_ForHelm)
+    found["definitions"] = found.pop("$defs", {})
     return json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", **found}, indent=2) + "\n"
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from pydantic import Field, PositiveInt
+from pydantic import ConfigDict, Field, PositiveInt
 
 from freehold.conflicts import Detail
 from freehold.generate.component_values import Controller, EnvVar, Native, Strings, Webhook, resources
@@ -178,8 +178,13 @@ class NetworkPolicy(Model):
 
 
 class Crds(Model):
+    """Values of the subchart freehold-crds."""
+
+    # Helm adds these two keys to the subchart's values before it validates them.
+    model_config = ConfigDict(json_schema_extra={"patternProperties": {"^(global|definitions)$": {"type": "object"}}})
+
     enabled: bool = True
-    """Install and upgrade them with the chart."""
+    """Install and upgrade them with the chart freehold. Turn it off if you install freehold-crds alone."""
     keep: bool = True
     """Leave them, and with them all resources and claims, in place on uninstall."""
 
@@ -239,7 +244,7 @@ class Values(Model):
     image: Image = Image()
     """The two images, `<registry>/<repository>/webhook` and `<registry>/<repository>/controllers`."""
     crds: Crds = Crds()
-    """The custom resource definitions."""
+    """The CustomResourceDefinitions, which are in the subchart freehold-crds."""
     certificates: Certificates = Certificates()
     """The webhook's certificate."""
     budget: Budget = Budget()

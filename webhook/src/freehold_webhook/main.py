@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import signal
 from collections.abc import Sequence
 from pathlib import Path
@@ -41,6 +42,7 @@ from freehold_webhook.server import Server
 
 def main() -> None:
     """Entry point."""
+    gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
     typer.run(run)
 
 

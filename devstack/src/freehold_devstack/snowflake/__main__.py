@@ -1,6 +1,7 @@
 """The endpoint as a process of its own: what the command `devstack snowflake` becomes."""
 
 import asyncio
+import gc
 import json
 import os
 import signal
@@ -122,4 +123,5 @@ def _announce(endpoint: SnowflakeEndpoint, path: Path) -> None:
 
 
 if __name__ == "__main__":
+    gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
     app(prog_name="devstack snowflake")

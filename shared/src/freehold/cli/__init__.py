@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import gc
+
 import typer
 
 from freehold.cli import claims, import_terraform, kinds, role_script, whoowns
@@ -22,4 +24,5 @@ app.add_typer(claims.app)
 
 def main() -> None:
     """Entry point."""
+    gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
     app()

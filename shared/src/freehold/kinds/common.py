@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated, Final, Literal
 
-from pydantic import ConfigDict, Field, StringConstraints
+from pydantic import Field, StringConstraints
 from pydantic.config import JsonDict
 from pydantic_core import CoreSchema, core_schema
 
@@ -65,9 +65,6 @@ class ManagementPolicies(Model):
 
 class SnowflakeSpec(Model):
     """Fields that every Snowflake kind has."""
-
-    # A process builds the validators of the kinds that it meets, and not of all as it starts.
-    model_config = ConfigDict(defer_build=True)
 
     provider_ref: ProviderReference = ProviderReference()
     """The account and credentials to work with."""

@@ -21,6 +21,7 @@ class Model(BaseModel):
     model_config = ConfigDict(
         alias_generator=to_camel,
         populate_by_name=True,
+        defer_build=True,  # a process builds the validators of the kinds that it uses, not of all at startup
         extra="forbid",
         frozen=True,
         hide_input_in_errors=True,  # it may be secret

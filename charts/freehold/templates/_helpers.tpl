@@ -83,6 +83,15 @@ annotations:
 {{- end }}
 {{- end -}}
 
+{{/* The entries of a map that are not empty, as YAML. The API server drops empty ones, which then show as drift. */}}
+{{- define "freehold.nonEmpty" -}}
+{{- range $key, $value := . }}
+{{- if $value }}
+{{ dict $key $value | toYaml }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
 {{/* The Secret with the certificate that metrics are served with. */}}
 {{- define "freehold.metricsSecret" -}}
 {{ .Values.metrics.tls.secretName | default (printf "%s-metrics" (include "freehold.fullname" .)) }}

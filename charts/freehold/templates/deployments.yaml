@@ -32,19 +32,10 @@ spec:
         {{- end }}
     spec:
       serviceAccountName: {{ $fullname }}-{{ $component }}
-      {{- with $.Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- range $key, $value := pick $values "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
-      {{- if $value }}
-      {{- dict $key $value | toYaml | nindent 6 }}
-      {{- end }}
-      {{- end }}
+      {{- include "freehold.nonEmpty" (dict "imagePullSecrets" $.Values.image.pullSecrets "securityContext" $values.podSecurityContext) | trim | nindent 6 }}
+      {{- include "freehold.nonEmpty" (pick $values "priorityClassName" "nodeSelector" "tolerations" "affinity") | trim | nindent 6 }}
       # A controller lets the statement that it has sent come to its end: 60 s at most.
       terminationGracePeriodSeconds: {{ $webhook | ternary 30 90 }}
-      securityContext:
-        {{- toYaml $values.podSecurityContext | nindent 8 }}
       containers:
         - name: {{ $component }}
           image: {{ include "freehold.image" (dict "root" $ "image" ($webhook | ternary "webhook" "controllers")) }}
@@ -99,17 +90,14 @@ spec:
             httpGet: {path: /readyz, port: health}
             periodSeconds: 2
             timeoutSeconds: 2
-          resources:
-            {{- toYaml $values.resources | nindent 12 }}
-          securityContext:
-            {{- toYaml $values.securityContext | nindent 12 }}
+          {{- include "freehold.nonEmpty" (pick $values "resources" "securityContext") | trim | nindent 10 }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             {{- if $workload }}
             - {name: snowflake, mountPath: /var/run/secrets/snowflake, readOnly: true}
             {{- end }}
             {{- if $webhook }}
-            - {name: certificates, mountPath: /certificates, readOnly: {{ ne $.Values.certificates.mode "selfManaged" }}}
+            - {name: certificates, mountPath: /certificates{{ if ne $.Values.certificates.mode "selfManaged" }}, readOnly: true{{ end }}}
             {{- end }}
             {{- if $.Values.metrics.tls.enabled }}
             - {name: metrics-certificates, mountPath: /metrics-certificates, readOnly: true}

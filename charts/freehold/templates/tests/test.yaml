@@ -44,16 +44,13 @@ metadata: {{ merge (dict "annotations" (dict "helm.sh/hook-weight" "1")) $metada
 spec:
   restartPolicy: Never
   serviceAccountName: {{ $name }}
-  imagePullSecrets: {{ toJson .Values.image.pullSecrets }}
   # It runs where and as the webhook does.
-  nodeSelector: {{ toJson .Values.webhook.nodeSelector }}
-  tolerations: {{ toJson .Values.webhook.tolerations }}
-  securityContext: {{ toJson .Values.webhook.podSecurityContext }}
+  {{- include "freehold.nonEmpty" (dict "imagePullSecrets" .Values.image.pullSecrets "securityContext" .Values.webhook.podSecurityContext) | trim | nindent 2 }}
+  {{- include "freehold.nonEmpty" (pick .Values.webhook "nodeSelector" "tolerations") | trim | nindent 2 }}
   containers:
     - name: test
       image: {{ include "freehold.image" (dict "root" . "image" "controllers") }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       command: {{ list "python" "-c" (.Files.Get "files/test.py") | toJson }}
       args: {{ concat (list $name $admittedIn) $deployments | toJson }}
-      resources: {{ toJson .Values.webhook.resources }}
-      securityContext: {{ toJson .Values.webhook.securityContext }}
+      {{- include "freehold.nonEmpty" (pick .Values.webhook "resources" "securityContext") | trim | nindent 6 }}

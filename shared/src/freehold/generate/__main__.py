@@ -23,6 +23,13 @@ _OWN = (Path("crds"), Path("docs/reference/kinds"))
 """Folders in which nothing is written by hand."""
 
 
+class _WithoutAliases(yaml.SafeDumper):
+    """Writes repeated values in full: the chart passes the text on, and not every tool resolves YAML aliases."""
+
+    def ignore_aliases(self, _data: object) -> bool:
+        return True
+
+
 def outputs(samples: Path) -> dict[Path, str]:
     """Every generated file, by its path in the repository, with its content.
 
@@ -31,7 +38,7 @@ def outputs(samples: Path) -> dict[Path, str]:
     """
     files: dict[Path, str] = {}
     for each in RESOURCES:
-        text = yaml.safe_dump(crd.definition(each), sort_keys=False, width=120, allow_unicode=True)
+        text = yaml.dump(crd.definition(each), Dumper=_WithoutAliases, sort_keys=False, width=120, allow_unicode=True)
         files[Path(f"crds/{each.path.group}_{each.path.plural}.yaml")] = HEADER + text
         sample = samples / f"{each.kind.lower()}.yaml"
         files[Path(f"docs/reference/kinds/{each.kind.lower()}.md")] = reference.page(

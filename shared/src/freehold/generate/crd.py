@@ -43,16 +43,15 @@ def definition(resource: Resource) -> dict[str, Any]:
             {"name": c.name, "jsonPath": c.path, "type": c.type} | ({"priority": c.priority} if c.priority else {})
             for c in resource.columns
         ],
+        "selectableFields": [{"jsonPath": each} for each in resource.selectable],
     }
-    if resource.selectable:
-        version["selectableFields"] = [{"jsonPath": each} for each in resource.selectable]
     if resource.status is not None:
         top["status"] = {**schema(resource.status), "default": {"observedGeneration": UNOBSERVED}}
         version["subresources"] = {"status": {}}
     description = cleandoc(resource.spec.__doc__ or "")
     root: dict[str, Any] = {"type": "object", "description": description, "required": ["spec"], "properties": top}
     _enforce(root, resource.name_rules)
-    version["schema"] = {"openAPIV3Schema": root}
+    version["schema"] = {"openAPIV3Schema": _without_empty(root)}
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
@@ -60,15 +59,17 @@ def definition(resource: Resource) -> dict[str, Any]:
         "spec": {
             "group": path.group,
             "scope": "Namespaced" if path.namespaced else "Cluster",
-            "names": {
-                "kind": path.kind,
-                "listKind": f"{path.kind}List",
-                "plural": path.plural,
-                "singular": path.kind.lower(),
-                "shortNames": list(resource.short_names),
-                "categories": list(resource.categories),
-            },
-            "versions": [version],
+            "names": _without_empty(
+                {
+                    "kind": path.kind,
+                    "listKind": f"{path.kind}List",
+                    "plural": path.plural,
+                    "singular": path.kind.lower(),
+                    "shortNames": list(resource.short_names),
+                    "categories": list(resource.categories),
+                }
+            ),
+            "versions": [_without_empty(version)],
         },
     }
 
@@ -146,7 +147,16 @@ def _structural(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> dict
         result["description"] = " ".join(result["description"].split())
     if "default" in result and (default := _without_null(result.pop("default"))) is not None:
         result["default"] = default
-    return result
+    return _without_empty(result)
+
+
+def _without_empty(node: Mapping[str, Any]) -> dict[str, Any]:
+    """Return one level of a CRD without the empty values that the API server drops (Go's `omitempty`).
+
+    A manifest that has them never equals the stored object, so GitOps tools report it as out of sync. An empty
+    default and a bound of 0 are stored.
+    """
+    return {key: value for key, value in node.items() if value or key == "default" or type(value) in (int, float)}
 
 
 def _without_null(value: Any) -> Any:

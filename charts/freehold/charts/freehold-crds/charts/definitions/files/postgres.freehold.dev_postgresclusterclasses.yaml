@@ -405,7 +405,7 @@ spec:
                                     maxLength: 253
                                     minLength: 1
                                     type: string
-                                required: &id001
+                                required:
                                 - name
                                 - key
                                 type: object
@@ -422,7 +422,9 @@ spec:
                                     maxLength: 253
                                     minLength: 1
                                     type: string
-                                required: *id001
+                                required:
+                                - name
+                                - key
                                 type: object
                             required:
                             - accessKeyId
@@ -511,7 +513,7 @@ spec:
                                             type: string
                                           operator:
                                             description: How its value is compared.
-                                            enum: &id002
+                                            enum:
                                             - In
                                             - NotIn
                                             - Exists
@@ -526,7 +528,7 @@ spec:
                                             maxItems: 100
                                             type: array
                                             description: What it is compared with.
-                                        required: &id003
+                                        required:
                                         - key
                                         - operator
                                         type: object
@@ -544,7 +546,13 @@ spec:
                                             type: string
                                           operator:
                                             description: How its value is compared.
-                                            enum: *id002
+                                            enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                            - Gt
+                                            - Lt
                                             type: string
                                           values:
                                             items:
@@ -553,7 +561,9 @@ spec:
                                             maxItems: 100
                                             type: array
                                             description: What it is compared with.
-                                        required: *id003
+                                        required:
+                                        - key
+                                        - operator
                                         type: object
                                       maxItems: 50
                                       type: array
@@ -589,7 +599,13 @@ spec:
                                             type: string
                                           operator:
                                             description: How its value is compared.
-                                            enum: *id002
+                                            enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                            - Gt
+                                            - Lt
                                             type: string
                                           values:
                                             items:
@@ -598,7 +614,9 @@ spec:
                                             maxItems: 100
                                             type: array
                                             description: What it is compared with.
-                                        required: *id003
+                                        required:
+                                        - key
+                                        - operator
                                         type: object
                                       maxItems: 50
                                       type: array
@@ -614,7 +632,13 @@ spec:
                                             type: string
                                           operator:
                                             description: How its value is compared.
-                                            enum: *id002
+                                            enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                            - Gt
+                                            - Lt
                                             type: string
                                           values:
                                             items:
@@ -623,7 +647,9 @@ spec:
                                             maxItems: 100
                                             type: array
                                             description: What it is compared with.
-                                        required: *id003
+                                        required:
+                                        - key
+                                        - operator
                                         type: object
                                       maxItems: 50
                                       type: array

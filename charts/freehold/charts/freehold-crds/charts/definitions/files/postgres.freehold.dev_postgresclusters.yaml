@@ -114,7 +114,7 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
-                  required: &id002
+                  required:
                   - name
                   type: object
                 maxItems: 50
@@ -309,7 +309,7 @@ spec:
                             minLength: 1
                             pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
                             type: string
-                        required: &id001
+                        required:
                         - serverName
                         type: object
                     required:
@@ -324,7 +324,8 @@ spec:
                         minLength: 1
                         pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
                         type: string
-                    required: *id001
+                    required:
+                    - serverName
                     type: object
                   cluster:
                     description: 'A PostgresCluster in this namespace that runs, of the same major version: it is copied as
@@ -335,7 +336,8 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id002
+                    required:
+                    - name
                     type: object
                   recoveryTarget:
                     description: Where recovery stops. By default it takes all there is.
@@ -406,7 +408,8 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id002
+                    required:
+                    - name
                     type: object
                 required:
                 - superuserExternalSecretRef
@@ -712,7 +715,7 @@ spec:
                         uid:
                           description: Its uid.
                           type: string
-                      required: &id003
+                      required:
                       - namespace
                       - name
                       - uid
@@ -737,7 +740,10 @@ spec:
                             uid:
                               description: Its uid.
                               type: string
-                          required: *id003
+                          required:
+                          - namespace
+                          - name
+                          - uid
                           type: object
                           x-kubernetes-map-type: atomic
                         attemptedBy:
@@ -752,7 +758,10 @@ spec:
                             uid:
                               description: Its uid.
                               type: string
-                          required: *id003
+                          required:
+                          - namespace
+                          - name
+                          - uid
                           type: object
                           x-kubernetes-map-type: atomic
                       required:
@@ -815,7 +824,7 @@ spec:
                         format: date-time
                         type: string
                         description: When the next one is due.
-                    required: &id004
+                    required:
                     - enabled
                     type: object
                     x-kubernetes-map-type: atomic
@@ -833,7 +842,8 @@ spec:
                         format: date-time
                         type: string
                         description: When the next one is due.
-                    required: *id004
+                    required:
+                    - enabled
                     type: object
                     x-kubernetes-map-type: atomic
                 type: object

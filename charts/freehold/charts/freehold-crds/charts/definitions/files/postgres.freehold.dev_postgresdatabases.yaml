@@ -270,7 +270,7 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
-                          required: &id001
+                          required:
                           - name
                           type: object
                         externalRWSecretRef:
@@ -281,7 +281,8 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
-                          required: *id001
+                          required:
+                          - name
                           type: object
                         externalROSecretRef:
                           description: Secret of the role that only reads, where there is one; by default its password is
@@ -292,7 +293,8 @@ spec:
                               maxLength: 253
                               minLength: 1
                               type: string
-                          required: *id001
+                          required:
+                          - name
                           type: object
                       required:
                       - externalAdminSecretRef
@@ -535,7 +537,7 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
-                      required: &id002
+                      required:
                       - name
                       - key
                       type: object
@@ -552,7 +554,9 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
-                      required: *id002
+                      required:
+                      - name
+                      - key
                       type: object
                     roUserSecretRef:
                       description: Secret with the password of the role that only reads.
@@ -567,7 +571,9 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
-                      required: *id002
+                      required:
+                      - name
+                      - key
                       type: object
                     configMapRef:
                       description: ConfigMap with what applications need to connect.
@@ -577,7 +583,7 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
-                      required: &id003
+                      required:
                       - name
                       type: object
                     roles:
@@ -595,7 +601,8 @@ spec:
                                 maxLength: 253
                                 minLength: 1
                                 type: string
-                            required: *id003
+                            required:
+                            - name
                             type: object
                           exists:
                             description: Whether it is wanted, or to be dropped.

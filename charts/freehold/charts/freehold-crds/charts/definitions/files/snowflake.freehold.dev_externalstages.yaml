@@ -167,7 +167,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -197,7 +197,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -251,7 +252,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               credentials:
                 description: 'Credentials of the cloud, for a stage without a storage integration, which would need none.
@@ -271,7 +273,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: &id002
+                    required:
                     - name
                     - key
                     type: object
@@ -288,7 +290,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id002
+                    required:
+                    - name
+                    - key
                     type: object
                   awsToken:
                     description: Key of a Secret that holds the session token that belongs to it, where it is temporary.
@@ -303,7 +307,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id002
+                    required:
+                    - name
+                    - key
                     type: object
                   awsRole:
                     maxLength: 2048
@@ -323,7 +329,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id002
+                    required:
+                    - name
+                    - key
                     type: object
                 type: object
                 x-kubernetes-validations:
@@ -363,7 +371,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id002
+                    required:
+                    - name
+                    - key
                     type: object
                   kmsKeyId:
                     maxLength: 4096
@@ -418,7 +428,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                   awsSnsTopic:
                     maxLength: 2048
@@ -463,7 +474,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                   options:
                     description: A type with its options, which belong to the stage alone. Options that are left out have

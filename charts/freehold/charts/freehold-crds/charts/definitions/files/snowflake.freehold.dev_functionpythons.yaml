@@ -167,7 +167,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -197,7 +197,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -378,7 +379,8 @@ spec:
                       minLength: 1
                       type: string
                       description: Its namespace; by default that of the referring resource.
-                  required: *id001
+                  required:
+                  - name
                   type: object
                 type: array
                 description: 'Not supported: this release has no kind ExternalAccessIntegration; use externalAccessIntegrations

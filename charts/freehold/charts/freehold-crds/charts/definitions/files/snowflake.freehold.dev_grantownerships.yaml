@@ -340,7 +340,7 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: &id001
+                    required:
                     - name
                     type: object
                     x-kubernetes-validations:
@@ -365,7 +365,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -464,7 +465,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -488,7 +490,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -534,7 +537,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               databaseRole:
                 maxLength: 1024
@@ -553,7 +557,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               currentGrantsBehavior:
                 enum:

@@ -181,7 +181,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -277,7 +277,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -303,7 +304,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -328,7 +330,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -549,7 +552,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -573,7 +577,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -666,7 +671,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -690,7 +696,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -784,7 +791,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -808,7 +816,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf

@@ -182,7 +182,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -212,7 +212,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -239,7 +240,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -265,7 +267,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -290,7 +293,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                     x-kubernetes-validations:
                     - rule: self == oldSelf
@@ -511,7 +515,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -535,7 +540,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -628,7 +634,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -652,7 +659,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -746,7 +754,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf
@@ -770,7 +779,8 @@ spec:
                             minLength: 1
                             type: string
                             description: Its namespace; by default that of the referring resource.
-                        required: *id001
+                        required:
+                        - name
                         type: object
                         x-kubernetes-validations:
                         - rule: self == oldSelf

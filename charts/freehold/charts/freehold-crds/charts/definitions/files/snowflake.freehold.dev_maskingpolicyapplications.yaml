@@ -161,7 +161,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
               objectType:
@@ -199,7 +199,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -218,7 +219,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf

@@ -170,7 +170,7 @@ spec:
                       minLength: 1
                       type: string
                       description: Its namespace; by default that of the referring resource.
-                  required: &id001
+                  required:
                   - name
                   type: object
                 maxItems: 500
@@ -199,7 +199,8 @@ spec:
                       minLength: 1
                       type: string
                       description: Its namespace; by default that of the referring resource.
-                  required: *id001
+                  required:
+                  - name
                   type: object
                 maxItems: 500
                 type: array

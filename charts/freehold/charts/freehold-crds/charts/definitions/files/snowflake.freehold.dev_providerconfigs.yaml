@@ -168,7 +168,7 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: &id001
+                    required:
                     - name
                     - key
                     type: object
@@ -201,7 +201,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id001
+                    required:
+                    - name
+                    - key
                     type: object
                   tokenRequestURL:
                     description: Where tokens are asked for, one for each log-in; redirects aren't followed. The installation's
@@ -375,7 +377,9 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
-                    required: *id001
+                    required:
+                    - name
+                    - key
                     type: object
                   noProxy:
                     maxLength: 4096
@@ -405,7 +409,7 @@ spec:
                         minimum: 1
                         type: integer
                         format: int64
-                    required: &id002
+                    required:
                     - rate
                     - burst
                     type: object
@@ -425,7 +429,9 @@ spec:
                         minimum: 1
                         type: integer
                         format: int64
-                    required: *id002
+                    required:
+                    - rate
+                    - burst
                     type: object
                 type: object
               deletion:

@@ -11,7 +11,6 @@ spec:
     listKind: ResourceMonitorList
     plural: resourcemonitors
     singular: resourcemonitor
-    shortNames: []
     categories:
     - freehold
     - snowflake

@@ -11,7 +11,6 @@ spec:
     listKind: SchemaList
     plural: schemas
     singular: schema
-    shortNames: []
     categories:
     - freehold
     - snowflake
@@ -173,7 +172,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
               catalog:
@@ -316,7 +315,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf

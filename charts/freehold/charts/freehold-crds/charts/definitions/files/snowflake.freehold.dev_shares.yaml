@@ -11,7 +11,6 @@ spec:
     listKind: ShareList
     plural: shares
     singular: share
-    shortNames: []
     categories:
     - freehold
     - snowflake

@@ -185,7 +185,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -225,7 +225,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                   referencesColumns:
                     description: The columns of a primary or unique key there, in its order.

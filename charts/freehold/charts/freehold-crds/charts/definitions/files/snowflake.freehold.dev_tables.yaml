@@ -167,7 +167,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -197,7 +197,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -260,7 +261,8 @@ spec:
                           minLength: 1
                           type: string
                           description: Its namespace; by default that of the referring resource.
-                      required: *id001
+                      required:
+                      - name
                       type: object
                     identity:
                       description: 'Count new rows. Only for whole numbers. A change needs the annotation freehold.dev/force-new:
@@ -321,7 +323,8 @@ spec:
                               minLength: 1
                               type: string
                               description: Its namespace; by default that of the referring resource.
-                          required: *id001
+                          required:
+                          - name
                           type: object
                         using:
                           items:
@@ -346,7 +349,7 @@ spec:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                      required: &id002
+                      required:
                       - policy
                       type: object
                     tags:
@@ -430,7 +433,8 @@ spec:
                               minLength: 1
                               type: string
                               description: Its namespace; by default that of the referring resource.
-                          required: *id001
+                          required:
+                          - name
                           type: object
                         columns:
                           description: Its columns, in the order of those that refer to them.
@@ -531,7 +535,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                   columns:
                     description: Columns that it is given, in the order of its arguments.
@@ -580,7 +585,8 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                required: *id002
+                required:
+                - policy
                 type: object
               storageLifecyclePolicy:
                 description: The storage lifecycle policy that archives or expires rows.

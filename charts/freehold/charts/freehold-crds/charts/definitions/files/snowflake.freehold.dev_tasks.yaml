@@ -11,7 +11,6 @@ spec:
     listKind: TaskList
     plural: tasks
     singular: task
-    shortNames: []
     categories:
     - freehold
     - snowflake
@@ -166,7 +165,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -196,7 +195,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -231,7 +231,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               userTaskManagedInitialWarehouseSize:
                 enum:
@@ -311,7 +312,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               successIntegrationName:
                 maxLength: 255
@@ -333,7 +335,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               logLevel:
                 enum:
@@ -388,7 +391,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               taskAutoRetryAttempts:
                 maximum: 30
@@ -466,7 +470,8 @@ spec:
                           minLength: 1
                           type: string
                           description: Its namespace; by default that of the referring resource.
-                      required: *id001
+                      required:
+                      - name
                       type: object
                     name:
                       maxLength: 255
@@ -502,7 +507,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               when:
                 maxLength: 100000

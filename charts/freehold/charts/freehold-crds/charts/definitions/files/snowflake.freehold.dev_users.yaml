@@ -163,7 +163,7 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                required: &id002
+                required:
                 - name
                 - key
                 type: object
@@ -230,7 +230,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
               defaultNamespace:
@@ -258,7 +258,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               defaultSecondaryRoles:
                 enum:
@@ -290,7 +291,9 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                required: *id002
+                required:
+                - name
+                - key
                 type: object
               rsaPublicKeyValue:
                 maxLength: 16384
@@ -309,7 +312,9 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
-                required: *id002
+                required:
+                - name
+                - key
                 type: object
               rsaPublicKey2Value:
                 maxLength: 16384
@@ -404,7 +409,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               parameters:
                 type: object

@@ -11,7 +11,6 @@ spec:
     listKind: ViewList
     plural: views
     singular: view
-    shortNames: []
     categories:
     - freehold
     - snowflake
@@ -166,7 +165,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
                 x-kubernetes-validations:
@@ -196,7 +195,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
                 x-kubernetes-validations:
                 - rule: self == oldSelf
@@ -255,7 +255,8 @@ spec:
                               minLength: 1
                               type: string
                               description: Its namespace; by default that of the referring resource.
-                          required: *id001
+                          required:
+                          - name
                           type: object
                         using:
                           items:
@@ -280,7 +281,7 @@ spec:
                           maxLength: 1024
                           minLength: 1
                           type: string
-                      required: &id002
+                      required:
                       - policy
                       type: object
                   required:
@@ -323,7 +324,8 @@ spec:
                         minLength: 1
                         type: string
                         description: Its namespace; by default that of the referring resource.
-                    required: *id001
+                    required:
+                    - name
                     type: object
                   columns:
                     description: Columns that it is given, in the order of its arguments.
@@ -372,7 +374,8 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                required: *id002
+                required:
+                - policy
                 type: object
               statement:
                 description: The query. Names that aren't qualified are looked for in the schema of the view. Another one

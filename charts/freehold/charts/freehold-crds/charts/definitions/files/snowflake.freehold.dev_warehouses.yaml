@@ -245,7 +245,7 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: &id001
+                required:
                 - name
                 type: object
               comment:
@@ -336,7 +336,8 @@ spec:
                     minLength: 1
                     type: string
                     description: Its namespace; by default that of the referring resource.
-                required: *id001
+                required:
+                - name
                 type: object
               tags:
                 type: object

@@ -1,1 +1,5 @@
-"""What makes a release of a commit: its version, its files, its bill of materials, and what it owes the last one."""
+"""Release tools: the version, the files of a release, its bill of materials, and the compatibility check of CRDs."""
+
+from pathlib import Path
+
+REPOSITORY = Path(__file__).parents[1]

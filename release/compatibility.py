@@ -1,46 +1,94 @@
-"""`python -m release.compatibility`: fail where the CRDs have lost or narrowed a field since the last release."""
+"""`python -m release.compatibility [--refresh]`: fail if a CRD has lost or narrowed a field of the baseline.
 
+The baseline is a committed copy of the last release's CRDs, reduced to the parts that are compared.
+"""
+
+import math
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 import yaml
 
-from release import history, narrowing
+from release import REPOSITORY, narrowing
+from release.narrowing import Document
 
-CRDS = "charts/freehold/files/crds"
+CRDS = "crds"
+BASELINE = "release/baseline"
+ACCEPTED = "release/accepted.yaml"
 
-BEFORE_ANY_RELEASE = "67864e3cc4c76c24ed4009343c003322901da409"
-"""The commit that counts as the last release as long as none is tagged."""
-
-ACCEPTED = Path(__file__).parent / "accepted.yaml"
+_REFRESH = "python -m release.compatibility --refresh"
+_RULES = "x-kubernetes-validations"
 
 
 def breaks(old: Path, new: Path) -> Iterator[str]:
-    """One line for each break between the definitions in two folders."""
+    """Yield one line for each incompatible change between the CRDs in two folders."""
     for before in sorted(old.glob("*.yaml")):
         after = new / before.name
-        text = after.read_text() if after.exists() else ""
-        if text != before.read_text():  # parsing is what takes time
-            yield from narrowing.of_definition(yaml.safe_load(before.read_text()), yaml.safe_load(text))
+        yield from narrowing.of_definition(_load(before), _load(after) if after.exists() else None)
 
 
-def check(against: Annotated[str, typer.Option(help="A commit in place of the last release.")] = "") -> None:
-    """Compare the CRDs with those of the last release."""
-    try:
-        baseline = against or history.last_tag() or BEFORE_ANY_RELEASE
-        with history.exported(baseline, CRDS) as old:
-            found = list(breaks(old / CRDS, history.REPOSITORY / CRDS))
-    except history.HistoryError as error:
-        raise SystemExit(str(error)) from error
-    accepted = {line for each in yaml.safe_load(ACCEPTED.read_text()) for line in each["changes"]}
-    if refused := [line for line in found if line not in accepted]:
+def check(root: Path) -> None:
+    """Compare the CRDs of a checkout with its baseline.
+
+    Raises:
+        SystemExit: there is no baseline, or an incompatible change is not accepted.
+    """
+    if not any((root / BASELINE).glob("*.yaml")):
+        raise SystemExit(f"{BASELINE}/ has no CRDs. Restore it, or write it from the current CRDs: {_REFRESH}")
+    accepted = {line for each in _load(root / ACCEPTED) or () for line in each["changes"]}
+    if refused := [line for line in breaks(root / BASELINE, root / CRDS) if line not in accepted]:
         raise SystemExit(
-            "\n".join(refused) + f"\nResources that {baseline} took may be refused or changed by this. Take it back; "
-            f"or, where docs/operations/upgrade.md allows it, list the line and the reason in release/{ACCEPTED.name}."
+            "\n".join(refused) + f"\nThese changes may reject or alter resources that are valid under {BASELINE}/. "
+            f"If they are intended:\n- before the first release, run `{_REFRESH}` and commit the result;\n"
+            f"- after it, list each line and the reason in {ACCEPTED}, where docs/operations/upgrade.md allows it."
         )
 
 
+def refresh_baseline(root: Path) -> None:
+    """Replace the baseline of a checkout by its current CRDs, and remove the accepted changes."""
+    shutil.rmtree(root / BASELINE, ignore_errors=True)
+    (root / BASELINE).mkdir()
+    for file in (root / CRDS).glob("*.yaml"):
+        # Flow style for the innermost collections and no wrapping: most fields take one line of a diff.
+        text = yaml.safe_dump(_reduced(_load(file)), default_flow_style=None, width=math.inf, allow_unicode=True)
+        (root / BASELINE / file.name).write_text(f"# Written by `{_REFRESH}`; never edited by hand.\n{text}")
+    lines = (root / ACCEPTED).read_text().splitlines(keepends=True)
+    (root / ACCEPTED).write_text("".join(line for line in lines if line.startswith("#")))
+
+
+def _reduced(definition: Document) -> Document:
+    """Return a CRD without metadata, printer columns, descriptions and the messages of rules."""
+    versions = [
+        {key: value for key, value in version.items() if key != "additionalPrinterColumns"}
+        | {"schema": {"openAPIV3Schema": _reduced_schema(version["schema"]["openAPIV3Schema"])}}
+        for version in definition["spec"]["versions"]
+    ]
+    return {"spec": definition["spec"] | {"versions": versions}}
+
+
+def _reduced_schema(schema: Document) -> Document:
+    reduced = {key: value for key, value in schema.items() if key != "description"}
+    if "properties" in schema:
+        reduced["properties"] = {name: _reduced_schema(each) for name, each in schema["properties"].items()}
+    for keyword in ("items", "additionalProperties"):
+        if isinstance(schema.get(keyword), dict):
+            reduced[keyword] = _reduced_schema(schema[keyword])
+    if _RULES in schema:
+        reduced[_RULES] = [{"rule": each["rule"]} for each in schema[_RULES]]
+    return reduced
+
+
+def _load(file: Path) -> Any:
+    return yaml.load(file.read_text(), yaml.CSafeLoader)
+
+
+def main(*, refresh: Annotated[bool, typer.Option(help="Make the current CRDs the baseline.")] = False) -> None:
+    """Compare the CRDs with the baseline."""
+    (refresh_baseline if refresh else check)(REPOSITORY)
+
+
 if __name__ == "__main__":
-    typer.run(check)
+    typer.run(main)

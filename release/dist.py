@@ -11,8 +11,7 @@ from typing import Annotated
 import typer
 
 from freehold_devstack import build
-from release import version
-from release.history import REPOSITORY
+from release import REPOSITORY, version
 
 MEMBERS = ("shared", "webhook", "controllers")
 
@@ -35,7 +34,7 @@ def write(
     folder: Annotated[Path, typer.Argument(help="Where the files go.")],
     registry: Annotated[str, typer.Option(help="Where the manifest's images are pulled from.")],
 ) -> None:
-    """Write the wheels, the chart, the manifest for `kubectl apply -f`, and their checksums."""
+    """Write the wheels, the two charts, the manifest for `kubectl apply -f`, and their checksums."""
     helm = shutil.which("helm") or build.ensure().path("helm")
     with tempfile.TemporaryDirectory() as scratch:
         made = Path(scratch)
@@ -43,6 +42,7 @@ def write(
             _run(sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={made}", within=member)
         _run(helm, "package", "charts/freehold", f"--destination={made}")
         (chart,) = made.glob("*.tgz")
+        _run(helm, "package", "charts/freehold/charts/freehold-crds", f"--destination={made}")
         objects = _run(
             *(helm, "template", "freehold", str(chart), f"--namespace={NAMESPACE}", "--skip-tests"),
             f"--set=image.registry={registry},certificates.mode=selfManaged",

@@ -1,20 +1,34 @@
 """`python -m release.reproducible`: build each image twice, in two folders, and compare the archives."""
 
 import filecmp
+import shutil
+import tempfile
+from pathlib import Path
 
 from freehold_devstack import images
-from release import history
+from release import REPOSITORY
+
+_NOT_COPIED = shutil.ignore_patterns(".*", "__pycache__", "dist", "site")
 
 
 def check() -> None:
     """The second build has no layer of the first one but the base, and its sources have other times and modes."""
-    with history.exported("HEAD") as copy:
-        for target, first in zip(images.TARGETS, images.project(history.REPOSITORY), strict=True):
+    with tempfile.TemporaryDirectory(prefix="freehold-copy-") as folder:
+        copy = Path(folder)
+        shutil.copytree(REPOSITORY, copy, symlinks=True, ignore=_NOT_COPIED, copy_function=_copy, dirs_exist_ok=True)
+        shutil.copy(REPOSITORY / ".dockerignore", copy)
+        for target, first in zip(images.TARGETS, images.project(REPOSITORY), strict=True):
             second = images.Image(first.reference, copy / f"{target}.tar")
             images.build(copy, target, second, "--no-cache")
             if not filecmp.cmp(first.archive, second.archive, shallow=False):
-                raise SystemExit(f"{first.reference} differs from one build to the next. Is everything committed?")
+                raise SystemExit(f"{first.reference} differs from one build to the next")
             print(f"{first.reference}: the same bytes twice")
+
+
+def _copy(source: str, destination: str) -> None:
+    """Copy a file with a new modification time, and with the group's write permission inverted."""
+    shutil.copyfile(source, destination)
+    Path(destination).chmod(Path(source).stat().st_mode ^ 0o020)
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from release.history import REPOSITORY
+from release import REPOSITORY
 
 SOURCE = "shared/pyproject.toml"
 

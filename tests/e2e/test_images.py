@@ -11,8 +11,7 @@ import pytest
 from packaging.utils import canonicalize_name
 
 from freehold_devstack import images
-from release import version
-from release.history import REPOSITORY
+from release import REPOSITORY, version
 
 MEGABYTES = {"webhook": 125, "controllers": 200}
 """What the dependencies may add to the base image, uncompressed."""

@@ -1,6 +1,7 @@
 """The life of a release, as docs/operations/upgrade.md tells it: one story, with Pod Security `restricted` enforced.
 
-An early Freehold makes four objects. Whatever happens to the installation from then on, they stay with the same
+Both releases are builds of the current source. The early one has its own version and images, and its CRDs lack one kind
+and one field. It makes four objects. Whatever happens to the installation from then on, they stay with the same
 resources by the same evidence, and Snowflake is only read.
 """
 
@@ -13,10 +14,12 @@ import shutil
 import subprocess
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any
 
 import pytest
 import urllib3
+import yaml
 
 from freehold.kube.objects import Object
 from freehold.placement import PARTITIONS, Assignment
@@ -24,14 +27,12 @@ from freehold_devstack import images
 from freehold_devstack.demo.account import USER
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM
 from freehold_devstack.demo.stage import Stage
-from release import history
+from release import version
 from tests.e2e.load import meanwhile
 from tests.harness.controllers import BIN
 
-EARLY = "1df6c70c3593e4bfdd21f783ead374f4ddc4484f"
-"""The commit that finished the first Freehold that could be installed: four kinds, one active controller a domain."""
-
-EARLY_TAG = EARLY[:7]
+EARLY = "0.0.1"
+"""Version of the early release's chart and images."""
 
 TEAM = "team-b"
 DOMAINS = ("account", "schema", "postgres")
@@ -108,7 +109,7 @@ class Life:
 
     def all_is_as_it_was(self, *, early: bool = False) -> None:
         """Have the controllers that run now look at each object, and find it theirs and in order."""
-        assert {each["spec"]["containers"][0]["image"].endswith(EARLY_TAG) for each in self.rolled_out()} == {early}
+        assert {each["spec"]["containers"][0]["image"].endswith(f":{EARLY}") for each in self.rolled_out()} == {early}
         run, asked = self.stage.run, f"step-{self.told}"
         before = len(self.stage.account.statements())
         # What the last controllers have found doesn't count.
@@ -140,7 +141,9 @@ def an_early_release_makes_objects(life: Life) -> None:
     stage.run(f"kubectl create namespace {SYSTEM}")
     stage.run(f"kubectl create namespace {TEAM}")
     stage.run(f"kubectl label namespace {SYSTEM} pod-security.kubernetes.io/enforce=restricted")
-    stage.run(f"helm install freehold early-chart {HELM} {life.values} --set image.tag={EARLY_TAG}")
+    stage.run(f"helm install freehold early-chart {HELM} {life.values} --set disabledKinds={{Share}}")
+    assert _definitions(life) == len(list((REPOSITORY / "crds").iterdir())) - 1
+    assert "progress" not in _claim_fields(life.stage.read("get", "crd/claims.freehold.dev"))
     assert "violates PodSecurity" in stage.run(f"kubectl run lax --image=lax --namespace {SYSTEM}", exit_code=1)
     stage.run(f"kubectl create secret generic snowflake --namespace {SYSTEM} --from-file=private_key.pem")
     # The Service follows its pods a moment later.
@@ -159,8 +162,7 @@ def an_upgrade_brings_the_definitions_and_only_reads(life: Life) -> None:
     life.stage.run(f"helm upgrade freehold charts/freehold {HELM} {life.values}")
     life.all_is_as_it_was()
     assert _definitions(life) == len(list((REPOSITORY / "crds").iterdir()))
-    (claims,) = life.stage.read("get", "crd/claims.freehold.dev")["spec"]["versions"]
-    assert "progress" in claims["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]
+    assert "progress" in _claim_fields(life.stage.read("get", "crd/claims.freehold.dev"))
 
 
 def helms_record_of_it_is_far_from_the_limit_of_a_secret(life: Life) -> None:
@@ -278,6 +280,23 @@ def _definitions(life: Life) -> int:
     return len(life.stage.cluster.kubectl("get", "crd", OURS, "--no-headers").stdout.splitlines())
 
 
+def _claim_fields(definition: Any) -> Any:
+    (served,) = definition["spec"]["versions"]
+    return served["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]
+
+
+def _write_early_chart(chart: Path) -> None:
+    """Copy the chart with the version EARLY, without the kind Share and the Claim's field `progress`."""
+    shutil.copytree(REPOSITORY / "charts/freehold", chart)
+    for file in chart.rglob("Chart.yaml"):
+        file.write_text(file.read_text().replace(f"ersion: {version.current()}", f"ersion: {EARLY}"))
+    (shares,), (claims,) = chart.rglob("*_shares.yaml"), chart.rglob("*_claims.yaml")
+    shares.unlink()
+    definition = yaml.safe_load(claims.read_text())
+    del _claim_fields(definition)["progress"]
+    claims.write_text(yaml.safe_dump(definition))
+
+
 STEPS = (
     an_early_release_makes_objects,
     an_upgrade_brings_the_definitions_and_only_reads,
@@ -300,9 +319,8 @@ STEPS = (
 @pytest.fixture(scope="module")
 def life(stage: Stage) -> Iterator[Life]:
     """The stage with the early chart and images, and without what other tests' releases have left."""
-    with history.exported(EARLY) as early:
-        stage.cluster.add_images(images.project(early, tag=EARLY_TAG))
-        shutil.copytree(early / "charts/freehold", stage.folder / "early-chart")
+    stage.cluster.add_images(images.project(REPOSITORY, tag=EARLY))
+    _write_early_chart(stage.folder / "early-chart")
     stage.run(f"kubectl delete namespace {SYSTEM} {TEAM} --ignore-not-found {WAIT}")
     stage.run(f"kubectl delete crd {OURS} {WAIT}")
     yield Life(stage)

@@ -20,7 +20,8 @@ def test_wheels_and_chart_have_one_version_and_each_file_its_checksum(folder: Pa
     checked = subprocess.check_output(("sha256sum", "--check", "SHA256SUMS"), cwd=folder, text=True)
     number = version.current()
     wheels = (f"freehold{each}-{number}-py3-none-any.whl" for each in ("", "_controllers", "_webhook"))
-    assert set(checked.splitlines()) == {f"{each}: OK" for each in (*wheels, f"freehold-{number}.tgz", "freehold.yaml")}
+    charts = (f"freehold-{number}.tgz", f"freehold-crds-{number}.tgz")
+    assert set(checked.splitlines()) == {f"{each}: OK" for each in (*wheels, *charts, "freehold.yaml")}
 
 
 def test_a_new_cluster_takes_the_manifest_by_plain_kubectl_apply(folder: Path) -> None:

@@ -78,7 +78,7 @@ def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | No
     Args:
         repository: the checkout.
         targets: stages of the Dockerfile.
-        tag: in place of the version.
+        tag: in place of the version. Each tag gives another image, with the same layers.
 
     Raises:
         MissingPrerequisiteError: not root, or the machine lacks something.
@@ -105,6 +105,7 @@ def build(repository: Path, target: str, image: Image, *options: str) -> None:
             *("bud", "--layers", "--pull-never", "--network", "host", "--timestamp", "0", *options),
             *("--volume", f"{CERTIFICATES}:{CERTIFICATES}:ro"),
             *(part for setting in (f"BASE={base}", *settings) for part in ("--build-arg", setting)),
+            *("--label", f"org.opencontainers.image.version={image.reference.rpartition(':')[2]}"),
             *("--target", target, "--tag", image.reference, "--file", str(file), str(repository)),
         )
         show("writing the archive")

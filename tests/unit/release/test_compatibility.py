@@ -1,11 +1,12 @@
 """What is a break of a CRD, and what isn't."""
 
+import shutil
 from pathlib import Path
 
 import pytest
 import yaml
 
-from release import compatibility, history, narrowing
+from release import REPOSITORY, compatibility, narrowing
 
 WAREHOUSES = "snowflake.freehold.dev_warehouses.yaml"
 RULES = "x-kubernetes-validations"
@@ -56,22 +57,18 @@ def test_what_touches_no_older_resource_is_no_break(new: str) -> None:
 
 
 @pytest.fixture
-def released(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A definition in a repository that has it in a tagged commit."""
-    file = tmp_path / compatibility.CRDS / WAREHOUSES
-    file.parent.mkdir(parents=True)
-    file.write_text((history.REPOSITORY / compatibility.CRDS / WAREHOUSES).read_text())
-    monkeypatch.setattr(history, "REPOSITORY", tmp_path)
-    monkeypatch.setenv("GIT_CONFIG_GLOBAL", "/dev/null")
-    for line in (
-        "init",
-        "add .",
-        "-c user.name=a -c user.email=a@example.com commit -m a",
-        "tag v1.9.0",
-        "tag v1.10.0",
-    ):
-        history._git(*line.split())
-    return file
+def root(tmp_path: Path) -> Path:
+    """A checkout with one CRD, which is also its baseline."""
+    for name in (f"{compatibility.CRDS}/{WAREHOUSES}", compatibility.ACCEPTED):
+        (tmp_path / name).parent.mkdir()
+        shutil.copy(REPOSITORY / name, tmp_path / name)
+    compatibility.refresh_baseline(tmp_path)
+    return tmp_path
+
+
+def edit(root: Path, old: str, new: str) -> None:
+    file = root / compatibility.CRDS / WAREHOUSES
+    file.write_text(file.read_text().replace(old, new))
 
 
 @pytest.mark.parametrize(
@@ -83,21 +80,40 @@ def released(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         ("scope: Namespaced", "scope: Cluster", "Warehouse: is now Warehouse, of scope Cluster"),
     ],
 )
-def test_a_break_since_the_highest_tag_fails_the_check(released: Path, old: str, new: str, line: str) -> None:
-    released.write_text(released.read_text().replace(old, new))
-    with pytest.raises(SystemExit, match=f"^{line}\nResources that v1.10.0 took"):
-        compatibility.check()
+def test_a_break_fails_the_check_until_the_baseline_is_refreshed(root: Path, old: str, new: str, line: str) -> None:
+    edit(root, old, new)
+    with pytest.raises(SystemExit, match=f"^{line}\nThese changes may reject"):
+        compatibility.check(root)
+    compatibility.refresh_baseline(root)
+    compatibility.check(root)
 
 
-def test_a_break_passes_once_it_is_accepted(released: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    released.unlink()
+def test_a_break_passes_once_it_is_accepted(root: Path) -> None:
+    (root / compatibility.CRDS / WAREHOUSES).unlink()
     with pytest.raises(SystemExit, match="Warehouse: removed"):
-        compatibility.check()
-    monkeypatch.setattr(compatibility, "ACCEPTED", tmp_path / "accepted.yaml")
-    compatibility.ACCEPTED.write_text("- {reason: Deprecated long ago., changes: ['Warehouse: removed']}")
-    compatibility.check()
+        compatibility.check(root)
+    (root / compatibility.ACCEPTED).write_text("- {reason: Deprecated long ago., changes: ['Warehouse: removed']}")
+    compatibility.check(root)
 
 
-def test_a_clone_without_the_last_release_fails_and_says_how_to_fetch_it() -> None:
-    with pytest.raises(SystemExit, match="git fetch --unshallow"):
-        compatibility.check(against="1" * 40)
+def test_a_refresh_drops_removed_kinds_and_accepted_changes(root: Path) -> None:
+    (root / compatibility.CRDS / WAREHOUSES).rename(root / compatibility.CRDS / "other.yaml")
+    (root / compatibility.ACCEPTED).write_text("# Header\n- {reason: Renamed., changes: ['Warehouse: removed']}\n")
+    compatibility.refresh_baseline(root)
+    assert [each.name for each in (root / compatibility.BASELINE).iterdir()] == ["other.yaml"]
+    assert (root / compatibility.ACCEPTED).read_text() == "# Header\n"
+
+
+def test_the_baseline_has_no_descriptions_but_keeps_a_field_of_that_name(root: Path) -> None:
+    edit(root, " autoSuspend:", " description:")
+    compatibility.refresh_baseline(root)
+    assert (root / compatibility.BASELINE / WAREHOUSES).read_text().count("description:") == 1
+    edit(root, "\n              description:\n", "\n              autoSuspend:\n")
+    with pytest.raises(SystemExit, match=r"spec\.description: removed"):
+        compatibility.check(root)
+
+
+def test_a_missing_baseline_fails_the_check_and_names_the_remedy(root: Path) -> None:
+    shutil.rmtree(root / compatibility.BASELINE)
+    with pytest.raises(SystemExit, match=r"has no CRDs.*--refresh"):
+        compatibility.check(root)

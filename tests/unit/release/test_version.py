@@ -5,8 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from release import version
-from release.history import REPOSITORY
+from release import REPOSITORY, version
 
 
 def test_a_new_version_fails_the_check_until_it_is_copied_everywhere(tmp_path: Path) -> None:

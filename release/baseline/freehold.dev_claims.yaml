@@ -1,0 +1,117 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: freehold.dev
+  names:
+    categories: [freehold]
+    kind: Claim
+    listKind: ClaimList
+    plural: claims
+    shortNames: [cl]
+    singular: claim
+  scope: Cluster
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              evidence:
+                properties:
+                  createdOn: {format: date-time, type: string}
+                  forceNew: {type: string}
+                  holds:
+                    items: {type: string}
+                    type: array
+                  how:
+                    enum: [created, adopted]
+                    type: string
+                  provider: {type: string}
+                  role: {type: string}
+                  statements:
+                    items: {type: string}
+                    type: array
+                  time: {format: date-time, type: string}
+                  uid: {type: string}
+                required: [how, createdOn, role, time]
+                type: object
+              holder:
+                properties:
+                  group: {type: string}
+                  kind: {type: string}
+                  name: {type: string}
+                  namespace: {type: string}
+                  since: {format: date-time, type: string}
+                  uid: {type: string}
+                required: [group, kind, namespace, name, uid]
+                type: object
+              identity:
+                properties:
+                  account:
+                    properties:
+                      key: {type: string}
+                      name: {type: string}
+                    required: [key, name]
+                    type: object
+                  fqn: {type: string}
+                  namespaceClass: {type: string}
+                required: [account, namespaceClass, fqn]
+                type: object
+              intent:
+                properties:
+                  createdOn: {format: date-time, type: string}
+                  statement:
+                    enum: [DROP, REVOKE, RECREATE]
+                    type: string
+                required: [statement, createdOn]
+                type: object
+              listing:
+                properties:
+                  deletionPolicy:
+                    enum: [Delete, Retain]
+                    type: string
+                  generation: {format: int64, type: integer}
+                  uid: {type: string}
+                required: [uid]
+                type: object
+              mark:
+                properties:
+                  attempt: {format: int64, type: integer}
+                  holds:
+                    items: {type: string}
+                    type: array
+                  outcome:
+                    enum: [sent, refused, done]
+                    type: string
+                  since: {format: date-time, type: string}
+                  until: {format: date-time, type: string}
+                required: [attempt, outcome]
+                type: object
+              progress:
+                properties:
+                  done:
+                    default: []
+                    items: {type: string}
+                    type: array
+                  purpose:
+                    enum: [execute, update, revert]
+                    type: string
+                  sent: {type: string}
+                  since: {format: date-time, type: string}
+                  telling: {default: false, type: boolean}
+                required: [purpose]
+                type: object
+              suspended:
+                items: {type: string}
+                type: array
+            required: [identity, holder]
+            type: object
+            x-kubernetes-validations:
+            - {rule: self.identity == oldSelf.identity}
+        required: [spec]
+        type: object
+    served: true
+    storage: true

@@ -1,0 +1,97 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: freehold.dev
+  names:
+    categories: [freehold]
+    kind: FieldExport
+    listKind: FieldExportList
+    plural: fieldexports
+    shortNames: [fexp]
+    singular: fieldexport
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              from:
+                properties:
+                  path: {maxLength: 255, pattern: '^\.status\.[^.\[]+(\.[^.\[]+)*$', type: string}
+                  resource:
+                    properties:
+                      kind:
+                        enum: [AccountRole, AccountRoleAssignment, Alert, Database, DatabaseRole, DatabaseRoleAssignment, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, GrantOwnership, GrantPrivilegesToAccountRole, GrantPrivilegesToDatabaseRole, GrantPrivilegesToShare, InternalStage, MaskingPolicy, MaskingPolicyApplication, NetworkPolicy, NetworkPolicyAttachment, NetworkRule, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, Share, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Streamlit, Table, TableConstraint, Tag, TagAssociation, Task, User, View, Warehouse]
+                        type: string
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                    required: [kind, name]
+                    type: object
+                required: [resource, path]
+                type: object
+              refreshInterval: {default: 2m, maxLength: 7, pattern: '^[0-9]+(s|m|h)$', type: string}
+              to:
+                properties:
+                  key:
+                    maxLength: 253
+                    minLength: 1
+                    pattern: ^[-._a-zA-Z0-9]+$
+                    type: string
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  kind:
+                    enum: [ConfigMap, Secret]
+                    type: string
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  name:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                required: [kind, name, key]
+                type: object
+            required: [from, to]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '!has(self.refreshInterval) || duration(self.refreshInterval) >= duration(''10s'') && duration(self.refreshInterval) <= duration(''24h'')'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              lastExportedValueHash: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              target: {type: string}
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,276 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: postgres.freehold.dev
+  names:
+    categories: [freehold, postgres]
+    kind: PostgresDatabase
+    listKind: PostgresDatabaseList
+    plural: postgresdatabases
+    shortNames: [pgdb]
+    singular: postgresdatabase
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              clusterRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              databases:
+                items:
+                  properties:
+                    adminRoleName: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
+                    adoptionPolicy:
+                      default: fail-if-exists
+                      enum: [adopt, fail-if-exists]
+                      type: string
+                    allowConnections: {type: boolean}
+                    builtinLocale:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    collationVersion:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    connectionLimit: {format: int64, minimum: -1, type: integer}
+                    deletionPolicy:
+                      enum: [Delete, Retain]
+                      type: string
+                    encoding:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    extensions:
+                      items: {maxLength: 63, pattern: '^[A-Za-z0-9_][A-Za-z0-9_.@-]*$', type: string}
+                      maxItems: 100
+                      type: array
+                    icuLocale:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    icuRules:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    isTemplate: {type: boolean}
+                    locale:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    localeCType:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    localeCollate:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    localeProvider:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                    monitoring:
+                      properties:
+                        customQueriesConfigMap:
+                          items:
+                            properties:
+                              key: {maxLength: 253, minLength: 1, type: string}
+                              name: {maxLength: 253, minLength: 1, type: string}
+                            required: [name, key]
+                            type: object
+                          maxItems: 100
+                          type: array
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '!has(self.customQueriesConfigMap)'}
+                    name: {maxLength: 30, minLength: 1, pattern: '^[a-z][a-z0-9]*$', type: string}
+                    passwordConfig:
+                      properties:
+                        externalAdminSecretRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                        externalROSecretRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                        externalRWSecretRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                      required: [externalAdminSecretRef, externalRWSecretRef]
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: self.externalAdminSecretRef.name != self.externalRWSecretRef.name && (!has(self.externalROSecretRef) || self.externalROSecretRef.name != self.externalAdminSecretRef.name && self.externalROSecretRef.name != self.externalRWSecretRef.name)}
+                      - {rule: self == oldSelf}
+                    readOnlyRole: {default: false, type: boolean}
+                    roRoleName: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
+                    rwRoleName: {maxLength: 63, pattern: '^[A-Za-z_][A-Za-z0-9_$]{0,62}$', type: string}
+                    schemas:
+                      items: {maxLength: 63, pattern: '^[a-z_][a-z0-9_]{0,62}$', type: string}
+                      maxItems: 50
+                      type: array
+                    tablespace: {maxLength: 1024, minLength: 1, type: string}
+                    template:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - {rule: self == oldSelf}
+                  required: [name]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '!has(self.icuLocale) || has(self.localeProvider) && self.localeProvider == ''icu'''}
+                  - {rule: '!has(self.icuRules) || has(self.localeProvider) && self.localeProvider == ''icu'''}
+                  - {rule: '!has(self.builtinLocale) || has(self.localeProvider) && self.localeProvider == ''builtin'''}
+                  - {rule: '!has(self.allowConnections) || self.allowConnections || (!has(self.extensions) || size(self.extensions) == 0) && (!has(self.schemas) || size(self.schemas) == 0)'}
+                  - {rule: '!has(self.roRoleName) || self.readOnlyRole'}
+                  - {rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole'}
+                  - {rule: has(self.template) == has(oldSelf.template)}
+                  - {rule: has(self.encoding) == has(oldSelf.encoding)}
+                  - {rule: has(self.locale) == has(oldSelf.locale)}
+                  - {rule: has(self.localeProvider) == has(oldSelf.localeProvider)}
+                  - {rule: has(self.localeCollate) == has(oldSelf.localeCollate)}
+                  - {rule: has(self.localeCType) == has(oldSelf.localeCType)}
+                  - {rule: has(self.icuLocale) == has(oldSelf.icuLocale)}
+                  - {rule: has(self.icuRules) == has(oldSelf.icuRules)}
+                  - {rule: has(self.builtinLocale) == has(oldSelf.builtinLocale)}
+                  - {rule: has(self.collationVersion) == has(oldSelf.collationVersion)}
+                  - {rule: has(self.passwordConfig) == has(oldSelf.passwordConfig)}
+                maxItems: 10
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys: [name]
+                x-kubernetes-list-type: map
+              paused: {default: false, type: boolean}
+            required: [clusterRef, databases]
+            type: object
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              convergedGeneration: {format: int64, type: integer}
+              databases:
+                items:
+                  properties:
+                    adminUserSecretRef:
+                      properties:
+                        key: {maxLength: 253, minLength: 1, type: string}
+                        name: {maxLength: 253, minLength: 1, type: string}
+                      required: [name, key]
+                      type: object
+                    configMapRef:
+                      properties:
+                        name: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
+                    databaseRef:
+                      properties:
+                        apiVersion: {type: string}
+                        kind: {type: string}
+                        name: {type: string}
+                        uid: {type: string}
+                      required: [apiVersion, kind, name, uid]
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    deletionPolicy:
+                      enum: [Delete, Retain]
+                      type: string
+                    message: {type: string}
+                    name: {type: string}
+                    ready: {type: boolean}
+                    roUserSecretRef:
+                      properties:
+                        key: {maxLength: 253, minLength: 1, type: string}
+                        name: {maxLength: 253, minLength: 1, type: string}
+                      required: [name, key]
+                      type: object
+                    roles:
+                      items:
+                        properties:
+                          exists: {type: boolean}
+                          name: {type: string}
+                          secretRef:
+                            properties:
+                              name: {maxLength: 253, minLength: 1, type: string}
+                            required: [name]
+                            type: object
+                        required: [name, exists]
+                        type: object
+                        x-kubernetes-map-type: atomic
+                      type: array
+                    rwUserSecretRef:
+                      properties:
+                        key: {maxLength: 253, minLength: 1, type: string}
+                        name: {maxLength: 253, minLength: 1, type: string}
+                      required: [name, key]
+                      type: object
+                  required: [name, ready]
+                  type: object
+                  x-kubernetes-map-type: atomic
+                type: array
+                x-kubernetes-list-map-keys: [name]
+                x-kubernetes-list-type: map
+              lastTransitionTime: {format: date-time, type: string}
+              observedGeneration: {format: int64, type: integer}
+              phase: {type: string}
+            type: object
+        required: [spec]
+        type: object
+        x-kubernetes-validations:
+        - {rule: 'size(self.metadata.name) <= 50 && self.metadata.name.matches(''^[a-z]([-a-z0-9]*[a-z0-9])?$'')'}
+    selectableFields:
+    - {jsonPath: .spec.clusterRef.name}
+    - {jsonPath: .spec.clusterRef.namespace}
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,345 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ExternalStage
+    listKind: ExternalStageList
+    plural: externalstages
+    shortNames: [xstg]
+    singular: externalstage
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              awsAccessPointArn: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:s3:[a-z0-9-]*:[0-9]{12}:accesspoint[:/][a-z0-9.-]+$', type: string}
+              comment: {maxLength: 1000000, type: string}
+              credentials:
+                properties:
+                  awsKeyId:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  awsRole: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$', type: string}
+                  awsSecretKey:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  awsToken:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  azureSasToken:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - {rule: has(self.awsKeyId) == has(self.awsSecretKey)}
+                - {rule: '!has(self.awsToken) || has(self.awsKeyId)'}
+                - {rule: '(has(self.awsKeyId) ? 1 : 0) + (has(self.awsRole) ? 1 : 0) + (has(self.azureSasToken) ? 1 : 0) == 1'}
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              directory:
+                properties:
+                  autoRefresh: {type: boolean}
+                  awsSnsTopic: {maxLength: 2048, pattern: '^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$', type: string}
+                  enable: {type: boolean}
+                  notificationIntegration: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  notificationIntegrationRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                  refreshOnCreate: {type: boolean}
+                required: [enable]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self.enable || (!has(self.autoRefresh) && !has(self.refreshOnCreate) && !has(self.notificationIntegration) && !has(self.notificationIntegrationRef) && !has(self.awsSnsTopic))}
+                - {rule: '(has(self.notificationIntegration) ? 1 : 0) + (has(self.notificationIntegrationRef) ? 1 : 0) <= 1'}
+                - {rule: '!has(self.notificationIntegrationRef)'}
+              encryption:
+                properties:
+                  kmsKeyId: {maxLength: 4096, minLength: 1, type: string}
+                  masterKey:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  type:
+                    enum: [AWS_CSE, AWS_SSE_S3, AWS_SSE_KMS, GCS_SSE_KMS, AZURE_CSE, NONE]
+                    type: string
+                required: [type]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(!has(self.kmsKeyId)) || (self.type in [''AWS_SSE_KMS'', ''GCS_SSE_KMS''])'}
+                - {rule: '(self.type in [''AWS_CSE'', ''AZURE_CSE'']) == has(self.masterKey)'}
+              endpoint: {maxLength: 4096, minLength: 1, type: string}
+              fileFormat:
+                properties:
+                  formatName: {maxLength: 1024, minLength: 1, type: string}
+                  formatRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                  options:
+                    properties:
+                      allowDuplicate: {type: boolean}
+                      binaryAsText: {type: boolean}
+                      binaryFormat:
+                        enum: [HEX, BASE64, UTF8]
+                        type: string
+                      compression:
+                        enum: [AUTO, GZIP, BZ2, BROTLI, ZSTD, DEFLATE, RAW_DEFLATE, NONE, LZO, SNAPPY]
+                        type: string
+                      dateFormat: {maxLength: 256, minLength: 1, type: string}
+                      disableAutoConvert: {type: boolean}
+                      disableSnowflakeData: {type: boolean}
+                      emptyFieldAsNull: {type: boolean}
+                      enableOctal: {type: boolean}
+                      encoding:
+                        enum: [BIG5, EUCJP, EUCKR, GB18030, IBM420, IBM424, IBM949, ISO2022CN, ISO2022JP, ISO2022KR, ISO88591, ISO88592, ISO88595, ISO88596, ISO88597, ISO88598, ISO88599, ISO885915, KOI8R, SHIFTJIS, UTF8, UTF16, UTF16BE, UTF16LE, UTF32, UTF32BE, UTF32LE, WINDOWS1250, WINDOWS1251, WINDOWS1252, WINDOWS1253, WINDOWS1254, WINDOWS1255, WINDOWS1256]
+                        type: string
+                      errorOnColumnCountMismatch: {type: boolean}
+                      escape: {maxLength: 16, minLength: 1, type: string}
+                      escapeUnenclosedField: {maxLength: 16, minLength: 1, type: string}
+                      fieldDelimiter: {maxLength: 256, minLength: 1, type: string}
+                      fieldOptionallyEnclosedBy: {maxLength: 16, minLength: 1, type: string}
+                      fileExtension: {maxLength: 256, type: string}
+                      ignoreUtf8Errors: {type: boolean}
+                      multiLine: {type: boolean}
+                      nullIf:
+                        items: {maxLength: 1024, type: string}
+                        maxItems: 100
+                        type: array
+                      parseHeader: {type: boolean}
+                      preserveSpace: {type: boolean}
+                      recordDelimiter: {maxLength: 256, minLength: 1, type: string}
+                      replaceInvalidCharacters: {type: boolean}
+                      skipBlankLines: {type: boolean}
+                      skipByteOrderMark: {type: boolean}
+                      skipHeader: {format: int64, minimum: 0, type: integer}
+                      snappyCompression: {type: boolean}
+                      stripNullValues: {type: boolean}
+                      stripOuterArray: {type: boolean}
+                      stripOuterElement: {type: boolean}
+                      timeFormat: {maxLength: 256, minLength: 1, type: string}
+                      timestampFormat: {maxLength: 256, minLength: 1, type: string}
+                      trimSpace: {type: boolean}
+                      type:
+                        enum: [CSV, JSON, AVRO, ORC, PARQUET, XML]
+                        type: string
+                      useLogicalType: {type: boolean}
+                      useVectorizedScanner: {type: boolean}
+                    required: [type]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: '!has(self.compression) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''PARQUET'', ''XML'']'}
+                    - {rule: '!has(self.recordDelimiter) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.fieldDelimiter) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.multiLine) || self.type in [''CSV'', ''JSON'']'}
+                    - {rule: '!has(self.fileExtension) || self.type in [''CSV'', ''JSON'']'}
+                    - {rule: '!has(self.parseHeader) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.skipHeader) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.skipBlankLines) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.dateFormat) || self.type in [''CSV'', ''JSON'']'}
+                    - {rule: '!has(self.timeFormat) || self.type in [''CSV'', ''JSON'']'}
+                    - {rule: '!has(self.timestampFormat) || self.type in [''CSV'', ''JSON'']'}
+                    - {rule: '!has(self.binaryFormat) || self.type in [''CSV'', ''JSON'']'}
+                    - {rule: '!has(self.escape) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.escapeUnenclosedField) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.trimSpace) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'}
+                    - {rule: '!has(self.fieldOptionallyEnclosedBy) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.nullIf) || self.type in [''CSV'', ''JSON'', ''AVRO'', ''ORC'', ''PARQUET'']'}
+                    - {rule: '!has(self.errorOnColumnCountMismatch) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.emptyFieldAsNull) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.skipByteOrderMark) || self.type in [''CSV'', ''JSON'', ''XML'']'}
+                    - {rule: '!has(self.encoding) || self.type in [''CSV'']'}
+                    - {rule: '!has(self.enableOctal) || self.type in [''JSON'']'}
+                    - {rule: '!has(self.allowDuplicate) || self.type in [''JSON'']'}
+                    - {rule: '!has(self.stripOuterArray) || self.type in [''JSON'']'}
+                    - {rule: '!has(self.stripNullValues) || self.type in [''JSON'']'}
+                    - {rule: '!has(self.ignoreUtf8Errors) || self.type in [''JSON'', ''XML'']'}
+                    - {rule: '!has(self.snappyCompression) || self.type in [''PARQUET'']'}
+                    - {rule: '!has(self.binaryAsText) || self.type in [''PARQUET'']'}
+                    - {rule: '!has(self.useLogicalType) || self.type in [''PARQUET'']'}
+                    - {rule: '!has(self.useVectorizedScanner) || self.type in [''PARQUET'']'}
+                    - {rule: '!has(self.preserveSpace) || self.type in [''XML'']'}
+                    - {rule: '!has(self.stripOuterElement) || self.type in [''XML'']'}
+                    - {rule: '!has(self.disableSnowflakeData) || self.type in [''XML'']'}
+                    - {rule: '!has(self.disableAutoConvert) || self.type in [''XML'']'}
+                    - {rule: '!has(self.compression) || (self.type == ''PARQUET'' ? self.compression in [''AUTO'', ''LZO'', ''SNAPPY'', ''NONE''] : !(self.compression in [''LZO'', ''SNAPPY'']) && !(self.type == ''AVRO'' && self.compression == ''BZ2''))'}
+                    - {rule: '!(has(self.compression) && has(self.snappyCompression))'}
+                    - {rule: '!has(self.skipHeader) || self.skipHeader == 0 || !has(self.parseHeader) || !self.parseHeader'}
+                    - {rule: '!has(self.ignoreUtf8Errors) || !self.ignoreUtf8Errors || !has(self.replaceInvalidCharacters) || !self.replaceInvalidCharacters'}
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.formatName) ? 1 : 0) + (has(self.formatRef) ? 1 : 0) + (has(self.options) ? 1 : 0) == 1'}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              storageIntegration: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              storageIntegrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              url: {maxLength: 4096, pattern: '^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])', type: string}
+              usePrivatelinkEndpoint: {type: boolean}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name, url]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.storageIntegration) ? 1 : 0) + (has(self.storageIntegrationRef) ? 1 : 0) + (has(self.credentials) ? 1 : 0) <= 1'}
+            - {rule: '!(has(self.storageIntegration) || has(self.storageIntegrationRef)) || !has(self.usePrivatelinkEndpoint)'}
+            - {rule: 'self.url.startsWith(''s3compat://'') == has(self.endpoint)'}
+            - {rule: '!self.url.startsWith(''s3compat://'') || (!(has(self.storageIntegration) || has(self.storageIntegrationRef)) && !has(self.encryption))'}
+            - {rule: '(!has(self.awsAccessPointArn)) || (self.url.startsWith(''s3'') && !self.url.startsWith(''s3compat://''))'}
+            - {rule: '!self.url.startsWith(''gcs://'') || !has(self.credentials)'}
+            - {rule: '!has(self.credentials) || (has(self.credentials.azureSasToken) == self.url.startsWith(''azure'') && (!self.url.startsWith(''s3compat://'') || (has(self.credentials.awsKeyId) && !has(self.credentials.awsToken))))'}
+            - {rule: '!has(self.encryption) || self.encryption.type == ''NONE'' || (self.encryption.type.startsWith(''AWS_'') && self.url.startsWith(''s3'')) || (self.encryption.type.startsWith(''GCS_'') && self.url.startsWith(''gcs'')) || (self.encryption.type.startsWith(''AZURE_'') && self.url.startsWith(''azure''))'}
+            - {rule: '!has(self.directory) || !has(self.directory.awsSnsTopic) || (self.url.startsWith(''s3'') && !self.url.startsWith(''s3compat://''))'}
+            - {rule: '!has(self.directory) || !(has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)) || self.url.startsWith(''gcs'') || self.url.startsWith(''azure'')'}
+            - {rule: '!has(self.directory) || !has(self.directory.autoRefresh) || !self.directory.autoRefresh || self.url.startsWith(''s3'') || has(self.directory.notificationIntegration) || has(self.directory.notificationIntegrationRef)'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.databaseName) == has(oldSelf.databaseName)}
+            - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
+            - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
+            - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

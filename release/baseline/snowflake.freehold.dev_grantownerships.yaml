@@ -1,0 +1,227 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: GrantOwnership
+    listKind: GrantOwnershipList
+    plural: grantownerships
+    shortNames: [gown]
+    singular: grantownership
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              accountRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              accountRoleRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              all:
+                properties:
+                  inDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  inDatabaseRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  inSchema: {maxLength: 1024, minLength: 1, type: string}
+                  inSchemaRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  objectTypePlural:
+                    enum: [AGENTS, AGGREGATION POLICIES, ALERTS, AUTHENTICATION POLICIES, CORTEX SEARCH SERVICES, DBT PROJECTS, DYNAMIC TABLES, EVENT TABLES, EXTERNAL TABLES, FILE FORMATS, FUNCTIONS, GIT REPOSITORIES, HYBRID TABLES, ICEBERG TABLES, IMAGE REPOSITORIES, INTERACTIVE TABLES, MASKING POLICIES, MATERIALIZED VIEWS, MCP SERVERS, NETWORK RULES, NOTEBOOKS, ONLINE FEATURE TABLES, PACKAGES POLICIES, PASSWORD POLICIES, PRIVACY POLICIES, PROCEDURES, PROJECTION POLICIES, RESTRICTED SESSION SCOPES, ROW ACCESS POLICIES, SCHEMAS, SECRETS, SEMANTIC VIEWS, SEQUENCES, SESSION POLICIES, SNAPSHOT POLICIES, SNAPSHOT SETS, SNAPSHOTS, STAGES, STREAMS, TABLES, TAGS, TASKS, TYPES, VIEWS, WORKSPACES]
+                    type: string
+                required: [objectTypePlural]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'}
+                - {rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))}
+                - {rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)}
+                - {rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)}
+                - {rule: self == oldSelf}
+              currentGrantsBehavior:
+                enum: [COPY, REVOKE]
+                type: string
+              databaseRole: {maxLength: 1024, type: string}
+              databaseRoleRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              future:
+                properties:
+                  inDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  inDatabaseRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  inSchema: {maxLength: 1024, minLength: 1, type: string}
+                  inSchemaRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  objectTypePlural:
+                    enum: [AGENTS, ALERTS, CONTACTS, CORTEX SEARCH SERVICES, DATA METRIC FUNCTIONS, DBT PROJECTS, DYNAMIC TABLES, EVENT TABLES, EXTERNAL TABLES, FILE FORMATS, FUNCTIONS, GIT REPOSITORIES, HYBRID TABLES, ICEBERG TABLES, IMAGE REPOSITORIES, INTERACTIVE TABLES, MATERIALIZED VIEWS, MCP SERVERS, MODELS, NETWORK RULES, ONLINE FEATURE TABLES, PIPES, PROCEDURES, SCHEMAS, SECRETS, SEMANTIC VIEWS, SEQUENCES, STAGES, STREAMS, TABLES, TASKS, TYPES, VIEWS, WORKSPACES]
+                    type: string
+                required: [objectTypePlural]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'}
+                - {rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))}
+                - {rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)}
+                - {rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)}
+                - {rule: self == oldSelf}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              objectName:
+                maxLength: 4096
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              objectRef:
+                properties:
+                  kind:
+                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, NetworkRule, ProcedureSQL, ResourceMonitor, RowAccessPolicy, Schema, SecondaryDatabase, Sequence, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Tag, Task, User, View, Warehouse]
+                    type: string
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name, kind]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              objectType:
+                enum: [AGENT, AGGREGATION POLICY, ALERT, AUTHENTICATION POLICY, COMPUTE POOL, CORTEX SEARCH SERVICE, DATA METRIC FUNCTION, DATABASE, DATABASE ROLE, DBT PROJECT, DYNAMIC TABLE, EVENT TABLE, EXPERIMENT, EXTERNAL TABLE, EXTERNAL VOLUME, FAILOVER GROUP, FILE FORMAT, FUNCTION, GATEWAY, GIT REPOSITORY, HYBRID TABLE, ICEBERG TABLE, IMAGE REPOSITORY, INTEGRATION, INTERACTIVE TABLE, JOIN POLICY, MASKING POLICY, MATERIALIZED VIEW, MCP SERVER, NETWORK POLICY, NETWORK RULE, NOTEBOOK, ONLINE FEATURE TABLE, PACKAGES POLICY, PASSWORD POLICY, PIPE, PRIVACY POLICY, PROCEDURE, PROJECTION POLICY, REPLICATION GROUP, RESOURCE MONITOR, RESTRICTED SESSION SCOPE, ROLE, ROW ACCESS POLICY, SCHEMA, SECRET, SEMANTIC VIEW, SEQUENCE, SESSION POLICY, SNAPSHOT, SNAPSHOT POLICY, SNAPSHOT SET, SNOWFLAKE INTELLIGENCE, STAGE, STORAGE LIFECYCLE POLICY, STREAM, TABLE, TAG, TASK, TYPE, USER, VIEW, WAREHOUSE, WORKSPACE]
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              onDelete:
+                enum: [Keep, ReturnToOperatorRole]
+                type: string
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.objectType) ? 1 : 0) + (has(self.all) ? 1 : 0) + (has(self.future) ? 1 : 0) == 1'}
+            - {rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'}
+            - {rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))}
+            - {rule: '(has(self.accountRole) ? 1 : 0) + (has(self.accountRoleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef) ? 1 : 0) == 1'}
+            - {rule: '!has(self.future) || !has(self.accountRole) || (has(oldSelf.accountRole) && self.accountRole == oldSelf.accountRole)'}
+            - {rule: '!has(self.future) || !has(self.accountRoleRef) || (has(oldSelf.accountRoleRef) && self.accountRoleRef == oldSelf.accountRoleRef)'}
+            - {rule: '!has(self.future) || !has(self.databaseRole) || (has(oldSelf.databaseRole) && self.databaseRole == oldSelf.databaseRole)'}
+            - {rule: '!has(self.future) || !has(self.databaseRoleRef) || (has(oldSelf.databaseRoleRef) && self.databaseRoleRef == oldSelf.databaseRoleRef)'}
+            - {rule: (!has(self.currentGrantsBehavior)) || (!has(self.future))}
+            - {rule: '!has(self.objectType) || !(self.objectType in [''COMPUTE POOL'', ''DATABASE'', ''EXTERNAL VOLUME'', ''FAILOVER GROUP'', ''INTEGRATION'', ''NETWORK POLICY'', ''REPLICATION GROUP'', ''RESOURCE MONITOR'', ''ROLE'', ''SNOWFLAKE INTELLIGENCE'', ''USER'', ''WAREHOUSE'']) || (has(self.accountRole) || has(self.accountRoleRef))'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.objectType) == has(oldSelf.objectType)}
+            - {rule: has(self.objectName) == has(oldSelf.objectName)}
+            - {rule: has(self.objectRef) == has(oldSelf.objectRef)}
+            - {rule: has(self.future) == has(oldSelf.future)}
+            - {rule: has(self.all) == has(oldSelf.all)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

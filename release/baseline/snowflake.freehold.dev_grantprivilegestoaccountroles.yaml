@@ -1,0 +1,312 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: GrantPrivilegesToAccountRole
+    listKind: GrantPrivilegesToAccountRoleList
+    plural: grantprivilegestoaccountroles
+    shortNames: [gpar]
+    singular: grantprivilegestoaccountrole
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              accountRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              accountRoleRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              allPrivileges: {type: boolean}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              onAccount:
+                type: boolean
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              onAccountObject:
+                properties:
+                  objectName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  objectRef:
+                    properties:
+                      kind:
+                        enum: [Database, ResourceMonitor, SecondaryDatabase, SharedDatabase, StorageIntegrationAWS, User, Warehouse]
+                        type: string
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, kind]
+                    type: object
+                  objectType:
+                    enum: [COMPUTE POOL, CONNECTION, DATABASE, EXTERNAL VOLUME, FAILOVER GROUP, INTEGRATION, REPLICATION GROUP, RESOURCE MONITOR, SNOWFLAKE INTELLIGENCE, USER, WAREHOUSE]
+                    type: string
+                required: [objectType]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) == 1'}
+                - {rule: self == oldSelf}
+              onSchema:
+                properties:
+                  allSchemasInDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  allSchemasInDatabaseRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  futureSchemasInDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  futureSchemasInDatabaseRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                  schemaName: {maxLength: 1024, minLength: 1, type: string}
+                  schemaRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: self == oldSelf}
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.schemaName) ? 1 : 0) + (has(self.schemaRef) ? 1 : 0) + (has(self.allSchemasInDatabase) ? 1 : 0) + (has(self.allSchemasInDatabaseRef) ? 1 : 0) + (has(self.futureSchemasInDatabase) ? 1 : 0) + (has(self.futureSchemasInDatabaseRef) ? 1 : 0) == 1'}
+                - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
+                - {rule: has(self.allSchemasInDatabaseRef) == has(oldSelf.allSchemasInDatabaseRef)}
+                - {rule: has(self.futureSchemasInDatabaseRef) == has(oldSelf.futureSchemasInDatabaseRef)}
+                - {rule: self == oldSelf}
+              onSchemaObject:
+                properties:
+                  all:
+                    properties:
+                      inDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                      inDatabaseRef:
+                        properties:
+                          name: {maxLength: 253, minLength: 1, type: string}
+                          namespace: {maxLength: 253, minLength: 1, type: string}
+                        required: [name]
+                        type: object
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      inSchema: {maxLength: 1024, minLength: 1, type: string}
+                      inSchemaRef:
+                        properties:
+                          name: {maxLength: 253, minLength: 1, type: string}
+                          namespace: {maxLength: 253, minLength: 1, type: string}
+                        required: [name]
+                        type: object
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      objectTypePlural:
+                        enum: [AGENTS, AGGREGATION POLICIES, ALERTS, APPLICATION SERVICES, ARTIFACT REPOSITORIES, AUTHENTICATION POLICIES, CONTACTS, CORTEX EXTENSIONS, CORTEX SEARCH SERVICES, DATASETS, DBT PROJECTS, DYNAMIC TABLES, EVENT TABLES, EXTERNAL TABLES, FILE FORMATS, FUNCTIONS, GIT REPOSITORIES, HYBRID TABLES, ICEBERG TABLES, IMAGE REPOSITORIES, INTERACTIVE TABLES, MASKING POLICIES, MATERIALIZED VIEWS, MCP SERVERS, MODEL MONITORS, MODELS, NETWORK RULES, NOTEBOOKS, ONLINE FEATURE TABLES, PACKAGES POLICIES, PASSWORD POLICIES, PIPES, PRIVACY POLICIES, PROCEDURES, PROJECTION POLICIES, RESTRICTED SESSION SCOPES, ROW ACCESS POLICIES, SECRETS, SEMANTIC VIEWS, SEQUENCES, SERVICES, SESSION POLICIES, SNAPSHOT POLICIES, SNAPSHOT SETS, SNAPSHOTS, STAGES, STREAMLITS, STREAMS, TABLES, TAGS, TASKS, TYPES, VIEWS, WORKSPACES]
+                        type: string
+                    required: [objectTypePlural]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'}
+                    - {rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)}
+                    - {rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)}
+                  future:
+                    properties:
+                      inDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                      inDatabaseRef:
+                        properties:
+                          name: {maxLength: 253, minLength: 1, type: string}
+                          namespace: {maxLength: 253, minLength: 1, type: string}
+                        required: [name]
+                        type: object
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      inSchema: {maxLength: 1024, minLength: 1, type: string}
+                      inSchemaRef:
+                        properties:
+                          name: {maxLength: 253, minLength: 1, type: string}
+                          namespace: {maxLength: 253, minLength: 1, type: string}
+                        required: [name]
+                        type: object
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      objectTypePlural:
+                        enum: [AGENTS, ALERTS, APPLICATION SERVICES, ARTIFACT REPOSITORIES, AUTHENTICATION POLICIES, CONTACTS, CORTEX EXTENSIONS, CORTEX SEARCH SERVICES, DATA METRIC FUNCTIONS, DATASETS, DBT PROJECTS, DYNAMIC TABLES, EVENT TABLES, EXTERNAL TABLES, FILE FORMATS, FUNCTIONS, GIT REPOSITORIES, HYBRID TABLES, ICEBERG TABLES, IMAGE REPOSITORIES, INTERACTIVE TABLES, MATERIALIZED VIEWS, MCP SERVERS, MODEL MONITORS, MODELS, NETWORK RULES, NOTEBOOKS, ONLINE FEATURE TABLES, PASSWORD POLICIES, PIPES, PRIVACY POLICIES, PROCEDURES, SECRETS, SEMANTIC VIEWS, SEQUENCES, SERVICES, SNAPSHOT POLICIES, SNAPSHOT SETS, STAGES, STREAMLITS, STREAMS, TABLES, TASKS, TYPES, VIEWS, WORKSPACES]
+                        type: string
+                    required: [objectTypePlural]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'}
+                    - {rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)}
+                    - {rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)}
+                  inherited:
+                    properties:
+                      inAccount: {type: boolean}
+                      inDatabase: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                      inDatabaseRef:
+                        properties:
+                          name: {maxLength: 253, minLength: 1, type: string}
+                          namespace: {maxLength: 253, minLength: 1, type: string}
+                        required: [name]
+                        type: object
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      inSchema: {maxLength: 1024, minLength: 1, type: string}
+                      inSchemaRef:
+                        properties:
+                          name: {maxLength: 253, minLength: 1, type: string}
+                          namespace: {maxLength: 253, minLength: 1, type: string}
+                        required: [name]
+                        type: object
+                        x-kubernetes-validations:
+                        - {rule: self == oldSelf}
+                      objectTypePlural:
+                        enum: [AGENTS, ALERTS, APPLICATION SERVICES, ARTIFACT REPOSITORIES, AUTHENTICATION POLICIES, CONTACTS, CORTEX EXTENSIONS, CORTEX SEARCH SERVICES, DATA METRIC FUNCTIONS, DATASETS, DBT PROJECTS, DYNAMIC TABLES, EVENT TABLES, EXTERNAL TABLES, FILE FORMATS, FUNCTIONS, GIT REPOSITORIES, HYBRID TABLES, ICEBERG TABLES, IMAGE REPOSITORIES, INTERACTIVE TABLES, MATERIALIZED VIEWS, MCP SERVERS, MODEL MONITORS, MODELS, NETWORK RULES, NOTEBOOKS, ONLINE FEATURE TABLES, PASSWORD POLICIES, PIPES, PRIVACY POLICIES, PROCEDURES, SECRETS, SEMANTIC VIEWS, SEQUENCES, SERVICES, SNAPSHOT POLICIES, SNAPSHOT SETS, STAGES, STREAMLITS, STREAMS, TABLES, TASKS, TYPES, VIEWS, WORKSPACES]
+                        type: string
+                    required: [objectTypePlural]
+                    type: object
+                    x-kubernetes-validations:
+                    - {rule: '(has(self.inAccount) ? 1 : 0) + (has(self.inDatabase) ? 1 : 0) + (has(self.inDatabaseRef) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) + (has(self.inSchemaRef) ? 1 : 0) == 1'}
+                    - {rule: '!has(self.inAccount) || self.inAccount'}
+                    - {rule: has(self.inDatabaseRef) == has(oldSelf.inDatabaseRef)}
+                    - {rule: has(self.inSchemaRef) == has(oldSelf.inSchemaRef)}
+                  objectName: {maxLength: 4096, minLength: 1, type: string}
+                  objectRef:
+                    properties:
+                      kind:
+                        enum: [Alert, ExternalStage, FileFormat, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkRule, ProcedureSQL, RowAccessPolicy, Sequence, StreamOnTable, Streamlit, Table, Tag, Task, View]
+                        type: string
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, kind]
+                    type: object
+                  objectType:
+                    enum: [AGENT, AGGREGATION POLICY, ALERT, APPLICATION SERVICE, ARTIFACT REPOSITORY, AUTHENTICATION POLICY, CONTACT, CORTEX EXTENSION, CORTEX SEARCH SERVICE, DATA METRIC FUNCTION, DATASET, DBT PROJECT, DYNAMIC TABLE, EVENT TABLE, EXPERIMENT, EXTERNAL TABLE, FILE FORMAT, FUNCTION, GATEWAY, GIT REPOSITORY, HYBRID TABLE, ICEBERG TABLE, IMAGE REPOSITORY, INTERACTIVE TABLE, JOIN POLICY, MASKING POLICY, MATERIALIZED VIEW, MCP SERVER, MODEL, MODEL MONITOR, NETWORK RULE, NOTEBOOK, NOTEBOOK PROJECT, ONLINE FEATURE TABLE, PACKAGES POLICY, PASSWORD POLICY, PIPE, PRIVACY POLICY, PROCEDURE, PROJECTION POLICY, RESTRICTED SESSION SCOPE, ROW ACCESS POLICY, SECRET, SEMANTIC VIEW, SEQUENCE, SERVICE, SESSION POLICY, SNAPSHOT, SNAPSHOT POLICY, SNAPSHOT SET, STAGE, STORAGE LIFECYCLE POLICY, STREAM, STREAMLIT, TABLE, TAG, TASK, TYPE, VIEW, WORKSPACE]
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.objectType) ? 1 : 0) + (has(self.all) ? 1 : 0) + (has(self.future) ? 1 : 0) + (has(self.inherited) ? 1 : 0) == 1'}
+                - {rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'}
+                - {rule: has(self.objectType) == (has(self.objectName) || has(self.objectRef))}
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              privileges:
+                items: {maxLength: 255, minLength: 1, pattern: '^[A-Z][A-Z0-9 ._]*$', type: string}
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+              withGrantOption: {type: boolean}
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.privileges) ? 1 : 0) + (has(self.allPrivileges) ? 1 : 0) == 1'}
+            - {rule: '!has(self.allPrivileges) || self.allPrivileges'}
+            - {rule: '(has(self.accountRole) ? 1 : 0) + (has(self.accountRoleRef) ? 1 : 0) == 1'}
+            - {rule: '(has(self.onAccount) ? 1 : 0) + (has(self.onAccountObject) ? 1 : 0) + (has(self.onSchema) ? 1 : 0) + (has(self.onSchemaObject) ? 1 : 0) == 1'}
+            - {rule: '!has(self.onAccount) || self.onAccount'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.accountRole) == has(oldSelf.accountRole)}
+            - {rule: has(self.accountRoleRef) == has(oldSelf.accountRoleRef)}
+            - {rule: has(self.onAccount) == has(oldSelf.onAccount)}
+            - {rule: has(self.onAccountObject) == has(oldSelf.onAccountObject)}
+            - {rule: has(self.onSchema) == has(oldSelf.onSchema)}
+            - {rule: has(self.onSchemaObject) == has(oldSelf.onSchemaObject)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,171 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: NetworkRule
+    listKind: NetworkRuleList
+    plural: networkrules
+    shortNames: [nr]
+    singular: networkrule
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              comment: {maxLength: 1000000, type: string}
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              mode:
+                enum: [INGRESS, INTERNAL_STAGE, EGRESS, POSTGRES_INGRESS, POSTGRES_EGRESS, SNOWFLAKE_MANAGED_STORAGE_VOLUME]
+                type: string
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              type:
+                enum: [IPV4, IPV6, AWSVPCEID, AZURELINKID, GCPPSCID, HOST_PORT, PRIVATE_HOST_PORT, COMPUTE_POOL]
+                type: string
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              valueList:
+                items: {maxLength: 1024, minLength: 1, pattern: '^[^,{\s]+$|^\{[^{}\s]+\}$', type: string}
+                maxItems: 10000
+                type: array
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name, type, mode]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: 'self.type != ''IPV4'' || self.mode in [''INGRESS'', ''POSTGRES_INGRESS'', ''POSTGRES_EGRESS'']'}
+            - {rule: 'self.type != ''IPV6'' || self.mode in [''INGRESS'']'}
+            - {rule: 'self.type != ''AWSVPCEID'' || self.mode in [''INGRESS'', ''INTERNAL_STAGE'', ''SNOWFLAKE_MANAGED_STORAGE_VOLUME'']'}
+            - {rule: 'self.type != ''AZURELINKID'' || self.mode in [''INGRESS'']'}
+            - {rule: 'self.type != ''GCPPSCID'' || self.mode in [''INGRESS'']'}
+            - {rule: 'self.type != ''HOST_PORT'' || self.mode in [''EGRESS'']'}
+            - {rule: 'self.type != ''PRIVATE_HOST_PORT'' || self.mode in [''EGRESS'']'}
+            - {rule: 'self.type != ''COMPUTE_POOL'' || self.mode in [''INGRESS'']'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.databaseName) == has(oldSelf.databaseName)}
+            - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
+            - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
+            - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,255 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ProviderConfig
+    listKind: ProviderConfigList
+    plural: providerconfigs
+    shortNames: [pcfg]
+    singular: providerconfig
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              account:
+                maxLength: 255
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              accountName:
+                maxLength: 255
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              allowedDatabases:
+                items: {maxLength: 513, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              allowedKinds:
+                items: {maxLength: 513, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              allowedNamespaceSelector:
+                properties:
+                  matchExpressions:
+                    items:
+                      properties:
+                        key: {type: string}
+                        operator:
+                          enum: [In, NotIn, Exists, DoesNotExist]
+                          type: string
+                        values:
+                          items: {type: string}
+                          type: array
+                      required: [key, operator]
+                      type: object
+                    type: array
+                  matchLabels:
+                    additionalProperties: {type: string}
+                    type: object
+                type: object
+              allowedNamespaces:
+                items: {maxLength: 513, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              allowedRefNamespaces:
+                items: {maxLength: 513, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              allowedRoles:
+                items: {maxLength: 513, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              allowedSchemas:
+                items: {maxLength: 513, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              authenticationType:
+                enum: [KeyPair, UsernamePassword, WorkloadIdentity, ProgrammaticAccessToken, OAuthToken, OAuthClientCredentials]
+                type: string
+              budget:
+                properties:
+                  perAccount:
+                    properties:
+                      burst: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                      rate: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                    required: [rate, burst]
+                    type: object
+                  perController:
+                    properties:
+                      burst: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                      rate: {format: int64, maximum: 10000, minimum: 1, type: integer}
+                    required: [rate, burst]
+                    type: object
+                type: object
+              caBundle: {maxLength: 65536, pattern: ^\s*-----BEGIN CERTIFICATE-----, type: string}
+              credentials:
+                properties:
+                  passphraseKey: {maxLength: 253, minLength: 1, type: string}
+                  secretRef:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                required: [secretRef]
+                type: object
+              deepResyncInterval: {maxLength: 7, pattern: '^[0-9]+(s|m|h)$', type: string}
+              deletion:
+                properties:
+                  default:
+                    enum: [Delete, Orphan]
+                    type: string
+                  maxPerHour: {format: int64, minimum: 0, type: integer}
+                type: object
+              host: {maxLength: 253, minLength: 1, type: string}
+              loginTimeoutSeconds: {format: int64, maximum: 300, minimum: 1, type: integer}
+              oauth:
+                properties:
+                  clientId: {maxLength: 1024, minLength: 1, type: string}
+                  clientSecretRef:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  scope: {maxLength: 4096, minLength: 1, type: string}
+                  tokenRequestURL: {maxLength: 2048, pattern: '^https://', type: string}
+                required: [clientId, clientSecretRef, tokenRequestURL]
+                type: object
+              organizationName:
+                maxLength: 255
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              port: {format: int64, maximum: 65535, minimum: 1, type: integer}
+              protocol:
+                default: https
+                enum: [https]
+                type: string
+              proxy:
+                properties:
+                  credentialsRef:
+                    properties:
+                      key: {maxLength: 253, minLength: 1, type: string}
+                      name: {maxLength: 253, minLength: 1, type: string}
+                    required: [name, key]
+                    type: object
+                  host: {maxLength: 253, minLength: 1, type: string}
+                  noProxy: {maxLength: 4096, minLength: 1, type: string}
+                  port: {format: int64, maximum: 65535, minimum: 1, type: integer}
+                  protocol:
+                    default: http
+                    enum: [http, https]
+                    type: string
+                required: [host, port]
+                type: object
+              queryTag: {maxLength: 1000, pattern: '^[^"\\\x00-\x1f]*$', type: string}
+              region: {maxLength: 255, minLength: 1, type: string}
+              requestTimeoutSeconds: {format: int64, maximum: 3600, minimum: 1, type: integer}
+              resyncInterval: {maxLength: 7, pattern: '^[0-9]+(s|m|h)$', type: string}
+              role: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              sessionParameters:
+                additionalProperties: {maxLength: 1000, type: string}
+                maxProperties: 50
+                type: object
+              user:
+                maxLength: 255
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              warehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              workloadIdentity:
+                properties:
+                  audience: {type: string}
+                  entraResource: {type: string}
+                  provider:
+                    default: OIDC
+                    enum: [OIDC, AWS, GCP, Azure]
+                    type: string
+                  tokenFilePath: {type: string}
+                type: object
+                x-kubernetes-validations:
+                - {rule: '!has(self.tokenFilePath)'}
+                - {rule: '!has(self.audience)'}
+                - {rule: '!has(self.entraResource)'}
+            required: [authenticationType]
+            type: object
+            x-kubernetes-validations:
+            - {rule: has(self.account) != (has(self.organizationName) && has(self.accountName)) && has(self.organizationName) == has(self.accountName)}
+            - {rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'', ''OAuthToken'']) || has(self.credentials)'}
+            - {rule: 'self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'', ''OAuthToken''] || !has(self.credentials)'}
+            - {rule: 'self.authenticationType in [''KeyPair''] || !has(self.credentials) || !has(self.credentials.passphraseKey)'}
+            - {rule: '!(self.authenticationType in [''OAuthClientCredentials'']) || has(self.oauth)'}
+            - {rule: 'self.authenticationType in [''OAuthClientCredentials''] || !has(self.oauth)'}
+            - {rule: 'self.authenticationType in [''WorkloadIdentity''] || !has(self.workloadIdentity)'}
+            - {rule: '!has(self.workloadIdentity) || self.workloadIdentity.provider == ''OIDC'''}
+            - {rule: '!(self.authenticationType in [''KeyPair'', ''UsernamePassword'', ''ProgrammaticAccessToken'']) || has(self.user)'}
+            - {rule: self.authenticationType != 'WorkloadIdentity' || !has(self.user)}
+            - {rule: '!has(self.credentials) || !has(self.credentials.secretRef) || !has(self.oauth) || !has(self.oauth.clientSecretRef) || self.credentials.secretRef.name == self.oauth.clientSecretRef.name'}
+            - {rule: '!has(self.credentials) || !has(self.credentials.secretRef) || !has(self.proxy) || !has(self.proxy.credentialsRef) || self.credentials.secretRef.name == self.proxy.credentialsRef.name'}
+            - {rule: '!has(self.oauth) || !has(self.oauth.clientSecretRef) || !has(self.proxy) || !has(self.proxy.credentialsRef) || self.oauth.clientSecretRef.name == self.proxy.credentialsRef.name'}
+            - {rule: '!has(self.sessionParameters) || self.sessionParameters.all(name, name.matches(''^[A-Z][A-Z0-9_]*$''))'}
+            - {rule: '!has(self.sessionParameters) || !self.sessionParameters.exists(name, name in [''ABORT_DETACHED_QUERY'', ''AUTOCOMMIT'', ''CLIENT_TELEMETRY_ENABLED'', ''MULTI_STATEMENT_COUNT'', ''QUERY_TAG'', ''QUOTED_IDENTIFIERS_IGNORE_CASE'', ''ROWS_PER_RESULTSET'', ''SIMULATED_DATA_SHARING_CONSUMER'', ''STATEMENT_TIMEOUT_IN_SECONDS'', ''TIMEZONE''])'}
+            - {rule: '!(has(self.host) && has(self.region))'}
+            - {rule: '!has(self.resyncInterval) || duration(self.resyncInterval) >= duration(''10s'') && duration(self.resyncInterval) <= duration(''24h'')'}
+            - {rule: '!has(self.deepResyncInterval) || duration(self.deepResyncInterval) >= duration(''1m'') && duration(self.deepResyncInterval) <= duration(''168h'')'}
+            - {rule: has(self.account) == has(oldSelf.account)}
+            - {rule: has(self.organizationName) == has(oldSelf.organizationName)}
+            - {rule: has(self.accountName) == has(oldSelf.accountName)}
+            - {rule: has(self.user) == has(oldSelf.user)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account:
+                properties:
+                  key: {type: string}
+                  locator: {type: string}
+                  name: {type: string}
+                  region: {type: string}
+                required: [key, name, region, locator]
+                type: object
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              heldSecret: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              recentDrops:
+                items: {format: date-time, type: string}
+                type: array
+              role: {type: string}
+              secretResourceVersion: {type: string}
+              user: {type: string}
+              version: {type: string}
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,154 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: ResourceMonitor
+    listKind: ResourceMonitorList
+    plural: resourcemonitors
+    singular: resourcemonitor
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              creditQuota: {format: int64, minimum: 1, type: integer}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              endTimestamp: {maxLength: 16, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}$', type: string}
+              frequency:
+                enum: [MONTHLY, DAILY, WEEKLY, YEARLY, NEVER]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              notifyUserRefs:
+                items:
+                  properties:
+                    name: {maxLength: 253, minLength: 1, type: string}
+                    namespace: {maxLength: 253, minLength: 1, type: string}
+                  required: [name]
+                  type: object
+                maxItems: 100
+                type: array
+              notifyUsers:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                type: array
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              startTimestamp: {maxLength: 16, pattern: '^(IMMEDIATELY|[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2})$', type: string}
+              triggers:
+                items:
+                  properties:
+                    action:
+                      enum: [NOTIFY, SUSPEND, SUSPEND_IMMEDIATE]
+                      type: string
+                    threshold: {format: int64, maximum: 1000000, minimum: 1, type: integer}
+                  required: [threshold, action]
+                  type: object
+                maxItems: 7
+                minItems: 1
+                type: array
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: has(self.frequency) == has(self.startTimestamp)}
+            - {rule: '!has(self.startTimestamp) || !has(self.endTimestamp) || self.startTimestamp == ''IMMEDIATELY'' || self.startTimestamp < self.endTimestamp'}
+            - {rule: '(has(self.notifyUsers) ? 1 : 0) + (has(self.notifyUserRefs) ? 1 : 0) <= 1'}
+            - {rule: (!has(self.triggers)) || (has(self.creditQuota))}
+            - {rule: '!has(self.triggers) || self.triggers.filter(each, each.action == ''NOTIFY'').size() <= 5'}
+            - {rule: '!has(self.triggers) || self.triggers.filter(each, each.action == ''SUSPEND'').size() <= 1'}
+            - {rule: '!has(self.triggers) || self.triggers.filter(each, each.action == ''SUSPEND_IMMEDIATE'').size() <= 1'}
+            - {rule: '!has(self.triggers) || self.triggers.all(each, self.triggers.exists_one(other, other == each))'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,172 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: SharedDatabase
+    listKind: SharedDatabaseList
+    plural: shareddatabases
+    shortNames: [sdb]
+    singular: shareddatabase
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              catalog: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              comment: {maxLength: 1000000, type: string}
+              dataRetentionTimeInDays: {format: int64, type: integer}
+              defaultDDLCollation: {maxLength: 256, type: string}
+              defaultNotebookComputePoolCPU: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              defaultNotebookComputePoolGPU: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enableConsoleOutput: {type: boolean}
+              externalVolume: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              externalVolumeRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              fromListing:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              fromShare: {maxLength: 1024, minLength: 1, type: string}
+              logEventLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              logLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxDataExtensionTimeInDays: {format: int64, type: integer}
+              metricLevel:
+                enum: [ALL, NONE]
+                type: string
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              quotedIdentifiersIgnoreCase: {type: boolean}
+              replaceInvalidCharacters: {type: boolean}
+              storageSerializationPolicy:
+                enum: [COMPATIBLE, OPTIMIZED]
+                type: string
+              suspendTaskAfterNumFailures: {format: int64, minimum: 0, type: integer}
+              tags:
+                additionalProperties: {type: string}
+                type: object
+              taskAutoRetryAttempts: {format: int64, maximum: 30, minimum: 0, type: integer}
+              traceLevel:
+                enum: [ALWAYS, ON_EVENT, PROPAGATE, 'OFF']
+                type: string
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              userTaskManagedInitialWarehouseSize:
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                type: string
+              userTaskMinimumTriggerIntervalInSeconds: {format: int64, maximum: 604800, minimum: 10, type: integer}
+              userTaskTimeoutMs: {format: int64, maximum: 604800000, minimum: 0, type: integer}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.fromShare) ? 1 : 0) + (has(self.fromListing) ? 1 : 0) == 1'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: '!has(self.dataRetentionTimeInDays)'}
+            - {rule: '!has(self.maxDataExtensionTimeInDays)'}
+            - {rule: '!has(self.externalVolumeRef)'}
+            - {rule: '!has(self.metricLevel)'}
+            - {rule: has(self.fromListing) == has(oldSelf.fromListing)}
+            - {rule: '!has(self.tags)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

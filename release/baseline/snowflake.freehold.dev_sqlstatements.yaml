@@ -1,0 +1,133 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: SQLStatement
+    listKind: SQLStatementList
+    plural: sqlstatements
+    shortNames: [sqlstmt]
+    singular: sqlstatement
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              context:
+                properties:
+                  database: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  schema: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                  warehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                type: object
+              dangerousAllowDestructive: {default: false, type: boolean}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              execute: {maxLength: 100000, minLength: 1, type: string}
+              idempotent: {default: false, type: boolean}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              observe: {maxLength: 100000, minLength: 1, type: string}
+              observeExpect:
+                items:
+                  properties:
+                    column: {maxLength: 255, minLength: 1, type: string}
+                    value: {maxLength: 4096, type: string}
+                  required: [column, value]
+                  type: object
+                maxItems: 100
+                type: array
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              revert: {maxLength: 100000, minLength: 1, type: string}
+              secretParameters:
+                items:
+                  properties:
+                    key: {maxLength: 253, minLength: 1, type: string}
+                    name: {maxLength: 253, minLength: 1, type: string}
+                  required: [name, key]
+                  type: object
+                type: array
+              timeoutSeconds: {format: int64, maximum: 540, minimum: 1, type: integer}
+              update: {maxLength: 100000, minLength: 1, type: string}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [execute]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '!has(self.observeExpect) || has(self.observe)'}
+            - {rule: '!has(self.update) || has(self.observe)'}
+            - {rule: '!has(self.context) || !has(self.context.schema) || has(self.context.database)'}
+            - {rule: '!self.managementPolicies.observeOnly || has(self.observe)'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: '!has(self.secretParameters)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              executeHash: {type: string}
+              observeResult:
+                properties:
+                  matched: {type: boolean}
+                  rowCount: {format: int64, type: integer}
+                required: [rowCount, matched]
+                type: object
+              observedGeneration: {format: int64, type: integer}
+              plan:
+                items: {type: string}
+                type: array
+              statementsRun: {type: string}
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

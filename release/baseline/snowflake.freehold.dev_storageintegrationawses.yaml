@@ -1,0 +1,140 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: StorageIntegrationAWS
+    listKind: StorageIntegrationAWSList
+    plural: storageintegrationawses
+    shortNames: [siaws]
+    singular: storageintegrationaws
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enabled: {default: true, type: boolean}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              storageAWSExternalID: {maxLength: 1224, minLength: 1, type: string}
+              storageAWSObjectACL:
+                enum: [bucket-owner-full-control]
+                type: string
+              storageAWSRoleARN: {maxLength: 2048, minLength: 1, pattern: '^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$', type: string}
+              storageAllowedLocations:
+                items: {maxLength: 1024, minLength: 1, pattern: '^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$', type: string}
+                maxItems: 200
+                minItems: 1
+                type: array
+              storageBlockedLocations:
+                items: {maxLength: 1024, minLength: 1, pattern: '^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$', type: string}
+                maxItems: 200
+                type: array
+              storageProvider:
+                default: S3
+                enum: [S3, S3GOV, S3CHINA]
+                type: string
+              usePrivatelinkEndpoint: {type: boolean}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name, storageAWSRoleARN, storageAllowedLocations]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '!has(self.storageAllowedLocations) || self.storageAllowedLocations.all(each, each == ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://''))'}
+            - {rule: '!has(self.storageBlockedLocations) || self.storageBlockedLocations.all(each, each != ''*'' && (each == ''*'' || each.startsWith(self.storageProvider == ''S3GOV'' ? ''s3gov://'' : self.storageProvider == ''S3CHINA'' ? ''s3china://'' : ''s3://'')))'}
+            - {rule: '!(''*'' in self.storageAllowedLocations) || size(self.storageAllowedLocations) == 1'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

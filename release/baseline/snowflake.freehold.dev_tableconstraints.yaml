@@ -1,0 +1,184 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: TableConstraint
+    listKind: TableConstraintList
+    plural: tableconstraints
+    shortNames: [tc]
+    singular: tableconstraint
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              columns:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 100
+                minItems: 1
+                type: array
+              comment: {maxLength: 10000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              foreignKeyProperties:
+                properties:
+                  match:
+                    enum: [FULL, PARTIAL, SIMPLE]
+                    type: string
+                  onDelete:
+                    enum: [CASCADE, SET NULL, SET DEFAULT, RESTRICT, NO ACTION]
+                    type: string
+                  onUpdate:
+                    enum: [CASCADE, SET NULL, SET DEFAULT, RESTRICT, NO ACTION]
+                    type: string
+                  referencesColumns:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  referencesTableName: {maxLength: 1024, minLength: 1, type: string}
+                  referencesTableRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                required: [referencesColumns]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.referencesTableName) ? 1 : 0) + (has(self.referencesTableRef) ? 1 : 0) == 1'}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              properties:
+                properties:
+                  deferrable: {type: boolean}
+                  enable: {type: boolean}
+                  enforced: {type: boolean}
+                  initially:
+                    enum: [DEFERRED, IMMEDIATE]
+                    type: string
+                  rely: {type: boolean}
+                  validate: {type: boolean}
+                type: object
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              tableName:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              tableRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              type:
+                enum: [PRIMARY KEY, UNIQUE, FOREIGN KEY]
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name, type, columns]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.tableName) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) == 1'}
+            - {rule: has(self.foreignKeyProperties) == (self.type == 'FOREIGN KEY')}
+            - {rule: '!has(self.foreignKeyProperties) || size(self.foreignKeyProperties.referencesColumns) == size(self.columns)'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.tableName) == has(oldSelf.tableName)}
+            - {rule: has(self.tableRef) == has(oldSelf.tableRef)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,330 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: Table
+    listKind: TableList
+    plural: tables
+    shortNames: [tbl]
+    singular: table
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              aggregationPolicy:
+                properties:
+                  entityKey:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                required: [policy]
+                type: object
+              changeTracking: {type: boolean}
+              clusterBy:
+                items: {maxLength: 4096, minLength: 1, type: string}
+                maxItems: 50
+                minItems: 1
+                type: array
+              columns:
+                items:
+                  properties:
+                    collate: {maxLength: 256, type: string}
+                    comment: {maxLength: 1000000, type: string}
+                    default: {maxLength: 65536, type: string}
+                    expression: {maxLength: 65536, type: string}
+                    identity:
+                      properties:
+                        increment: {default: 1, format: int64, type: integer}
+                        order: {type: boolean}
+                        start: {default: 1, format: int64, type: integer}
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '!has(self.increment) || self.increment != 0'}
+                    maskingPolicy:
+                      properties:
+                        policy: {maxLength: 1024, minLength: 1, type: string}
+                        policyRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                            namespace: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                        using:
+                          items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    nullable: {type: boolean}
+                    previousName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    projectionPolicy:
+                      properties:
+                        policy: {maxLength: 1024, minLength: 1, type: string}
+                      required: [policy]
+                      type: object
+                    sequence: {maxLength: 1024, type: string}
+                    sequenceRef:
+                      properties:
+                        name: {maxLength: 253, minLength: 1, type: string}
+                        namespace: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
+                    tags:
+                      additionalProperties: {type: string}
+                      type: object
+                    type: {maxLength: 16384, minLength: 1, type: string}
+                  required: [name, type]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.default) ? 1 : 0) + (has(self.sequence) ? 1 : 0) + (has(self.sequenceRef) ? 1 : 0) + (has(self.identity) ? 1 : 0) + (has(self.expression) ? 1 : 0) <= 1'}
+                  - {rule: '!has(self.expression) || !has(self.nullable) || self.nullable'}
+                  - {rule: '!has(self.tags)'}
+                maxItems: 2000
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys: [name]
+                x-kubernetes-list-type: map
+              comment: {maxLength: 1000000, type: string}
+              constraints:
+                items:
+                  properties:
+                    check: {maxLength: 65536, type: string}
+                    columns:
+                      items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                    foreignKey:
+                      properties:
+                        columns:
+                          items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                          maxItems: 100
+                          minItems: 1
+                          type: array
+                        table: {maxLength: 1024, minLength: 1, type: string}
+                        tableRef:
+                          properties:
+                            name: {maxLength: 253, minLength: 1, type: string}
+                            namespace: {maxLength: 253, minLength: 1, type: string}
+                          required: [name]
+                          type: object
+                      required: [columns]
+                      type: object
+                      x-kubernetes-validations:
+                      - {rule: '(has(self.table) ? 1 : 0) + (has(self.tableRef) ? 1 : 0) == 1'}
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    type:
+                      enum: [PrimaryKey, Unique, ForeignKey, Check]
+                      type: string
+                  required: [name, type]
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: has(self.check) == (self.type == 'Check')}
+                  - {rule: has(self.columns) == (self.type != 'Check')}
+                  - {rule: has(self.foreignKey) == (self.type == 'ForeignKey')}
+                  - {rule: '!has(self.foreignKey) || !has(self.columns) || size(self.foreignKey.columns) == size(self.columns)'}
+                maxItems: 100
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys: [name]
+                x-kubernetes-list-type: map
+              copyGrants: {type: boolean}
+              dataRetentionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              defaultDDLCollation: {maxLength: 256, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              droppedColumns:
+                items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                maxItems: 2000
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
+              enableSchemaEvolution: {type: boolean}
+              joinPolicy:
+                properties:
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                required: [policy]
+                type: object
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxDataExtensionTimeInDays: {format: int64, maximum: 90, minimum: 0, type: integer}
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              rowAccessPolicy:
+                properties:
+                  columns:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                  policyRef:
+                    properties:
+                      name: {maxLength: 253, minLength: 1, type: string}
+                      namespace: {maxLength: 253, minLength: 1, type: string}
+                    required: [name]
+                    type: object
+                required: [columns]
+                type: object
+                x-kubernetes-validations:
+                - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              searchOptimization:
+                items: {maxLength: 1024, minLength: 1, type: string}
+                maxItems: 1000
+                type: array
+              storageLifecyclePolicy:
+                properties:
+                  columns:
+                    items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    maxItems: 100
+                    minItems: 1
+                    type: array
+                  policy: {maxLength: 1024, minLength: 1, type: string}
+                required: [policy, columns]
+                type: object
+              tags:
+                additionalProperties: {type: string}
+                type: object
+              transient: {type: boolean}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [name, columns]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: '!(has(self.transient) && self.transient) || !has(self.dataRetentionTimeInDays) || self.dataRetentionTimeInDays <= 1'}
+            - {rule: '!has(self.constraints) || self.constraints.filter(c, c.type == ''PrimaryKey'').size() <= 1'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.databaseName) == has(oldSelf.databaseName)}
+            - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
+            - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
+            - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
+            - {rule: '!has(self.copyGrants)'}
+            - {rule: '!has(self.tags)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

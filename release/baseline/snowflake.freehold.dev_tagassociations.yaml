@@ -1,0 +1,162 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: TagAssociation
+    listKind: TagAssociationList
+    plural: tagassociations
+    shortNames: [ta]
+    singular: tagassociation
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              columnName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              objectName:
+                maxLength: 4096
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              objectRef:
+                properties:
+                  kind:
+                    enum: [AccountRole, Alert, Database, DatabaseRole, ExternalStage, FunctionJavascript, FunctionPython, FunctionSQL, InternalStage, MaskingPolicy, NetworkPolicy, ProcedureSQL, RowAccessPolicy, Schema, SharedDatabase, StorageIntegrationAWS, StreamOnTable, Table, Task, User, View, Warehouse]
+                    type: string
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name, kind]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              objectType:
+                enum: [ACCOUNT, ALERT, COLUMN, DATABASE, DATABASE ROLE, DYNAMIC TABLE, EVENT TABLE, EXTERNAL TABLE, FUNCTION, ICEBERG TABLE, INTEGRATION, MASKING POLICY, NETWORK POLICY, PIPE, PROCEDURE, ROLE, ROW ACCESS POLICY, SCHEMA, STAGE, STREAM, TABLE, TASK, USER, VIEW, WAREHOUSE]
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              tagName:
+                maxLength: 1024
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              tagRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              tagValue: {maxLength: 256, minLength: 1, type: string}
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+            required: [tagValue, objectType]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.tagName) ? 1 : 0) + (has(self.tagRef) ? 1 : 0) == 1'}
+            - {rule: '(has(self.objectName) ? 1 : 0) + (has(self.objectRef) ? 1 : 0) <= 1'}
+            - {rule: self.objectType == 'ACCOUNT' || has(self.objectName) || has(self.objectRef)}
+            - {rule: self.objectType == 'ICEBERG TABLE' || (self.objectType == 'COLUMN') == has(self.columnName)}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.tagName) == has(oldSelf.tagName)}
+            - {rule: has(self.tagRef) == has(oldSelf.tagRef)}
+            - {rule: has(self.objectName) == has(oldSelf.objectName)}
+            - {rule: has(self.objectRef) == has(oldSelf.objectRef)}
+            - {rule: has(self.columnName) == has(oldSelf.columnName)}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

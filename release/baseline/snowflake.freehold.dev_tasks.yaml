@@ -1,0 +1,255 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: Task
+    listKind: TaskList
+    plural: tasks
+    singular: task
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              after:
+                items:
+                  properties:
+                    name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    ref:
+                      properties:
+                        name: {maxLength: 253, minLength: 1, type: string}
+                        namespace: {maxLength: 253, minLength: 1, type: string}
+                      required: [name]
+                      type: object
+                  type: object
+                  x-kubernetes-validations:
+                  - {rule: '(has(self.ref) ? 1 : 0) + (has(self.name) ? 1 : 0) == 1'}
+                maxItems: 100
+                minItems: 1
+                type: array
+              allowOverlappingExecution: {type: boolean}
+              comment: {maxLength: 1000000, type: string}
+              config: {maxLength: 100000, minLength: 1, type: string}
+              databaseName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              databaseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              errorIntegrationName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              errorIntegrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              executeAsUser: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              executeAsUserRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              finalizeName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              finalizeRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              logEventLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              logLevel:
+                enum: [TRACE, DEBUG, INFO, WARN, ERROR, FATAL, 'OFF']
+                type: string
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              overlapPolicy:
+                enum: [NO_OVERLAP, ALLOW_CHILD_OVERLAP, ALLOW_ALL_OVERLAP]
+                type: string
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              schedule: {maxLength: 256, minLength: 1, type: string}
+              schemaName:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              schemaRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              serverlessTaskMaxStatementSize:
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                type: string
+              serverlessTaskMinStatementSize:
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                type: string
+              sessionParameters:
+                additionalProperties: {type: string}
+                maxProperties: 52
+                type: object
+              sqlStatement: {maxLength: 1000000, minLength: 1, type: string}
+              successIntegrationName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              successIntegrationRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              suspend: {type: boolean}
+              suspendTaskAfterNumFailures: {format: int64, minimum: 0, type: integer}
+              targetCompletionInterval: {maxLength: 64, minLength: 1, type: string}
+              taskAutoRetryAttempts: {format: int64, maximum: 30, minimum: 0, type: integer}
+              traceLevel:
+                enum: [ALWAYS, ON_EVENT, PROPAGATE, 'OFF']
+                type: string
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              userTaskManagedInitialWarehouseSize:
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE]
+                type: string
+              userTaskMinimumTriggerIntervalInSeconds: {format: int64, maximum: 604800, minimum: 10, type: integer}
+              userTaskTimeoutMs: {format: int64, maximum: 604800000, minimum: 0, type: integer}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+              warehouseName: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              warehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              when: {maxLength: 100000, minLength: 1, type: string}
+            required: [name, sqlStatement]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '(has(self.databaseRef) ? 1 : 0) + (has(self.databaseName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.schemaRef) ? 1 : 0) + (has(self.schemaName) ? 1 : 0) == 1'}
+            - {rule: '(has(self.warehouseName) ? 1 : 0) + (has(self.warehouseRef) ? 1 : 0) + (has(self.userTaskManagedInitialWarehouseSize) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.finalizeName) ? 1 : 0) + (has(self.finalizeRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.errorIntegrationName) ? 1 : 0) + (has(self.errorIntegrationRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.successIntegrationName) ? 1 : 0) + (has(self.successIntegrationRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.executeAsUser) ? 1 : 0) + (has(self.executeAsUserRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.allowOverlappingExecution) ? 1 : 0) + (has(self.overlapPolicy) ? 1 : 0) <= 1'}
+            - {rule: '!has(self.sessionParameters) || self.sessionParameters.all(key, key in [''ABORT_DETACHED_QUERY'', ''AUTOCOMMIT'', ''BINARY_INPUT_FORMAT'', ''BINARY_OUTPUT_FORMAT'', ''CLIENT_MEMORY_LIMIT'', ''CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX'', ''CLIENT_PREFETCH_THREADS'', ''CLIENT_RESULT_CHUNK_SIZE'', ''CLIENT_RESULT_COLUMN_CASE_INSENSITIVE'', ''CLIENT_SESSION_KEEP_ALIVE'', ''CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY'', ''CLIENT_TIMESTAMP_TYPE_MAPPING'', ''DATE_INPUT_FORMAT'', ''DATE_OUTPUT_FORMAT'', ''ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION'', ''ERROR_ON_NONDETERMINISTIC_MERGE'', ''ERROR_ON_NONDETERMINISTIC_UPDATE'', ''GEOGRAPHY_OUTPUT_FORMAT'', ''GEOMETRY_OUTPUT_FORMAT'', ''JDBC_TREAT_DECIMAL_AS_INT'', ''JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC'', ''JDBC_USE_SESSION_TIMEZONE'', ''JSON_INDENT'', ''LOCK_TIMEOUT'', ''MULTI_STATEMENT_COUNT'', ''NOORDER_SEQUENCE_AS_DEFAULT'', ''ODBC_TREAT_DECIMAL_AS_INT'', ''QUERY_TAG'', ''QUOTED_IDENTIFIERS_IGNORE_CASE'', ''ROWS_PER_RESULTSET'', ''S3_STAGE_VPCE_DNS_NAME'', ''SIMULATED_DATA_SHARING_CONSUMER'', ''STATEMENT_QUEUED_TIMEOUT_IN_SECONDS'', ''STATEMENT_TIMEOUT_IN_SECONDS'', ''STRICT_JSON_OUTPUT'', ''TIMESTAMP_DAY_IS_ALWAYS_24H'', ''TIMESTAMP_INPUT_FORMAT'', ''TIMESTAMP_LTZ_OUTPUT_FORMAT'', ''TIMESTAMP_NTZ_OUTPUT_FORMAT'', ''TIMESTAMP_OUTPUT_FORMAT'', ''TIMESTAMP_TYPE_MAPPING'', ''TIMESTAMP_TZ_OUTPUT_FORMAT'', ''TIMEZONE'', ''TIME_INPUT_FORMAT'', ''TIME_OUTPUT_FORMAT'', ''TRANSACTION_ABORT_ON_ERROR'', ''TRANSACTION_DEFAULT_ISOLATION_LEVEL'', ''TWO_DIGIT_CENTURY_START'', ''UNSUPPORTED_DDL_ACTION'', ''USE_CACHED_RESULT'', ''WEEK_OF_YEAR_POLICY'', ''WEEK_START''])'}
+            - {rule: (!has(self.schedule)) || (!has(self.after) && !has(self.finalizeName) && !has(self.finalizeRef))}
+            - {rule: (!has(self.after)) || (!has(self.finalizeName) && !has(self.finalizeRef))}
+            - {rule: (!has(self.config) && !has(self.allowOverlappingExecution) && !has(self.overlapPolicy) && !has(self.taskAutoRetryAttempts)) || (!has(self.after) && !has(self.finalizeName) && !has(self.finalizeRef))}
+            - {rule: (!has(self.serverlessTaskMinStatementSize) && !has(self.serverlessTaskMaxStatementSize) && !has(self.targetCompletionInterval)) || (!has(self.warehouseName) && !has(self.warehouseRef))}
+            - {rule: '!has(self.after) || self.after.all(each, !has(each.name) || self.after.exists_one(other, has(other.name) && other.name == each.name))'}
+            - {rule: '!has(self.after) || self.after.all(each, !has(each.name) || each.name != self.name)'}
+            - {rule: '!has(self.finalizeName) || self.finalizeName != self.name'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: has(self.databaseName) == has(oldSelf.databaseName)}
+            - {rule: has(self.databaseRef) == has(oldSelf.databaseRef)}
+            - {rule: has(self.schemaName) == has(oldSelf.schemaName)}
+            - {rule: has(self.schemaRef) == has(oldSelf.schemaRef)}
+            - {rule: '!has(self.errorIntegrationRef)'}
+            - {rule: '!has(self.successIntegrationRef)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,198 @@
+# Written by `python -m release.compatibility --refresh`; never edited by hand.
+spec:
+  group: snowflake.freehold.dev
+  names:
+    categories: [freehold, snowflake]
+    kind: Warehouse
+    listKind: WarehouseList
+    plural: warehouses
+    shortNames: [wh]
+    singular: warehouse
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          apiVersion: {type: string}
+          kind: {type: string}
+          metadata: {type: object}
+          spec:
+            properties:
+              autoResume: {type: boolean}
+              autoSuspend: {format: int64, minimum: 0, type: integer}
+              comment: {maxLength: 1000000, type: string}
+              deletionPolicy:
+                enum: [Delete, Orphan]
+                type: string
+              enableQueryAcceleration: {type: boolean}
+              fallbackWarehouse: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              fallbackWarehouseRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              generation:
+                enum: ['1', '2']
+                type: string
+              initiallySuspended: {type: boolean}
+              managementPolicies:
+                default: {adoptionPolicy: fail-if-exists, driftPolicy: correct, observeOnly: false}
+                properties:
+                  adoptionPolicy:
+                    default: fail-if-exists
+                    enum: [adopt, fail-if-exists]
+                    type: string
+                  createOrAlter: {type: boolean}
+                  driftPolicy:
+                    default: correct
+                    enum: [correct, detect-only]
+                    type: string
+                  observeOnly: {default: false, type: boolean}
+                type: object
+              maxClusterCount: {format: int64, maximum: 300, minimum: 1, type: integer}
+              maxConcurrencyLevel: {format: int64, minimum: 1, type: integer}
+              maxQueryPerformanceLevel:
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, XXXLARGE, X4LARGE]
+                type: string
+              minClusterCount: {format: int64, maximum: 300, minimum: 1, type: integer}
+              name:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              paused: {default: false, type: boolean}
+              providerRef:
+                default: {name: default}
+                properties:
+                  name: {default: default, maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                type: object
+              queryAccelerationMaxScaleFactor: {format: int64, maximum: 100, minimum: 0, type: integer}
+              queryThroughputMultiplier: {format: int64, minimum: 0, type: integer}
+              resourceConstraint:
+                enum: [MEMORY_1X, MEMORY_1X_x86, MEMORY_16X, MEMORY_16X_x86, MEMORY_64X, MEMORY_64X_x86]
+                type: string
+              resourceMonitor: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+              resourceMonitorRef:
+                properties:
+                  name: {maxLength: 253, minLength: 1, type: string}
+                  namespace: {maxLength: 253, minLength: 1, type: string}
+                required: [name]
+                type: object
+              scalingPolicy:
+                enum: [STANDARD, ECONOMY]
+                type: string
+              statementQueuedTimeoutInSeconds: {format: int64, minimum: 0, type: integer}
+              statementTimeoutInSeconds: {format: int64, maximum: 604800, minimum: 0, type: integer}
+              tables:
+                items: {maxLength: 1024, type: string}
+                maxItems: 1000
+                type: array
+              tags:
+                additionalProperties: {type: string}
+                type: object
+              useRole:
+                maxLength: 255
+                minLength: 1
+                pattern: ^[^\x00]+$
+                type: string
+                x-kubernetes-validations:
+                - {rule: self == oldSelf}
+              vanishedPolicy:
+                enum: [Stop, Recreate]
+                type: string
+              warehouseSize:
+                enum: [XSMALL, SMALL, MEDIUM, LARGE, XLARGE, XXLARGE, X-Small, Small, Medium, Large, X-Large, 2X-Large, X-SMALL, X-LARGE, 2X-LARGE, X2LARGE, 2XLARGE, XXXLARGE, X4LARGE, X5LARGE, X6LARGE, 3X-Large, 4X-Large, 5X-Large, 6X-Large, 3X-LARGE, 4X-LARGE, 5X-LARGE, 6X-LARGE, X3LARGE, 3XLARGE, 4XLARGE, 5XLARGE, 6XLARGE]
+                type: string
+              warehouseType:
+                enum: [STANDARD, SNOWPARK-OPTIMIZED, ADAPTIVE, INTERACTIVE]
+                type: string
+            required: [name]
+            type: object
+            x-kubernetes-validations:
+            - {rule: '!has(self.minClusterCount) || !has(self.maxClusterCount) || self.minClusterCount <= self.maxClusterCount'}
+            - {rule: '!has(self.minClusterCount) || self.minClusterCount == 1 || has(self.maxClusterCount)'}
+            - {rule: '(has(self.generation) ? 1 : 0) + (has(self.resourceConstraint) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.resourceMonitor) ? 1 : 0) + (has(self.resourceMonitorRef) ? 1 : 0) <= 1'}
+            - {rule: '(has(self.fallbackWarehouse) ? 1 : 0) + (has(self.fallbackWarehouseRef) ? 1 : 0) <= 1'}
+            - {rule: (!has(self.generation)) || (!has(self.warehouseType) || (has(self.warehouseType) && self.warehouseType == 'STANDARD'))}
+            - {rule: (!has(self.resourceConstraint)) || ((has(self.warehouseType) && self.warehouseType == 'SNOWPARK-OPTIMIZED'))}
+            - {rule: (!has(self.maxQueryPerformanceLevel) && !has(self.queryThroughputMultiplier)) || ((has(self.warehouseType) && self.warehouseType == 'ADAPTIVE'))}
+            - {rule: (!has(self.tables) && !has(self.fallbackWarehouse) && !has(self.fallbackWarehouseRef)) || ((has(self.warehouseType) && self.warehouseType == 'INTERACTIVE'))}
+            - {rule: (!has(self.warehouseSize) && !has(self.maxClusterCount) && !has(self.minClusterCount) && !has(self.scalingPolicy) && !has(self.autoSuspend) && !has(self.autoResume) && !has(self.initiallySuspended) && !has(self.enableQueryAcceleration) && !has(self.queryAccelerationMaxScaleFactor) && !has(self.resourceConstraint) && !has(self.generation) && !has(self.maxConcurrencyLevel)) || (!((has(self.warehouseType) && self.warehouseType == 'ADAPTIVE')))}
+            - {rule: (!has(self.scalingPolicy) && !has(self.enableQueryAcceleration) && !has(self.queryAccelerationMaxScaleFactor) && !has(self.resourceConstraint) && !has(self.generation)) || (!((has(self.warehouseType) && self.warehouseType == 'INTERACTIVE')))}
+            - {rule: (!has(self.enableQueryAcceleration)) || (!((has(self.warehouseType) && self.warehouseType == 'SNOWPARK-OPTIMIZED')))}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 160 || !has(self.warehouseSize) || !(self.warehouseSize in [''LARGE'', ''Large''])'}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 80 || !has(self.warehouseSize) || !(self.warehouseSize in [''XLARGE'', ''X-Large'', ''X-LARGE''])'}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 40 || !has(self.warehouseSize) || !(self.warehouseSize in [''XXLARGE'', ''2X-Large'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE''])'}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 20 || !has(self.warehouseSize) || !(self.warehouseSize in [''XXXLARGE'', ''3X-Large'', ''3X-LARGE'', ''X3LARGE'', ''3XLARGE''])'}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize in [''X4LARGE'', ''4X-Large'', ''4X-LARGE'', ''4XLARGE''])'}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize in [''X5LARGE'', ''5X-Large'', ''5X-LARGE'', ''5XLARGE''])'}
+            - {rule: '!has(self.maxClusterCount) || self.maxClusterCount <= 10 || !has(self.warehouseSize) || !(self.warehouseSize in [''X6LARGE'', ''6X-Large'', ''6X-LARGE'', ''6XLARGE''])'}
+            - {rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_1X'' || !has(self.warehouseSize) || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''X-Small'', ''Small'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-SMALL'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'}
+            - {rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_1X_x86'' || !has(self.warehouseSize) || self.warehouseSize in [''XSMALL'', ''SMALL'', ''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''X-Small'', ''Small'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-SMALL'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'}
+            - {rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_16X'' || !has(self.warehouseSize) || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''X5LARGE'', ''X6LARGE'', ''3X-Large'', ''4X-Large'', ''5X-Large'', ''6X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''5X-LARGE'', ''6X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'', ''5XLARGE'', ''6XLARGE'']'}
+            - {rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_16X_x86'' || !has(self.warehouseSize) || self.warehouseSize in [''MEDIUM'', ''LARGE'', ''XLARGE'', ''XXLARGE'', ''Medium'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'}
+            - {rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_64X'' || !has(self.warehouseSize) || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'}
+            - {rule: '!has(self.resourceConstraint) || self.resourceConstraint != ''MEMORY_64X_x86'' || !has(self.warehouseSize) || self.warehouseSize in [''LARGE'', ''XLARGE'', ''XXLARGE'', ''Large'', ''X-Large'', ''2X-Large'', ''X-LARGE'', ''2X-LARGE'', ''X2LARGE'', ''2XLARGE'', ''XXXLARGE'', ''X4LARGE'', ''3X-Large'', ''4X-Large'', ''3X-LARGE'', ''4X-LARGE'', ''X3LARGE'', ''3XLARGE'', ''4XLARGE'']'}
+            - {rule: '!has(self.warehouseSize) || !(self.warehouseSize in [''X5LARGE'', ''X6LARGE'', ''5X-Large'', ''6X-Large'', ''5X-LARGE'', ''6X-LARGE'', ''5XLARGE'', ''6XLARGE'']) || !(has(self.generation) && self.generation == ''2'') && !((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE''))'}
+            - {rule: '!has(self.queryThroughputMultiplier) || self.queryThroughputMultiplier != 1'}
+            - {rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.autoSuspend) || self.autoSuspend == 0 || self.autoSuspend >= 86400'}
+            - {rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.statementTimeoutInSeconds) || (self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= 5)'}
+            - {rule: '!((has(self.warehouseType) && self.warehouseType == ''INTERACTIVE'')) || !has(self.maxClusterCount) || self.maxClusterCount <= 10'}
+            - {rule: has(self.useRole) == has(oldSelf.useRole)}
+            - {rule: '!has(self.tags)'}
+          status:
+            default: {observedGeneration: -1}
+            properties:
+              account: {type: string}
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime: {format: date-time, type: string}
+                    message: {maxLength: 32768, type: string}
+                    observedGeneration: {format: int64, type: integer}
+                    reason: {maxLength: 1024, type: string}
+                    status:
+                      enum: ['True', 'False', Unknown]
+                      type: string
+                    type: {maxLength: 316, type: string}
+                  required: [type, status, reason, message, lastTransitionTime]
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys: [type]
+                x-kubernetes-list-type: map
+              fullyQualifiedName: {type: string}
+              lastAppliedSpecHash: {type: string}
+              lastHandledReconcileNow: {type: string}
+              observedGeneration: {format: int64, type: integer}
+              outputs:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              parameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              plan:
+                items: {type: string}
+                type: array
+              showOutput:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+              trackedParameters:
+                additionalProperties: {type: string}
+                type: object
+                x-kubernetes-map-type: atomic
+            type: object
+        required: [spec]
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -54,7 +54,7 @@ async def definitions(installation: Installation) -> Findings:
         if fault := _fault(path, each, installation.version):
             faults.setdefault(fault, []).append(path.kind)
     for fault, kinds in faults.items():
-        remedy = f"{REAPPLY}; with crds.enabled=false, upgrade the chart freehold-crds or kubectl apply --server-side -f crds/"
+        remedy = f"{REAPPLY}; with crds.enabled=false, upgrade freehold-crds or kubectl apply --server-side -f crds/"
         yield Finding(Status.ERROR, f"{fault}: {some(kinds)}", remedy)
     if not faults:
         yield Finding(Status.OK, f"all {len(paths)} are established and serve {CLAIM.path.version}")

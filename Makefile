@@ -112,6 +112,10 @@ bench: $(READY) ## Measure, by counts and by ratios within one run
 LOCK := requirements.lock
 UPGRADE := --upgrade
 
+.PHONY: lock-programs
+lock-programs: $(READY) ## Resolve the programs from conda-forge for this platform into devstack/conda.lock
+	$(BIN)/python -m freehold_devstack.conda
+
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies anew into requirements.lock
 	$(BIN)/uv pip compile --quiet $(UPGRADE) --universal --generate-hashes --no-header --no-annotate --python-version 3.11 \

@@ -279,7 +279,10 @@ def run(
     console = Console()
     program = go.built("admission_go")
     with ExitStack() as stack:
-        control_planes = stack.enter_context(ControlPlane()), stack.enter_context(ControlPlane())
+        control_planes = (
+            stack.enter_context(ControlPlane(from_source=True)),
+            stack.enter_context(ControlPlane(from_source=True)),
+        )
         progress = stack.enter_context(Progress(console=console, transient=True))
         extent = QUICK if quick else FULL
         figures = asyncio.run(_measure(control_planes, program, extent, progress))

@@ -37,7 +37,7 @@ MEMBERS = 3
 
 def _held(control_plane: ControlPlane, identity: str) -> dict[int, int]:
     """The partitions of a member, with their epochs."""
-    assignment = Assignment.of(Object(control_plane.get(url_of(LEASES, chart.NAMESPACE, "freehold-schema")) or {}))
+    assignment = Assignment.of(Object(control_plane.api.get(url_of(LEASES, chart.NAMESPACE, "freehold-schema")) or {}))
     (member,) = (each for each in assignment.members if each.startswith(f"{identity}_"))
     return assignment.held_by(member)
 

@@ -85,7 +85,7 @@ def _freehold() -> Iterator[tuple[ControlPlane, Endpoint, Controller]]:
     """A control plane, a Snowflake endpoint and both controllers, of which that of schemas."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        control_plane = stack.enter_context(ControlPlane())
+        control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(control_plane)
         endpoint = Endpoint(folder, SEED)
         stack.callback(endpoint.stop)

@@ -233,7 +233,7 @@ class Live:
 
     def __init__(self, stack: ExitStack) -> None:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        self._control_plane = stack.enter_context(ControlPlane())
+        self._control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(self._control_plane)
         self._endpoint = Endpoint(folder, conftest.SEED)
         stack.callback(self._endpoint.stop)

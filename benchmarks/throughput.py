@@ -68,7 +68,7 @@ class Site:
 
     def __init__(self, stack: ExitStack) -> None:
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        self.control_plane = stack.enter_context(ControlPlane())
+        self.control_plane = stack.enter_context(ControlPlane(from_source=True))
         install_without_pods(self.control_plane)
         self.endpoint = Endpoint(self.folder, conftest.SEED)
         stack.callback(self.endpoint.stop)

@@ -10,7 +10,7 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack import build
+from freehold_devstack.controlplane import prebuilt
 from release import REPOSITORY, version
 
 MEMBERS = ("shared", "webhook", "controllers")
@@ -35,7 +35,7 @@ def write(
     registry: Annotated[str, typer.Option(help="Where the manifest's images are pulled from.")],
 ) -> None:
     """Write the wheels, the two charts, the manifest for `kubectl apply -f`, and their checksums."""
-    helm = shutil.which("helm") or build.ensure().path("helm")
+    helm = prebuilt().path("helm")
     with tempfile.TemporaryDirectory() as scratch:
         made = Path(scratch)
         for member in MEMBERS:

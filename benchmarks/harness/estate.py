@@ -175,7 +175,7 @@ class Estate:
     def _original(self, item: Item) -> Original:
         self.tenant.ready(item.kind.name, item.name)
         (create,) = self._endpoint.statements(f'^CREATE {item.kind.object_type} \\S*"{item.name}"')
-        claims = self._control_plane.get(url_of(CLAIM.path, None)) or {}
+        claims = self._control_plane.api.get(url_of(CLAIM.path, None)) or {}
         (claim,) = (each["metadata"]["name"] for each in claims["items"] if each["spec"]["holder"]["name"] == item.name)
         stored = key(item.kind.resource.path, NAMESPACE, item.name), key(CLAIM.path, claim)
         return Original(item, create.text, *map(self._etcd.get, stored))

@@ -40,7 +40,7 @@ class Installation:
         self._stack = stack
         self.identities: dict[Controller, str] = {}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        self.control_plane = stack.enter_context(ControlPlane())
+        self.control_plane = stack.enter_context(ControlPlane(from_source=True))
         # On a cluster they have processors of their own; nothing here needs them.
         for component in ("cert-manager", "kube-controller-manager"):
             self.control_plane.stop_component(component)

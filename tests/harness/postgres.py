@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 import pwd
-import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterable, Iterator, Sequence
@@ -16,12 +15,11 @@ from typing import Any
 
 from freehold.postgres.connection import PORT
 from freehold.sql import Sql
-from freehold_devstack import prerequisites
+from freehold_devstack import conda
 from freehold_devstack.pki import Pair
 
 SHORT = Path("/") / "tmp"
 """Where the server's folder is: the path of a socket is short."""
-DEBIAN = Path("/usr/lib/postgresql")
 _AS_JSON = "SELECT coalesce(json_agg(row_to_json(found)), '[]') FROM ({query}) AS found"
 ACCOUNT = "nobody"
 """Who runs it where we are root, as whom PostgreSQL refuses to run."""
@@ -103,12 +101,11 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
     Args:
         tls: a port of the loopback interface where it takes passwords as well, and the certificate that it shows there.
     """
-    programs = _programs()
     with tempfile.TemporaryDirectory(prefix="postgres-", dir=SHORT) as name:
         folder, user = Path(name), _account()
         if user is not None:
             os.chown(folder, user, -1)
-        data = folder / "data"
+        programs, data = _programs(folder, user), folder / "data"
         _as(user, programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "-N")
         options = f"-k {folder} -c listen_addresses= -c fsync=off -c shared_buffers=16MB"
         if tls:
@@ -125,20 +122,12 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
             _as(user, programs / "pg_ctl", "-D", data, "-m", "immediate", "-s", "stop")
 
 
-def _programs() -> Path:
-    """Where PostgreSQL is; it is installed where it isn't."""
-    if (found := _installed()) is None:
-        prerequisites.install(["postgresql"])
-        found = _installed()
-    assert found, "PostgreSQL was installed, and isn't there"
-    return found
-
-
-def _installed() -> Path | None:
-    versions = sorted(DEBIAN.glob("*/bin/initdb"), key=lambda each: int(each.parts[-3]))
-    path = shutil.which("initdb")
-    found = versions[-1] if versions else path and Path(path).resolve()
-    return found.parent if found else None
+def _programs(folder: Path, user: int | None) -> Path:
+    """Return the folder of PostgreSQL's programs. Another user cannot read our cache, and gets a copy in `folder`."""
+    if user is None:
+        return conda.POSTGRESQL.ensure() / "bin"
+    conda.POSTGRESQL.install(folder / "programs")
+    return folder / "programs/bin"
 
 
 def _account() -> int | None:

@@ -1,4 +1,4 @@
-"""The one Kubernetes binary, and what goes with it."""
+"""The newest Kubernetes, with cert-manager, built from source into one binary."""
 
 import shutil
 from dataclasses import dataclass
@@ -25,13 +25,13 @@ KUBERNETES = "k8s.io/kubernetes"
 
 @dataclass(frozen=True)
 class Binaries:
-    """What a build left behind: the binary, a link to it per component, the pause program, cert-manager's CRDs."""
+    """A folder with the programs of a control plane. Only one that was built from source has pause and cert-manager."""
 
     folder: Path
 
     @property
     def bin(self) -> Path:
-        """The folder of the links, fit for PATH."""
+        """The folder of the programs, for PATH."""
         return self.folder / "bin"
 
     @property
@@ -43,6 +43,11 @@ class Binaries:
     def cert_manager_crds(self) -> Path:
         """The folder of cert-manager's CustomResourceDefinitions."""
         return self.folder / "cert-manager-crds"
+
+    @property
+    def has_cert_manager(self) -> bool:
+        """Whether cert-manager is among the programs."""
+        return (self.bin / "cert-manager").exists()
 
     def path(self, component: str) -> str:
         """The command of one component."""

@@ -13,7 +13,7 @@ from freehold_devstack import images as container_images
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo import account
-from freehold_devstack.errors import COMMAND, DevstackError
+from freehold_devstack.errors import COMMAND, DevstackError, reported
 from freehold_devstack.instance import choose, end, instances
 from freehold_devstack.prerequisites import Tier
 from freehold_devstack.processes import ProcessId
@@ -39,11 +39,16 @@ PASS_THROUGH = {"allow_extra_args": True, "ignore_unknown_options": True, "help_
 def up(
     tier: Annotated[Tier, typer.Option(help="How much of Kubernetes; `cluster` needs root.")] = Tier.CONTROL_PLANE,
     nodes: Annotated[int, typer.Option(min=1, max=200, help="Nodes of the cluster tier.")] = 1,
+    from_source: Annotated[
+        bool, typer.Option("--from-source", help="Build the newest Kubernetes and cert-manager with Go.")
+    ] = False,
     name: Annotated[str, typer.Option(envvar="DEVSTACK_NAME", help="What to call it.")] = "devstack",
 ) -> None:
     """Start an instance and leave it running."""
-    instance = Cluster(name, nodes=nodes, detached=True) if tier is Tier.CLUSTER else ControlPlane(name, detached=True)
-    instance.start()
+    if tier is Tier.CLUSTER:
+        Cluster(name, nodes=nodes, detached=True).start()
+    else:
+        ControlPlane(name, from_source=from_source, detached=True).start()
     console.print(
         f"`{COMMAND} kubectl get namespaces` talks to it, `{COMMAND} down --name {name}` ends it.", soft_wrap=True
     )
@@ -152,11 +157,8 @@ def images(
 
 def main() -> None:
     """Run the command; what goes wrong is printed as a message, not as a trace."""
-    try:
+    with reported():
         app()
-    except DevstackError as error:
-        console.print(str(error), style="red", markup=False, soft_wrap=True)
-        sys.exit(1)
 
 
 def _show_process(name: str, process: ProcessId | None) -> None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import ClassVar
 
-from freehold_devstack import build, images, node
+from freehold_devstack import build, images, node, prerequisites
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import DevstackError
 from freehold_devstack.images import Image
@@ -33,7 +33,7 @@ class Cluster(ControlPlane):
     def __init__(
         self, name: str | None = None, *, nodes: int = 1, owner: int | None = None, detached: bool = False
     ) -> None:
-        super().__init__(name, owner=owner, detached=detached)
+        super().__init__(name, from_source=True, owner=owner, detached=detached)
         self._nodes = nodes
 
     def add_images(self, added: Iterable[Image]) -> None:
@@ -76,6 +76,10 @@ class Cluster(ControlPlane):
             yield
         finally:
             nft(f"delete table {node.CUT}")
+
+    def _install(self) -> build.Binaries:
+        prerequisites.ensure(self.tier)
+        return super()._install()
 
     def _plan(self, binaries: build.Binaries) -> Plan:
         return replace(super()._plan(binaries), nodes=self._nodes)

@@ -1,10 +1,10 @@
-"""The control-plane tier: etcd, API server, controller manager and cert-manager as plain processes of any user."""
+"""The control-plane tier: etcd, API server and controller manager as plain processes of any user."""
 
 import os
 from types import TracebackType
 from typing import ClassVar, Self
 
-from freehold_devstack import build, cache, prerequisites, progress
+from freehold_devstack import build, cache, conda, progress
 from freehold_devstack.errors import AlreadyRunningError, StartError, tail
 from freehold_devstack.instance import Instance, instances
 from freehold_devstack.prerequisites import Tier
@@ -12,19 +12,33 @@ from freehold_devstack.processes import until
 from freehold_devstack.supervisor import READY, START_SECONDS, Plan
 
 
+def prebuilt() -> build.Binaries:
+    """Return kube-apiserver, kube-controller-manager, etcd, kubectl and helm from conda-forge.
+
+    Raises:
+        MissingPrerequisiteError: the platform is not supported.
+        DownloadError: they are not in the cache, and could not be downloaded.
+    """
+    return build.Binaries(conda.KUBERNETES.ensure())
+
+
 class ControlPlane(Instance):
     """A control plane without nodes; as a context manager it runs inside the `with` and belongs to this process.
 
     Args:
         name: what it is called; a new name by default.
+        from_source: use the newest Kubernetes and run cert-manager, both built with Go, in place of prebuilt programs.
         owner: number of the process whose end ends it, whatever happens; this process by default.
         detached: whether it has no owner, and stays until it is told to end.
     """
 
     tier: ClassVar[Tier] = Tier.CONTROL_PLANE
 
-    def __init__(self, name: str | None = None, *, owner: int | None = None, detached: bool = False) -> None:
+    def __init__(
+        self, name: str | None = None, *, from_source: bool = False, owner: int | None = None, detached: bool = False
+    ) -> None:
         super().__init__(name)
+        self._from_source = from_source
         self._owner = None if detached else owner or os.getpid()
 
     def __enter__(self) -> Self:
@@ -42,6 +56,7 @@ class ControlPlane(Instance):
         Raises:
             AlreadyRunningError: one of this name runs.
             MissingPrerequisiteError: the machine lacks something.
+            DownloadError: Kubernetes could not be downloaded.
             BuildError: Kubernetes could not be built.
             StartError: a part did not become ready.
         """
@@ -52,8 +67,7 @@ class ControlPlane(Instance):
         """Start it, unless it is running; says whether it was started now. See `start`."""
         if self.ready:
             return False
-        prerequisites.ensure(self.tier)
-        binaries = build.ensure()
+        binaries = self._install()
         with cache.locked("instances"):
             for other in instances():
                 if not other.running:
@@ -76,6 +90,9 @@ class ControlPlane(Instance):
             "the API server to be ready",
             lambda: tail(self.state.log("kube-apiserver")),
         )
+
+    def _install(self) -> build.Binaries:
+        return build.ensure() if self._from_source else prebuilt()
 
     def _plan(self, binaries: build.Binaries) -> Plan:
         return Plan(self.name, self.tier, str(binaries.folder), owner=self._owner)

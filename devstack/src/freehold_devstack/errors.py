@@ -1,7 +1,11 @@
 """What can go wrong in the devstack: each error says what happened and what the person can do about it."""
 
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+
+from freehold_devstack.progress import console
 
 COMMAND = Path(sys.executable).with_name("devstack")
 """What to type for `devstack`, which is on PATH only where the virtual environment is."""
@@ -27,6 +31,10 @@ class BuildError(DevstackError):
     """A build of a binary or an image has failed."""
 
 
+class DownloadError(DevstackError):
+    """A package could not be downloaded or installed."""
+
+
 class StartError(DevstackError):
     """A part did not come up in time, or ended at once."""
 
@@ -48,6 +56,16 @@ class AlreadyRunningError(DevstackError):
             f"a devstack named {name!r} is running already",
             f"`{COMMAND} down --name {name}` ends it, or choose another name",
         )
+
+
+@contextmanager
+def reported() -> Iterator[None]:
+    """Print a `DevstackError` as a message, not as a traceback, and exit with code 1."""
+    try:
+        yield
+    except DevstackError as error:
+        console.print(str(error), style="red", markup=False, soft_wrap=True)
+        sys.exit(1)
 
 
 def tail(log: Path, lines: int = 15) -> str:

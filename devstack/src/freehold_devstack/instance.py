@@ -1,33 +1,29 @@
 """A running devstack as its users see it: kubeconfigs, kubectl and helm on it, and its parts to start and stop."""
 
 import ctypes
-import json
 import os
 import re
 import secrets
 import signal
-import ssl
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from http import HTTPStatus
-from http.client import HTTPSConnection
+from functools import cached_property
 from pathlib import Path
-from typing import Any
-from urllib.parse import urlsplit
 
 from freehold_devstack import cache, pki, state
+from freehold_devstack.api import Api
 from freehold_devstack.build import Binaries
 from freehold_devstack.errors import DevstackError, NotRunningError, tail
+from freehold_devstack.kubernetes import LOOPBACK
+from freehold_devstack.node import CLONE_NEWNET, HUB_ADDRESS
 from freehold_devstack.prerequisites import Tier
 from freehold_devstack.processes import GO_RUNTIME, WITH_PARENT, until
 from freehold_devstack.state import Component, Record, State
 
-CLONE_NEWNET = 0x40000000
-"""The kind of namespace that setns(2) is asked to join."""
-
-TOKEN_LIFETIME = "24h"  # noqa: S105 - a duration, not a token
+TOKEN_SECONDS = 365 * 24 * 3600
+"""Lifetime of service account tokens. Nothing renews them, and an instance may be kept running."""
 
 STOP_SECONDS = 30.0
 """How long a supervisor may take to end its parts before it is killed."""
@@ -80,13 +76,13 @@ class Instance:
 
     @property
     def server(self) -> str:
-        """The URL of its API server."""
+        """The URL of its API server, which is on loopback on either tier."""
         return self.record.server
 
     @property
     def host_address(self) -> str:
         """The address at which its pods reach a server that was `spawn`ed; without nodes, the loopback address."""
-        return str(urlsplit(self.server).hostname)
+        return HUB_ADDRESS if self.record.tier is Tier.CLUSTER else LOOPBACK
 
     @property
     def ca(self) -> Path:
@@ -100,8 +96,9 @@ class Instance:
 
     def kubeconfig_for(self, namespace: str, service_account: str) -> Path:
         """A kubeconfig with a token of that service account, asked of the TokenRequest API."""
-        request = ("create", "token", service_account, "--namespace", namespace, "--duration", TOKEN_LIFETIME)
-        token = self.kubectl(*request).stdout.strip()
+        account = f"/api/v1/namespaces/{namespace}/serviceaccounts/{service_account}"
+        answer = self.api.request("POST", f"{account}/token", {"spec": {"expirationSeconds": TOKEN_SECONDS}})
+        token = answer.json()["status"]["token"]
         path = self.state.directory / f"{namespace}.{service_account}.kubeconfig"
         path.write_text(pki.kubeconfig(self.server, self.ca.read_bytes(), token, namespace))
         return path
@@ -154,26 +151,10 @@ class Instance:
         """
         return self._run((self.binaries.path("kubectl"), *arguments), input, check=check)
 
-    def get(self, path: str) -> dict[str, Any] | None:
-        """What the API server has at a path, read as administrator; None where it has nothing.
-
-        For those who ask again and again: it starts no process.
-
-        Raises:
-            DevstackError: it has answered with another failure.
-            OSError: it has not answered.
-        """
-        trust = ssl.create_default_context(cafile=self.ca)
-        trust.load_cert_chain(self.ca.with_name("admin.crt"), self.ca.with_name("admin.key"))
-        with self.joined(), closing(HTTPSConnection(urlsplit(self.server).netloc, context=trust, timeout=60)) as server:
-            server.request("GET", path)
-            answer = server.getresponse()
-            body = answer.read().decode()
-        if answer.status == HTTPStatus.NOT_FOUND:
-            return None
-        if answer.status != HTTPStatus.OK:
-            raise DevstackError(f"GET {path} was answered with {answer.status}", body)
-        return dict(json.loads(body))
+    @cached_property
+    def api(self) -> Api:
+        """A client of its API server, as administrator."""
+        return Api.connect(self.server, self.ca.parent)
 
     def await_definitions(self) -> None:
         """Wait until all CustomResourceDefinitions are established; `kubectl wait` fails on one without conditions yet.
@@ -183,8 +164,8 @@ class Instance:
         """
 
         def established() -> bool:
-            listed = self.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions") or {}
-            told = (each["status"].get("conditions") or () for each in listed["items"])
+            listed = self.api.items("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")
+            told = (each["status"].get("conditions") or () for each in listed)
             return all(("Established", "True") in ((one["type"], one["status"]) for one in each) for each in told)
 
         until(established, 120, "all CustomResourceDefinitions to be established")
@@ -237,6 +218,8 @@ class Instance:
 
     def stop(self) -> None:
         """End it, and clean up whatever it or a killed run left; nothing happens where there is nothing."""
+        if api := vars(self).pop("api", None):
+            api.close()
         record = self.state.record()
         if record is not None:
             record.supervisor.signal(signal.SIGTERM)

@@ -32,7 +32,7 @@ class Layout:
     """Where one control plane keeps its files, and where it listens.
 
     Attributes:
-        address: what clients reach the API server at; a loopback address means that there are no nodes.
+        address: where nodes reach the API server; a loopback address means that there are no nodes.
     """
 
     binaries: Binaries
@@ -47,7 +47,12 @@ class Layout:
 
     @property
     def server(self) -> str:
-        """The URL of the API server."""
+        """The URL of the API server for everything but nodes."""
+        return f"https://{LOOPBACK}:{self.ports.api_server}"
+
+    @property
+    def server_for_nodes(self) -> str:
+        """The URL of the API server in the network of the nodes."""
         return f"https://{self.address}:{self.ports.api_server}"
 
     def kubeconfig(self, user: str) -> Path:
@@ -65,6 +70,7 @@ class Layout:
             "initial-advertise-peer-urls": peer,
             "initial-cluster": f"default={peer}",
             "unsafe-no-fsync": "true",
+            "logger": "zap",
             "log-level": "warn",
         }
         for prefix in ("", "peer-"):

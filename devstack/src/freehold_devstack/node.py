@@ -20,6 +20,9 @@ from freehold_devstack import cgroups
 from freehold_devstack.prerequisites import SYSTEM_PATH, overlays
 from freehold_devstack.processes import until
 
+CLONE_NEWNET = 0x40000000
+"""The flag for a network namespace in unshare(2) and setns(2)."""
+
 HUB = "hub"
 """The bridge in the control plane's network that all nodes are plugged into."""
 

@@ -5,6 +5,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -23,26 +24,22 @@ class Tier(StrEnum):
     CLUSTER = "cluster"
 
 
-PACKAGES: Mapping[Tier, Mapping[str, str]] = MappingProxyType(
+PACKAGES: Mapping[str, str] = MappingProxyType(
     {
-        Tier.CONTROL_PLANE: {"setpriv": "util-linux", "setsid": "util-linux"},
-        Tier.CLUSTER: {
-            "setpriv": "util-linux",
-            "setsid": "util-linux",
-            "unshare": "util-linux",
-            "nsenter": "util-linux",
-            "ip": "iproute2",
-            "nft": "nftables",
-            "conntrack": "conntrack",
-            "containerd": "containerd",
-            "runc": "runc",
-            "/usr/lib/cni/bridge": "containernetworking-plugins",
-            "buildah": "buildah",
-            "mmdebstrap": "mmdebstrap",
-        },
+        "setpriv": "util-linux",
+        "unshare": "util-linux",
+        "nsenter": "util-linux",
+        "ip": "iproute2",
+        "nft": "nftables",
+        "conntrack": "conntrack",
+        "containerd": "containerd",
+        "runc": "runc",
+        "/usr/lib/cni/bridge": "containernetworking-plugins",
+        "buildah": "buildah",
+        "mmdebstrap": "mmdebstrap",
     }
 )
-"""Program -> the Debian package that has it."""
+"""The Debian package of each program that the cluster tier runs."""
 
 SERVICES = frozenset({"containerd", "prometheus"})
 """Packages that would have a service of the same name run on the machine, where we need only their programs."""
@@ -60,15 +57,15 @@ FIRST_TO_FETCH = (1, 21)
 
 
 def ensure(tier: Tier) -> None:
-    """See to it that the tier's programs are there.
+    """Check the rights that the tier needs, and install its programs. The control-plane tier needs neither.
 
     Raises:
-        MissingPrerequisiteError: they are not and could not be installed, or the tier needs rights that we don't have.
+        MissingPrerequisiteError: a right is missing, or a program is missing and could not be installed.
     """
-    if tier is Tier.CLUSTER:
-        _ensure_rights()
-    missing = {package for program, package in PACKAGES[tier].items() if not _found(program)}
-    if missing:
+    if tier is Tier.CONTROL_PLANE:
+        return
+    _ensure_rights()
+    if missing := {package for program, package in PACKAGES.items() if not _found(program)}:
         install(sorted(missing))
 
 
@@ -86,10 +83,10 @@ def promtool() -> str:
 
 def _ensure_rights() -> None:
     elsewhere = (
-        "or use a cluster of your own by KUBECONFIG, with Freehold's images pushed to a registry that it can reach, or "
-        "loaded into its nodes; the control-plane tier needs no rights"
+        "or run `make demo` and `make test`, which need no root; or install the chart on a cluster of your own, "
+        "selected by KUBECONFIG (docs/emulator.md)"
     )
-    if os.geteuid() != 0:
+    if sys.platform != "linux" or os.geteuid() != 0:
         raise MissingPrerequisiteError(
             "the cluster tier makes network namespaces, mounts and cgroups: it needs root on Linux",
             f"run it with sudo; {elsewhere}",

@@ -1,17 +1,21 @@
 """Processes that never outlive what they belong to: tied to their parent's life, known by more than a number."""
 
-import os
-import select
+import shutil
 import signal
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
-from pathlib import Path
+
+import psutil
 
 from freehold_devstack.errors import StartError
 
-WITH_PARENT = ("setpriv", "--pdeathsig", "KILL", "--")
-"""Prefix of a command that the kernel kills when the thread that started it ends (PR_SET_PDEATHSIG)."""
+WITH_PARENT = ("setpriv", "--pdeathsig", "KILL", "--") if shutil.which("setpriv") else ()
+"""Prefix of a command that Linux kills when the thread that started it ends (PR_SET_PDEATHSIG).
+
+Other systems have no such call. There, the next start or `devstack down` ends what a killed supervisor has left.
+"""
 
 GO_RUNTIME = {"GOGC": "300"}
 """Variables that have programs in Go collect garbage less often: processor time is scarcer here than memory."""
@@ -23,7 +27,7 @@ class ProcessId:
 
     Attributes:
         pid: the process's number.
-        start: its start in clock ticks since boot, field 22 of /proc/PID/stat.
+        start: its start time in hundredths of a second: since boot on Linux, since the epoch elsewhere.
     """
 
     pid: int
@@ -31,81 +35,60 @@ class ProcessId:
 
     @classmethod
     def of(cls, pid: int) -> "ProcessId":
-        """The process that has this number now.
+        """Return the process that has this number now.
 
         Raises:
             ProcessLookupError: there is none.
         """
-        stat = _stat(pid)
-        if stat is None:
-            raise ProcessLookupError(pid)
-        return cls(pid, stat.start)
+        try:
+            return cls(pid, _start(psutil.Process(pid)))
+        except psutil.Error:
+            raise ProcessLookupError(pid) from None
 
     @property
     def alive(self) -> bool:
         """Whether it runs; a zombie, which only waits to be reaped, does not."""
-        stat = _stat(self.pid)
-        return stat is not None and stat.start == self.start and stat.state not in "ZX"
+        return self._find() is not None
 
     def signal(self, number: signal.Signals) -> None:
         """Send a signal, unless the process is gone."""
-        try:
-            descriptor = os.pidfd_open(self.pid)
-        except ProcessLookupError:
-            return
-        try:
-            if self.alive:
-                signal.pidfd_send_signal(descriptor, number)
-        except ProcessLookupError:
-            return
-        finally:
-            os.close(descriptor)
+        if process := self._find():
+            with suppress(psutil.NoSuchProcess):
+                process.send_signal(number)
 
     def wait(self, seconds: float) -> bool:
-        """Wait until it is gone; says whether that happened in time."""
-        try:
-            descriptor = os.pidfd_open(self.pid)
-        except ProcessLookupError:
-            return True
-        try:
-            return not self.alive or bool(select.select([descriptor], [], [], seconds)[0])
-        finally:
-            os.close(descriptor)
+        """Wait until it is gone, and return whether that happened in time."""
+        deadline = time.monotonic() + seconds
+        while (alive := self.alive) and time.monotonic() < deadline:
+            time.sleep(0.01)
+        return not alive
 
     def kill(self) -> None:
         """End the process and all its descendants at once, and wait until they are gone."""
-        tree = [self, *_descendants(self.pid)] if self.alive else []
-        for process in tree:
-            process.signal(signal.SIGKILL)
-        for process in tree:
-            process.wait(10)
+        tree = [self]
+        if process := self._find():
+            with suppress(psutil.NoSuchProcess):
+                for child in process.children(recursive=True):
+                    with suppress(ProcessLookupError):
+                        tree.append(self.of(child.pid))
+        for each in tree:
+            each.signal(signal.SIGKILL)
+        for each in tree:
+            each.wait(10)
 
-
-@dataclass(frozen=True)
-class _Stat:
-    state: str
-    parent: int
-    start: int
-
-
-def _stat(pid: int) -> _Stat | None:
-    try:
-        text = Path(f"/proc/{pid}/stat").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    def _find(self) -> psutil.Process | None:
+        with suppress(psutil.Error):
+            process = psutil.Process(self.pid)
+            # The first thread of a process is a zombie already while the others end, and its ports are still open.
+            ended = process.status() in (psutil.STATUS_ZOMBIE, psutil.STATUS_DEAD) and process.num_threads() <= 1
+            if _start(process) == self.start and not ended:
+                return process
         return None
-    fields = text.rpartition(")")[2].split()  # the command's name before it may hold spaces and brackets
-    return _Stat(state=fields[0], parent=int(fields[1]), start=int(fields[19]))
 
 
-def _descendants(pid: int) -> list[ProcessId]:
-    stats = {int(entry.name): _stat(int(entry.name)) for entry in Path("/proc").iterdir() if entry.name.isdecimal()}
-    found: list[ProcessId] = []
-    parents = {pid}
-    while parents:
-        children = {child: stat for child, stat in stats.items() if stat and stat.parent in parents}
-        found += [ProcessId(child, stat.start) for child, stat in children.items()]
-        parents = set(children)
-    return found
+def _start(process: psutil.Process) -> int:
+    # On Linux, psutil adds the boot time, which changes whenever the clock is set.
+    return round(100 * (process.create_time() - (psutil.boot_time() if psutil.LINUX else 0)))
 
 
 def until(condition: Callable[[], bool], seconds: float, what: str, remedy: Callable[[], str] = str) -> None:

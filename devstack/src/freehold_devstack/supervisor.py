@@ -1,19 +1,20 @@
 """The process that owns an instance: starts its parts, keeps them as wanted, and takes them all along at its end.
 
 It ends on SIGTERM, and with the process that the instance belongs to, where it belongs to one. What it starts is killed
-by the kernel if it dies itself. On SIGHUP it reads again what should run. For the cluster tier it is started in a
-network namespace of its own, which thereby is the control plane's, and vanishes with the last process in it.
+by the kernel if it dies itself. On SIGHUP it reads again what should run. For the cluster tier it moves into a new
+network namespace, which is the control plane's, and forwards the API server's port from the machine's loopback address.
 """
 
+import ctypes
 import json
 import os
-import select
 import signal
 import socket
 import ssl
 import subprocess
 import sys
 import threading
+import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable
@@ -24,11 +25,11 @@ from queue import SimpleQueue
 from secrets import randbelow
 from typing import NoReturn
 
-from freehold_devstack import cgroups, kubernetes, pki
+from freehold_devstack import cgroups, kubernetes, pki, tunnel
 from freehold_devstack.build import Binaries
 from freehold_devstack.errors import DevstackError, StartError, tail
 from freehold_devstack.kubernetes import LOOPBACK, Layout, Ports
-from freehold_devstack.node import HUB, HUB_ADDRESS, REGISTRY_PORT, Node
+from freehold_devstack.node import CLONE_NEWNET, HUB, HUB_ADDRESS, REGISTRY_PORT, Node
 from freehold_devstack.prerequisites import SYSTEM_PATH, Tier
 from freehold_devstack.processes import GO_RUNTIME, WITH_PARENT, ProcessId, until
 from freehold_devstack.state import Component, Record, State
@@ -62,15 +63,14 @@ class Plan:
 
     def launch(self) -> subprocess.Popen[str]:
         """Start a supervisor in a session of its own; its output is a line per step, at last `READY` or an error."""
-        module = (sys.executable, "-m", "freehold_devstack.supervisor")
-        network = ("unshare", "--net", "--") if self.tier is Tier.CLUSTER else ()
         return subprocess.Popen(
-            ("setsid", "--fork", *network, *module, json.dumps(asdict(self))),
+            (sys.executable, "-m", "freehold_devstack.supervisor", json.dumps(asdict(self))),
             env=GO_RUNTIME | os.environ | {"PATH": SYSTEM_PATH},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
+            start_new_session=True,
         )
 
 
@@ -102,10 +102,15 @@ class Supervisor:
         )
         self._state.save_record(record)  # so that it can be ended from now on
         if self._plan.tier is Tier.CLUSTER:
-            make_hub()
+            self._isolate_network()
         self._write_credentials()
         self._start_api_server()
+        with_cert_manager = self._layout.binaries.has_cert_manager
+        if with_cert_manager:
+            self._start_cert_manager()
         self._start_controllers()
+        if with_cert_manager:
+            self._wait("cert-manager", self._cert_manager_answers)
         if self._plan.tier is Tier.CLUSTER:
             self._start_nodes()
         self._state.save_record(replace(record, ready=True))
@@ -123,6 +128,15 @@ class Supervisor:
         """Kill everything, the last started first."""
         for name in reversed(list(self._running)):
             self._stop(name)
+
+    def _isolate_network(self) -> None:
+        address = (LOOPBACK, self._layout.ports.api_server)
+        # A socket stays in the network namespace in which it was opened.
+        outside = socket.create_server(address)
+        if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET):
+            raise OSError(ctypes.get_errno(), "unshare")
+        make_hub()
+        threading.Thread(target=tunnel.forward, args=(outside, address), daemon=True).start()
 
     def _write_credentials(self) -> None:
         layout, authority = self._layout, self._authority
@@ -143,8 +157,9 @@ class Supervisor:
         for component in ("kube-controller-manager", "kube-scheduler"):
             self._write_kubeconfig(layout.kubeconfig(component), authority.issue(f"system:{component}"))
 
-    def _write_kubeconfig(self, path: Path, pair: pki.Pair) -> None:
-        path.write_text(pki.kubeconfig(self._layout.server, self._authority.pair.certificate, pair))
+    def _write_kubeconfig(self, path: Path, pair: pki.Pair, *, on_node: bool = False) -> None:
+        server = self._layout.server_for_nodes if on_node else self._layout.server
+        path.write_text(pki.kubeconfig(server, self._authority.pair.certificate, pair))
 
     def _start_api_server(self) -> None:
         self._add("etcd", self._layout.etcd())
@@ -154,6 +169,11 @@ class Supervisor:
         self._report(f"etcd and API server: {self._layout.server}")
 
     def _start_controllers(self) -> None:
+        self._add("kube-controller-manager", self._layout.controller_manager())
+        self._wait("kube-controller-manager", self._roles_are_aggregated)
+        self._report("controller manager")
+
+    def _start_cert_manager(self) -> None:
         ports = self._layout.ports
         crds = str(self._layout.binaries.cert_manager_crds)
         webhooks = kubernetes.cert_manager_webhooks(ports.cert_manager_webhook)
@@ -162,10 +182,6 @@ class Supervisor:
         established = ("wait", "crd", "--all", "--for=condition=Established")
         self._wait("kube-apiserver", lambda: self._try_kubectl(*established).returncode == 0)
         self._add("cert-manager", self._layout.cert_manager())
-        self._add("kube-controller-manager", self._layout.controller_manager())
-        self._wait("cert-manager", self._cert_manager_answers)
-        self._wait("kube-controller-manager", self._roles_are_aggregated)
-        self._report("controller manager and cert-manager")
 
     def _cert_manager_answers(self) -> bool:
         # Its webhook is usable once its own CA has been injected, which only an object that it admits can tell.
@@ -207,8 +223,8 @@ class Supervisor:
         )
         (directory / "ca.crt").write_bytes(self._authority.pair.certificate)
         kubelet = self._authority.issue(f"system:node:{name}", organization="system:nodes")
-        self._write_kubeconfig(directory / "kubelet.kubeconfig", kubelet)
-        self._write_kubeconfig(directory / "proxy.kubeconfig", self._authority.issue("system:kube-proxy"))
+        self._write_kubeconfig(directory / "kubelet.kubeconfig", kubelet, on_node=True)
+        self._write_kubeconfig(directory / "proxy.kubeconfig", self._authority.issue("system:kube-proxy"), on_node=True)
         self._add(name, node.command(os.getpid()))
         return name
 
@@ -300,8 +316,9 @@ def make_hub() -> None:
 
 def answers(url: str, trust: ssl.SSLContext) -> bool:
     """Whether a server answers a GET with success."""
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
     try:
-        with urllib.request.urlopen(url, context=trust, timeout=5):  # noqa: S310 - the URL is our own
+        with direct.open(url, timeout=5):
             return True
     except (urllib.error.URLError, OSError):
         return False
@@ -310,12 +327,13 @@ def answers(url: str, trust: ssl.SSLContext) -> bool:
 def end_with(owner: int) -> None:
     """Have this process told to end when that one has ended."""
     try:
-        descriptor = os.pidfd_open(owner)
+        process = ProcessId.of(owner)
     except ProcessLookupError:
         sys.exit(0)
 
     def watch() -> None:
-        select.select([descriptor], [], [])
+        while process.alive:
+            time.sleep(0.5)
         os.kill(os.getpid(), signal.SIGTERM)
 
     threading.Thread(target=watch, daemon=True).start()
@@ -323,6 +341,8 @@ def end_with(owner: int) -> None:
 
 def main() -> NoReturn:
     """Bring up the instance that the only argument describes; then do what signals say, until the end."""
+    if os.fork():  # the caller waits for its child, and the instance may outlive the caller
+        os._exit(0)
     fields = json.loads(sys.argv[1])
     plan = Plan(**fields | {"tier": Tier(fields["tier"])})
     wishes: SimpleQueue[None] = SimpleQueue()

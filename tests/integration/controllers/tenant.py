@@ -103,7 +103,7 @@ class Tenant:
 
     def get(self, kind: str, name: str) -> dict[str, Any] | None:
         if kind in _OURS:
-            return self.control_plane.get(url_of(_OURS[kind], self.namespace, name))
+            return self.control_plane.api.get(url_of(_OURS[kind], self.namespace, name))
         found = self.kubectl("get", kind, name, "--output=json", "--ignore-not-found").stdout
         return json.loads(found) if found else None
 

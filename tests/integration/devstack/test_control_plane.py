@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from freehold_devstack import conda
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import AlreadyRunningError
 from freehold_devstack.processes import ProcessId, until
@@ -60,10 +61,25 @@ def owned() -> Iterator[tuple[str, subprocess.Popen[str]]]:
     ControlPlane(name).stop()
 
 
-def test_the_api_server_is_the_release_that_go_mod_names(control_plane: ControlPlane) -> None:
+@pytest.fixture(scope="module")
+def from_source() -> Iterator[ControlPlane]:
+    """A control plane with the newest Kubernetes and cert-manager."""
+    with ControlPlane(from_source=True) as started:
+        yield started
+
+
+def server_version(control_plane: ControlPlane) -> str:
+    return str(json.loads(control_plane.kubectl("version", "--output=json").stdout)["serverVersion"]["gitVersion"])
+
+
+def test_the_prebuilt_api_server_is_the_release_in_the_lock_file(control_plane: ControlPlane) -> None:
+    assert f"/kubernetes-server-{server_version(control_plane).removeprefix('v')}-" in conda.LOCK_FILE.read_text()
+
+
+@pytest.mark.go
+def test_the_api_server_is_the_release_that_go_mod_names(from_source: ControlPlane) -> None:
     go_mod = Path(__file__).parents[3] / "devstack/kubernetes/go.mod"
-    version = json.loads(control_plane.kubectl("version", "--output=json").stdout)["serverVersion"]["gitVersion"]
-    assert f"k8s.io/kubernetes {version}\n" in go_mod.read_text()
+    assert f"k8s.io/kubernetes {server_version(from_source)}\n" in go_mod.read_text()
 
 
 def test_a_service_account_may_do_what_it_was_granted_and_nothing_else(
@@ -91,9 +107,9 @@ def test_a_failed_command_says_what_kubectl_said(control_plane: ControlPlane) ->
     assert caught.value.__notes__ == ['Error from server (NotFound): namespaces "absent" not found']
 
 
-def test_cert_manager_signs_a_certificate_by_a_self_signed_authority(
-    control_plane: ControlPlane, namespace: str, tmp_path: Path
-) -> None:
+@pytest.mark.go
+def test_cert_manager_signs_a_certificate_by_a_self_signed_authority(from_source: ControlPlane, tmp_path: Path) -> None:
+    control_plane, namespace = from_source, "default"
     apply(
         control_plane,
         namespace,
@@ -119,9 +135,10 @@ def test_cert_manager_signs_a_certificate_by_a_self_signed_authority(
     subprocess.run(("openssl", "verify", "-CAfile", tmp_path / "ca.pem", tmp_path / "leaf.pem"), check=True)
 
 
-def test_cert_managers_webhook_refuses_what_it_should(control_plane: ControlPlane, namespace: str) -> None:
+@pytest.mark.go
+def test_cert_managers_webhook_refuses_what_it_should(from_source: ControlPlane) -> None:
     bad = certificates("Issuer", "both", {"selfSigned": {}, "ca": {"secretName": "x"}})
-    refused = control_plane.kubectl("create", "--namespace", namespace, "-f", "-", input=json.dumps(bad), check=False)
+    refused = from_source.kubectl("create", "-f", "-", input=json.dumps(bad), check=False)
     assert refused.returncode == 1
     assert 'admission webhook "webhook.cert-manager.io" denied the request' in refused.stderr
 
@@ -156,7 +173,7 @@ def test_an_instance_is_not_started_twice(control_plane: ControlPlane) -> None:
 def test_nothing_is_left_when_the_owner_is_killed(owned: tuple[str, subprocess.Popen[str]]) -> None:
     name, owner = owned
     ids = processes(name)
-    assert set(ids) == {"supervisor", "etcd", "kube-apiserver", "kube-controller-manager", "cert-manager"}
+    assert set(ids) == {"supervisor", "etcd", "kube-apiserver", "kube-controller-manager"}
     owner.kill()
     wait_until_gone(ids)
     until(lambda: not State(name).directory.exists(), 20, "its state to be gone")

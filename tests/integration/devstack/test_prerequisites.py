@@ -23,6 +23,11 @@ def ordinary_user(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
+def root_user(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "geteuid", lambda: 0)
+
+
+@pytest.fixture
 def empty_machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
     """The folder of all programs there are."""
     monkeypatch.setattr(prerequisites, "SYSTEM_PATH", str(tmp_path))
@@ -45,13 +50,14 @@ def test_the_cluster_tier_tells_an_ordinary_user_the_ways_out() -> None:
         prerequisites.ensure(Tier.CLUSTER)
 
 
+@pytest.mark.usefixtures("root_user")
 def test_the_cluster_tier_tells_a_root_that_may_not_mount_what_its_container_lacks(empty_machine: Path) -> None:
     program(empty_machine, "unshare", "unshare: unshare failed: Operation not permitted", code=1)
     with pytest.raises(MissingPrerequisiteError, match=r"root may not .*Operation not permitted\n.*--privileged"):
         prerequisites.ensure(Tier.CLUSTER)
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="mounts need root")
+@pytest.mark.root
 def test_an_overlay_can_be_made_on_the_cache_but_not_on_another_overlay(tmp_path: Path) -> None:
     for name in ("lower", "upper", "work", "merged"):
         (tmp_path / name).mkdir()
@@ -66,10 +72,10 @@ def test_an_overlay_can_be_made_on_the_cache_but_not_on_another_overlay(tmp_path
     assert list((tmp_path / "merged").iterdir()) == []
 
 
-@pytest.mark.usefixtures("ordinary_user", "empty_machine")
+@pytest.mark.usefixtures("empty_machine", "root_user")
 def test_missing_programs_are_named_with_the_command_that_installs_them() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"run: sudo apt-get install .*util-linux"):
-        prerequisites.ensure(Tier.CONTROL_PLANE)
+        prerequisites.ensure(Tier.CLUSTER)
 
 
 @pytest.mark.parametrize("code", [0, 100])
@@ -141,6 +147,7 @@ def test_go_is_installed_from_apt_where_it_is_new_enough_by_lists_that_are_fetch
         prerequisites.go("1.27.0")
 
 
+@pytest.mark.go
 def test_a_failed_build_shows_what_the_compiler_said_and_keeps_nothing(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

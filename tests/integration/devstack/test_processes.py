@@ -58,6 +58,7 @@ def test_a_process_without_a_number_is_gone() -> None:
         ProcessId.of(gone.pid)
 
 
+@pytest.mark.skipif(not WITH_PARENT, reason="needs Linux and setpriv")
 def test_a_process_tied_to_its_parent_dies_with_it() -> None:
     program = f"import subprocess; print(subprocess.Popen({(*WITH_PARENT, 'sleep', '60')!r}).pid, flush=True); input()"
     with subprocess.Popen(

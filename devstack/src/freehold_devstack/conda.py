@@ -1,0 +1,211 @@
+"""Prebuilt programs from conda-forge, pinned by version and checksum in `devstack/conda.lock`.
+
+py-rattler installs them, so the user needs no conda. `python -m freehold_devstack.conda` updates the lock file.
+"""
+
+import asyncio
+import os
+import platform
+import shutil
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+import rattler
+import yaml
+from rattler.exceptions import GatewayError, InstallerError, SolverError
+
+from freehold_devstack import cache, progress
+from freehold_devstack.errors import DownloadError, MissingPrerequisiteError, reported
+
+LOCK_FILE = Path(__file__).parents[2] / "conda.lock"
+
+LOCK_HEADER = "# Written by `make lock-programs`. Environment, then platform, then the SHA-256 of each package.\n"
+
+CHANNEL_VARIABLE = "FREEHOLD_CONDA_CHANNEL"
+"""Environment variable with the URL of a mirror of conda-forge."""
+
+OLDEST_GLIBC = "2.28"
+"""Packages for Linux are resolved for this version of the C library, not for the machine that updates the lock file."""
+
+Pins = dict[str, str]
+"""SHA-256 in hexadecimal, by a package's path in the channel, such as `linux-64/etcd-3.4.16-ha8f183a_0.tar.bz2`."""
+
+
+@dataclass(frozen=True)
+class Environment:
+    """A set of packages that is installed into one folder.
+
+    Attributes:
+        name: key in the lock file, and name of the folder in the cache.
+        title: name in messages.
+        specs: conda match specifications of the packages.
+        unused: declared dependencies that are not installed, because nothing runs them.
+    """
+
+    name: str
+    title: str
+    specs: tuple[str, ...]
+    unused: tuple[str, ...] = ()
+
+    def ensure(self) -> Path:
+        """Return the environment's folder in the cache, and install it there first if necessary.
+
+        Raises:
+            MissingPrerequisiteError: the platform is not supported.
+            DownloadError: a package could not be downloaded, or its checksum is wrong.
+        """
+        prefix = cache.folder() / "conda" / f"{self.name}-{cache.key(*self.pins().values())}"
+        # Packages embed their folder's path, so it cannot be filled elsewhere and then renamed.
+        complete = prefix / ".complete"
+        if not complete.exists():
+            with progress.task(f"Download {self.title} from conda-forge") as show, cache.locked(f"conda-{self.name}"):
+                if not complete.exists():
+                    self.install(prefix, show)
+                    complete.touch()
+        return prefix
+
+    def install(self, prefix: Path, show: Callable[[str], None] = lambda _detail: None) -> None:
+        """Replace the folder `prefix` with the environment. Packages that are in the cache are not downloaded again.
+
+        Args:
+            prefix: the folder; it is removed if the installation fails.
+            show: called with a line of progress.
+
+        Raises:
+            MissingPrerequisiteError: the platform is not supported.
+            DownloadError: a package could not be downloaded, or its checksum is wrong.
+        """
+        records = [_record(path, checksum) for path, checksum in self.pins().items()]
+        shutil.rmtree(prefix, ignore_errors=True)
+        try:
+            asyncio.run(
+                rattler.install(
+                    records,
+                    prefix,
+                    cache_dir=cache.folder() / "conda/packages",
+                    client=rattler.Client.default_client(),
+                    execute_link_scripts=False,
+                    reporter=_Progress(len(records), show),
+                )
+            )
+        except InstallerError as error:
+            shutil.rmtree(prefix, ignore_errors=True)
+            raise _download_error(f"{self.title} could not be installed", error) from error
+
+    def pins(self) -> Pins:
+        """Return the locked packages for this machine.
+
+        Raises:
+            MissingPrerequisiteError: the platform is not supported.
+        """
+        locked = _read_lock().get(self.name, {})
+        elsewhere = f"run this on {' or '.join(locked)}, for example in a virtual machine or a Debian container"
+        current = _platform()
+        if current not in locked:
+            raise MissingPrerequisiteError(
+                f"{LOCK_FILE.name} has no {self.title} for the platform {current}",
+                f"{elsewhere}; or run `make lock-programs` to add the packages for {current}, which are untested",
+            )
+        library, version = platform.libc_ver()
+        if sys.platform == "linux" and (library != "glibc" or rattler.Version(version) < rattler.Version(OLDEST_GLIBC)):
+            found = f"{library} {version}".strip() or "another C library"
+            raise MissingPrerequisiteError(
+                f"{self.title} needs glibc {OLDEST_GLIBC} or later, and this machine has {found}", elsewhere
+            )
+        return locked[current]
+
+    async def resolve(self) -> Pins:
+        """Return the newest packages that match the specifications on this platform.
+
+        Raises:
+            DownloadError: the channel could not be read, or has no such packages.
+        """
+        oldest = rattler.VirtualPackageOverrides(libc=rattler.Override.string(OLDEST_GLIBC))
+        try:
+            records = await rattler.solve(
+                [_channel()],
+                self.specs,
+                gateway=rattler.Gateway(cache.folder() / "conda/index"),
+                virtual_packages=rattler.VirtualPackage.detect(oldest),
+            )
+        except (GatewayError, SolverError) as error:
+            raise _download_error(f"{self.title} could not be resolved for {_platform()}", error) from error
+        return {
+            f"{record.subdir}/{record.file_name}": record.sha256.hex()
+            for record in records
+            if record.sha256 and record.name.normalized not in self.unused
+        }
+
+
+KUBERNETES = Environment(
+    "kubernetes",
+    "Kubernetes, etcd and Helm",
+    ("kubernetes-server 1.34.3.*", "kubernetes-client 1.34.3.*", "etcd 3.4.16.*", "kubernetes-helm 4.2.*"),
+    unused=("kubernetes-node",),
+)
+
+POSTGRESQL = Environment("postgresql", "PostgreSQL", ("postgresql 17.*",))
+
+ENVIRONMENTS = (KUBERNETES, POSTGRESQL)
+
+
+class _Progress(rattler.InstallerReporter):
+    """Reports how many packages are installed."""
+
+    def __init__(self, total: int, show: Callable[[str], None]) -> None:
+        self._total = total
+        self._done = 0
+        self._show = show
+
+    def on_transaction_operation_complete(self, operation: int) -> None:  # noqa: ARG002 - rattler's signature
+        self._done += 1
+        self._show(f"{self._done} of {self._total} packages")
+
+
+def _platform() -> str:
+    return str(rattler.Subdir.current())
+
+
+def _channel() -> rattler.Channel:
+    return rattler.Channel(os.environ.get(CHANNEL_VARIABLE) or "conda-forge")
+
+
+def _read_lock() -> dict[str, dict[str, Pins]]:
+    return dict(yaml.safe_load(LOCK_FILE.read_text()) or {})
+
+
+def _record(path: str, checksum: str) -> rattler.RepoDataRecord:
+    subdir, file_name = path.split("/")
+    name, version, build = file_name.removesuffix(".conda").removesuffix(".tar.bz2").rsplit("-", 2)
+    package = rattler.PackageRecord(
+        name, version, rattler.BuildString(build), 0, subdir, sha256=bytes.fromhex(checksum)
+    )
+    base = _channel().base_url
+    return rattler.RepoDataRecord(package, file_name, f"{base}{path}", base)
+
+
+def _download_error(cause: str, error: Exception) -> DownloadError:
+    return DownloadError(
+        f"{cause}: {' '.join(str(error).split())}",
+        f"check the connection to conda-forge and the free space in {cache.folder()}, then run this again. Behind a "
+        f"proxy, set HTTPS_PROXY and SSL_CERT_FILE; to use a mirror, set {CHANNEL_VARIABLE} to its URL",
+    )
+
+
+def update_lock() -> None:
+    """Resolve all environments for this platform, and keep the packages of other platforms.
+
+    Raises:
+        DownloadError: the channel could not be read, or has no such packages.
+    """
+    locked = _read_lock()
+    for environment in ENVIRONMENTS:
+        locked.setdefault(environment.name, {})[_platform()] = asyncio.run(environment.resolve())
+    LOCK_FILE.write_text(LOCK_HEADER + yaml.safe_dump(locked))
+
+
+if __name__ == "__main__":
+    with reported():
+        update_lock()

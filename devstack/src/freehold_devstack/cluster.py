@@ -1,10 +1,9 @@
 """The cluster tier: control plane, scheduler, image registry and real nodes, in networks of their own. Needs root."""
 
 import subprocess
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from pathlib import Path
 from typing import ClassVar
 
 from freehold_devstack import build, images, node, prerequisites
@@ -79,12 +78,13 @@ class Cluster(ControlPlane):
 
     def _install(self) -> build.Binaries:
         prerequisites.ensure(self.tier)
-        return super()._install()
+        binaries = super()._install()
+        images.pause(binaries)  # before the start, so that a failed build leaves nothing running
+        return binaries
 
     def _plan(self, binaries: build.Binaries) -> Plan:
         return replace(super()._plan(binaries), nodes=self._nodes)
 
-    def _launch(self, plan: Plan) -> None:
-        pause = images.pause(build.Binaries(Path(plan.binaries)))
-        super()._launch(plan)
-        self.add_images([pause])
+    def _launch(self, plan: Plan, recorded: Callable[[], None]) -> None:
+        super()._launch(plan, recorded)
+        self.add_images([images.pause(self.binaries)])

@@ -1,6 +1,8 @@
 """The control-plane tier: etcd, API server and controller manager as plain processes of any user."""
 
 import os
+from collections.abc import Callable
+from contextlib import ExitStack
 from types import TracebackType
 from typing import ClassVar, Self
 
@@ -65,17 +67,19 @@ class ControlPlane(Instance):
 
     def ensure_started(self) -> bool:
         """Start it, unless it is running; says whether it was started now. See `start`."""
-        if self.ready:
-            return False
-        binaries = self._install()
-        with cache.locked("instances"):
-            for other in instances():
-                if not other.running:
-                    other.state.remove()
-            if self.running:
-                return False
-            self._launch(self._plan(binaries))
-        return True
+        while not self.ready:
+            plan = self._plan(self._install())
+            # The lock covers only the time in which a new instance has no record, and so looks like a killed one.
+            with ExitStack() as lock:
+                lock.enter_context(cache.locked("instances"))
+                for other in instances():
+                    if not other.running:
+                        other.state.remove()
+                if not self.running:
+                    self._launch(plan, recorded=lock.close)
+                    return True
+            until(lambda: self.ready or not self.running, 5 * START_SECONDS, f"another process to start {self.name}")
+        return False
 
     def stop_apiserver(self) -> None:
         """Kill the API server."""
@@ -97,12 +101,14 @@ class ControlPlane(Instance):
     def _plan(self, binaries: build.Binaries) -> Plan:
         return Plan(self.name, self.tier, str(binaries.folder), owner=self._owner)
 
-    def _launch(self, plan: Plan) -> None:
+    def _launch(self, plan: Plan, recorded: Callable[[], None]) -> None:
         lines: list[str] = []
         try:
             with progress.task(f"devstack {self.name} ({self.tier})") as show, plan.launch() as process:
                 for line in process.stdout or ():
                     lines.append(line.rstrip())
+                    if self.running:
+                        recorded()
                     show(lines[-1])
                 if lines[-1:] != [READY]:
                     raise StartError(f"devstack {self.name} did not start", "\n".join(lines))

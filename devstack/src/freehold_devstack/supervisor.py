@@ -101,6 +101,7 @@ class Supervisor:
             owner=ProcessId.of(self._plan.owner) if self._plan.owner else None,
         )
         self._state.save_record(record)  # so that it can be ended from now on
+        self._report("starting")
         if self._plan.tier is Tier.CLUSTER:
             self._isolate_network()
         self._write_credentials()

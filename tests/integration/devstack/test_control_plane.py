@@ -7,11 +7,13 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
-from freehold_devstack import conda
+from freehold_devstack import cache, conda
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import AlreadyRunningError
 from freehold_devstack.processes import ProcessId, until
@@ -168,6 +170,22 @@ def test_an_instance_is_not_started_twice(control_plane: ControlPlane) -> None:
     assert not ControlPlane(control_plane.name).ensure_started()
     with pytest.raises(AlreadyRunningError, match=control_plane.name):
         ControlPlane(control_plane.name).start()
+
+
+def test_an_instance_that_is_starting_blocks_only_callers_that_wait_for_it() -> None:
+    first = ControlPlane()
+    with ThreadPoolExecutor(1) as pool, ExitStack() as cleanup:
+        cleanup.callback(first.stop)
+        started = pool.submit(first.ensure_started)
+        until(lambda: first.state.process("etcd") is not None, 60, "etcd to start")
+        etcd = processes(first.name)["etcd"]
+        etcd.signal(signal.SIGSTOP)
+        with cache.locked("instances"):
+            assert not started.done()
+        etcd.signal(signal.SIGCONT)
+        assert not ControlPlane(first.name).ensure_started()
+        assert first.ready
+        assert started.result()
 
 
 def test_nothing_is_left_when_the_owner_is_killed(owned: tuple[str, subprocess.Popen[str]]) -> None:

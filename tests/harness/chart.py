@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import base64
-import json
+from collections.abc import Collection
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -16,14 +17,19 @@ REGISTRY = "image.registry=registry.example"
 """The one value that has no default."""
 
 
-def install_without_pods(control_plane: ControlPlane) -> None:
-    """Definitions, service accounts, roles, policies and flow control of the chart, as the release `freehold`.
+def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | None = None) -> None:
+    """Install the chart's CRDs, service accounts, roles, policies and flow control, as the release `freehold`.
 
     Certificates are of the mode selfManaged: its Secret is there for those who use it.
+
+    Args:
+        control_plane: where to install.
+        kinds: install only the CRDs of these kinds, such as "Claim". Each costs the API server about 0.1 CPU seconds.
     """
-    control_plane.kubectl("create", "namespace", NAMESPACE)
-    rendered = _render(control_plane, "crds", "rbac", "policies", "flowcontrol", "certificates")
-    control_plane.kubectl("apply", "--server-side", "-f", "-", input=rendered)
+    control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+    for each in _render(control_plane, "crds", "rbac", "policies", "flowcontrol", "certificates"):
+        if kinds is None or each["kind"] != "CustomResourceDefinition" or each["spec"]["names"]["kind"] in kinds:
+            control_plane.api.create(each)
     control_plane.await_definitions()
 
 
@@ -36,18 +42,17 @@ def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:
         ca: PEM of whoever signed its certificate.
     """
     (found,) = (
-        each
-        for each in yaml.safe_load_all(_render(control_plane, "admission"))
-        if each["kind"] == "ValidatingWebhookConfiguration"
+        each for each in _render(control_plane, "admission") if each["kind"] == "ValidatingWebhookConfiguration"
     )
     for each in found["webhooks"]:
         each["clientConfig"] = {"url": url, "caBundle": base64.b64encode(ca).decode()}
-    control_plane.kubectl("apply", "--server-side", "-f", "-", input=json.dumps(found))
+    control_plane.api.apply(found)
 
 
-def _render(control_plane: ControlPlane, *templates: str) -> str:
-    return control_plane.helm(
+def _render(control_plane: ControlPlane, *templates: str) -> list[dict[str, Any]]:
+    rendered = control_plane.helm(
         *("template", "freehold", str(CHART), f"--namespace={NAMESPACE}"),
         *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
         *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
-    ).stdout
+    )
+    return [each for each in yaml.load_all(rendered.stdout, yaml.CSafeLoader) if each]

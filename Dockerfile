@@ -1,4 +1,5 @@
 # The images that an installation runs: `webhook`, and `controllers` for the controller of any domain.
+# The target `emulator` is for trying Freehold without a Snowflake account (docs/emulator.md).
 #
 #   docker build --target webhook --tag REGISTRY/freehold/webhook:VERSION .
 #   docker build --target controllers --tag REGISTRY/freehold/controllers:VERSION .
@@ -44,7 +45,7 @@ RUN uv pip install --requirement shared/pyproject.toml --extra tracing \
         --requirement webhook/pyproject.toml --excludes ours.txt \
     && $COMPILE /opt/freehold/lib
 COPY . .
-RUN sh release/install.sh webhook
+RUN sh release/install.sh webhook ./shared
 
 FROM build AS build-controllers
 ARG SSL_CERT_FILE
@@ -54,7 +55,16 @@ RUN uv pip install --requirement shared/pyproject.toml --extra snowflake --extra
         --requirement controllers/pyproject.toml --excludes ours.txt \
     && $COMPILE /opt/freehold/lib
 COPY . .
-RUN sh release/install.sh controllers
+RUN sh release/install.sh controllers ./shared
+
+# Of the devstack, .dockerignore admits only the emulator, so the command `devstack` would not run.
+FROM build AS build-emulator
+ARG SSL_CERT_FILE
+ARG UV_DEFAULT_INDEX
+COPY devstack/pyproject.toml devstack/
+RUN uv pip install --requirement devstack/pyproject.toml && $COMPILE /opt/freehold/lib
+COPY . .
+RUN sh release/install.sh devstack && rm /ours/bin/devstack
 
 FROM ${BASE} AS run
 LABEL org.opencontainers.image.title=Freehold org.opencontainers.image.licenses=Apache-2.0
@@ -62,6 +72,12 @@ ENV PATH=/opt/freehold/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \
     PYTHONUNBUFFERED=1
 USER 65532:65532
+
+FROM run AS emulator
+LABEL org.opencontainers.image.description="Snowflake emulator. Not for production."
+COPY --from=build-emulator /opt/freehold /opt/freehold
+COPY --from=build-emulator /ours /opt/freehold
+ENTRYPOINT ["snowflake-emulator"]
 
 FROM run AS webhook
 COPY --from=build-webhook /opt/freehold /opt/freehold

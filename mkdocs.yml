@@ -36,6 +36,7 @@ nav:
       - install.md
       - quickstart.md
       - demo.md
+      - emulator.md
   - Concepts:
       - concepts/ownership.md
       - concepts/drift.md

@@ -67,7 +67,7 @@ extraEnv: []
 # What helm shares between charts; not read.
 global: {}
 
-# The two images, `<registry>/<repository>/webhook` and `<registry>/<repository>/controllers`.
+# The images: `webhook`, `controllers` and, if it is enabled, `emulator`, each below `<registry>/<repository>`.
 image:
   # Required: where you have pushed the images. Host, port and path, without scheme or a slash at the end.
   registry: ''
@@ -81,6 +81,8 @@ image:
     webhook: ''
     # `sha256:...` of the controllers' image.
     controllers: ''
+    # `sha256:...` of the emulator's image.
+    emulator: ''
   # When nodes pull them. One of `Always`, `IfNotPresent`, `Never`.
   pullPolicy: IfNotPresent
   # Secrets to pull with, as `[{name: ...}]`.
@@ -545,3 +547,23 @@ postgres:
         stabilizationWindowSeconds: 120
     # What `freehold_queue_age_seconds` should be on average. An adapter has to serve it as a custom metric of pods.
     queueAgeSeconds: 30
+
+# A Snowflake emulator in the cluster, to try Freehold without an account. Not for production.
+emulator:
+  # Deploy it, and add its host to `allowedHosts`. Not for production: the account is deleted with the pod, and `helm
+  # uninstall` deletes the resources that use it.
+  enabled: false
+  # The ProviderConfig that the emulator creates for its account.
+  providerConfig:
+    # Its name. An existing ProviderConfig of another account is never changed.
+    name: default
+    # Its namespace; the release's by default. The chart creates it if it is missing, and treats it as one of
+    # `secretNamespaces`.
+    namespace: ''
+  # Requests and limits of the container. Node selector, tolerations and security contexts are those of `account`.
+  resources:
+    requests:
+      cpu: 50m
+      memory: 128Mi
+    limits:
+      memory: 512Mi

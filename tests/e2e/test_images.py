@@ -13,7 +13,7 @@ from packaging.utils import canonicalize_name
 from freehold_devstack import images
 from release import REPOSITORY, version
 
-MEGABYTES = {"webhook": 125, "controllers": 200}
+MEGABYTES = {"webhook": 125, "controllers": 200, "emulator": 100}
 """What the dependencies may add to the base image, uncompressed."""
 
 
@@ -33,7 +33,7 @@ def opened(archive: tarfile.TarFile, member: str | tarfile.TarInfo) -> IO[bytes]
     return file
 
 
-@pytest.fixture(scope="module", params=images.TARGETS)
+@pytest.fixture(scope="module", params=(*images.TARGETS, images.EMULATOR))
 def built(request: pytest.FixtureRequest) -> Iterator[Built]:
     (image,) = images.project(REPOSITORY, [request.param])
     with tarfile.open(image.archive) as archive:
@@ -57,6 +57,16 @@ def test_it_is_small_and_our_own_layer_much_smaller(built: Built) -> None:
     assert not [each for each in built.dependencies.getnames() if re.search(r"site-packages/(freehold|uv|pip)\b", each)]
 
 
+def test_the_emulator_is_in_its_own_image_only_and_alone_there(built: Built) -> None:
+    paths = "\n".join((*built.dependencies.getnames(), *built.ours.getnames()))
+    devstack = set(re.findall(r"site-packages/freehold_devstack/([^_/\n][^/\n]*)", paths))
+    if built.target == images.EMULATOR:
+        assert devstack == {"snowflake", "pki.py"}
+        assert not re.findall(r"site-packages/(freehold|rattler|psutil)/", paths)
+    else:
+        assert not devstack
+
+
 def test_neither_files_nor_bytecode_tell_when_it_was_built(built: Built) -> None:
     for layer in (built.dependencies, built.ours):
         assert {each.mtime for each in layer} == {0}
@@ -67,7 +77,8 @@ def test_neither_files_nor_bytecode_tell_when_it_was_built(built: Built) -> None
 def test_its_bill_of_materials_lists_what_is_in_it(built: Built) -> None:
     bill = json.load(opened(built.ours, "opt/freehold/sbom.cdx.json"))
     application = bill["metadata"]["component"]["purl"]
-    assert application == f"pkg:pypi/freehold-{built.target}@{version.current()}"
+    name = "devstack" if built.target == images.EMULATOR else built.target
+    assert application == f"pkg:pypi/freehold-{name}@{version.current()}"
     listed = {application, *(each["purl"] for each in bill["components"])}
     paths = "\n".join((*built.dependencies.getnames(), *built.ours.getnames()))
     installed = re.findall(r"site-packages/([^/\n]+)-([^/\n]+)\.dist-info/METADATA", paths)

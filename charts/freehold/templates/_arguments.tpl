@@ -35,7 +35,7 @@
 {{- end }}
 
 {{- if ne $component "postgres" }}
-- --allowed-hosts={{ join "," $values.allowedHosts }}
+- --allowed-hosts={{ include "freehold.allowedHosts" .root }}
 - --workload-identity-namespaces={{ join "," ($values.workloadIdentity.namespaces | default (list $release.Namespace)) }}
   {{- with $values.disabledKinds }}
 - --disabled-kinds={{ join "," . }}

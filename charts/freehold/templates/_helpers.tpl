@@ -92,6 +92,20 @@ annotations:
 {{- end }}
 {{- end -}}
 
+{{/* The hosts that ProviderConfigs may point to, separated by commas. */}}
+{{- define "freehold.allowedHosts" -}}
+{{- join "," .Values.allowedHosts -}}
+{{- if .Values.emulator.enabled -}}
+{{- with (include "freehold.emulator.providerConfig" . | fromYaml).spec }},{{ .host }}:{{ .port }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The namespaces whose Secrets Snowflake's controllers may read, as a JSON list. */}}
+{{- define "freehold.secretNamespaces" -}}
+{{- $emulator := and .Values.emulator.enabled .Values.emulator.providerConfig.namespace -}}
+{{ concat (list .Release.Namespace $emulator) (.Values.secretNamespaces | default list) | compact | uniq | toJson }}
+{{- end -}}
+
 {{/* The Secret with the certificate that metrics are served with. */}}
 {{- define "freehold.metricsSecret" -}}
 {{ .Values.metrics.tls.secretName | default (printf "%s-metrics" (include "freehold.fullname" .)) }}

@@ -12,6 +12,13 @@
 {{- if and .postgres.enabled (eq .mode "ReadOnly") }}
 {{- fail "mode=ReadOnly holds for Snowflake alone: set postgres.enabled=false, so that nothing is written for PostgreSQL's kinds either" }}
 {{- end }}
+{{- if and .emulator.enabled (or (not .account.enabled) (eq (toString .account.replicas) "0")) }}
+{{- fail "emulator.enabled needs account.enabled and account.replicas above 0: the emulator is ready only after the account controller has verified its ProviderConfig" }}
+{{- end }}
+{{- $emulated := .emulator.providerConfig.namespace | default $.Release.Namespace }}
+{{- if and .emulator.enabled .watchNamespaces (not (has $emulated .watchNamespaces)) }}
+{{- fail (printf "the emulator's ProviderConfig would be in namespace %s, which is not watched: set emulator.providerConfig.namespace to one of watchNamespaces" $emulated) }}
+{{- end }}
 {{- if and .strictAdmission (not .webhook.enabled) }}
 {{- fail "strictAdmission needs webhook.enabled" }}
 {{- end }}

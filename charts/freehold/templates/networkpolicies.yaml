@@ -2,7 +2,7 @@
 {{- if $policy.enabled }}
 {{- /* Revocation of Snowflake's certificates is asked for by plain HTTP. */}}
 {{- $snowflake := list 443 80 }}
-{{- range .Values.allowedHosts }}
+{{- range include "freehold.allowedHosts" . | splitList "," }}
 {{- with regexFind ":[0-9]+$" . }}
 {{- $snowflake = append $snowflake (trimPrefix ":" .) }}
 {{- end }}

@@ -148,7 +148,7 @@ rules:
     verbs: [get, patch]
 {{- end }}
 {{- with $readers := without (include "freehold.domains" . | fromJsonArray) "postgres" }}
-{{- range prepend ($.Values.secretNamespaces | default list) $.Release.Namespace | uniq }}
+{{- range include "freehold.secretNamespaces" $ | fromJsonArray }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -24,9 +24,23 @@ BASE_PACKAGES = ("python3", "python3-venv", "ca-certificates")
 """On Debian, what stands in for the Dockerfile's base image: Debian's Python, so that no image registry is needed."""
 
 TARGETS = ("webhook", "controllers")
+"""The images of a production installation."""
 
-INPUTS = ("Dockerfile", ".dockerignore", "requirements.lock", "release/install.sh", "release/sbom.py", "shared")
-"""What of the repository goes into every image, beside the folder that is called like the target."""
+EMULATOR = "emulator"
+"""The image of the chart's `emulator.enabled`; built only on request."""
+
+INPUTS = ("Dockerfile", ".dockerignore", "requirements.lock", "release/install.sh", "release/sbom.py")
+"""Files of the repository that every image depends on."""
+
+SOURCES = {
+    "webhook": ("shared", "webhook"),
+    "controllers": ("shared", "controllers"),
+    EMULATOR: (
+        "devstack/pyproject.toml",
+        *(f"devstack/src/freehold_devstack/{name}" for name in ("__init__.py", "pki.py", "snowflake")),
+    ),
+}
+"""Further files and folders that each image depends on."""
 
 KEPT = 4
 """How many archives of a target the cache holds: other checkouts, and the release to upgrade from, have their own."""
@@ -176,7 +190,7 @@ def _once(reference: str, inputs: Sequence[str | Path], make: Callable[[], None]
 
 def _cached(repository: Path, target: str, reference: str) -> Image:
     dockerfile = (repository / "Dockerfile").read_text()
-    inputs = [path for name in (*INPUTS, target) if (path := repository / name).exists()]
+    inputs = [path for name in (*INPUTS, *SOURCES[target]) if (path := repository / name).exists()]
     key = cache.key(reference, _base(dockerfile), *_settings(dockerfile), *inputs)
     image = Image(reference, _folder() / f"{target}-{key}.tar")
     if not image.archive.exists():

@@ -22,6 +22,7 @@ image:
   digest:
     webhook: sha256:1111111111111111111111111111111111111111111111111111111111111111
     controllers: sha256:2222222222222222222222222222222222222222222222222222222222222222
+    emulator: sha256:3333333333333333333333333333333333333333333333333333333333333333
   pullPolicy: Always
   pullSecrets: [{name: pull}]
 crds: {enabled: false, keep: false}
@@ -87,3 +88,7 @@ postgres: *controller
 webhook:
   <<: *controller
   autoscaling: {<<: *autoscaling, cpu: 300m}
+emulator:
+  enabled: true
+  providerConfig: {name: emulated, namespace: default}
+  resources: {requests: {cpu: 1, memory: 1Gi}, limits: {memory: 2Gi}}

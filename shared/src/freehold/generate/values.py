@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field, PositiveInt
 
 from freehold.conflicts import Detail
-from freehold.generate.component_values import Controller, EnvVar, Native, Strings, Webhook, resources
+from freehold.generate.component_values import Controller, EnvVar, Native, Resources, Strings, Webhook, resources
 from freehold.hosts import SNOWFLAKE_HOSTS
 from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, Bucket
 from freehold.kinds.model import Model
@@ -34,6 +34,8 @@ class Digests(Model):
     """`sha256:...` of the webhook's image."""
     controllers: Digest = ""
     """`sha256:...` of the controllers' image."""
+    emulator: Digest = ""
+    """`sha256:...` of the emulator's image."""
 
 
 class PullSecret(Model):
@@ -189,6 +191,24 @@ class Crds(Model):
     """Leave them, and with them all resources and claims, in place on uninstall."""
 
 
+class EmulatorProviderConfig(Model):
+    name: str = Field(default="default", max_length=253, pattern=f"^{_NAME}$")
+    """Its name. An existing ProviderConfig of another account is never changed."""
+    namespace: str = Field(default="", max_length=63, pattern=f"^({_LABEL})?$")
+    """Its namespace; the release's by default. The chart creates it if it is missing, and treats it as one of
+    `secretNamespaces`."""
+
+
+class Emulator(Model):
+    enabled: bool = False
+    """Deploy it, and add its host to `allowedHosts`. Not for production: the account is deleted with the pod, and
+    `helm uninstall` deletes the resources that use it."""
+    provider_config: EmulatorProviderConfig = EmulatorProviderConfig()
+    """The ProviderConfig that the emulator creates for its account."""
+    resources: Resources = resources("50m", "128Mi", "512Mi")
+    """Requests and limits of the container. Node selector, tolerations and security contexts are those of `account`."""
+
+
 class Values(Model):
     """Values of the Freehold chart."""
 
@@ -242,7 +262,7 @@ class Values(Model):
     global_: Native = Field(default={}, alias="global")
     """What helm shares between charts; not read."""
     image: Image = Image()
-    """The two images, `<registry>/<repository>/webhook` and `<registry>/<repository>/controllers`."""
+    """The images: `webhook`, `controllers` and, if it is enabled, `emulator`, each below `<registry>/<repository>`."""
     crds: Crds = Crds()
     """The CustomResourceDefinitions, which are in the subchart freehold-crds."""
     certificates: Certificates = Certificates()
@@ -271,3 +291,5 @@ class Values(Model):
     postgres: Controller = Controller(enabled=False, resources=resources("100m", "192Mi", "512Mi"))
     """The controller of PostgreSQL's kinds. It runs clusters by CloudNativePG 1.28 to 1.30, which you install, before
     or after. It reads and writes Secrets and ConfigMaps in the namespaces that it works in."""
+    emulator: Emulator = Emulator()
+    """A Snowflake emulator in the cluster, to try Freehold without an account. Not for production."""

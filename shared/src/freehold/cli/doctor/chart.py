@@ -9,7 +9,7 @@ from itertools import product
 
 from freehold.claims import CLAIM
 from freehold.cli.doctor.findings import Finding, Findings, Status, some
-from freehold.cli.doctor.installation import REAPPLY, VERSION, WEBHOOK, Installation
+from freehold.cli.doctor.installation import DEPLOYMENTS, EMULATOR, REAPPLY, VERSION, WEBHOOK, Installation
 from freehold.generate import rbac
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Domain
@@ -26,7 +26,7 @@ _MEMBERSHIP = rbac.Rule(LEASES.group, (LEASES.plural,), (*rbac.READ, "create", "
 
 
 async def deployments(installation: Installation) -> Findings:
-    """Whether each component has its replicas, and this command is of their version."""
+    """Whether each component has its replicas, and this command is of their version. Warn of an emulator."""
     if (ours := version("freehold")) != installation.version:
         message = f"this command is of version {ours} and the installation of {installation.version}"
         yield Finding(Status.WARNING, message, "use the installation's version: CRDs and RBAC are judged by this one")
@@ -43,6 +43,9 @@ async def deployments(installation: Installation) -> Findings:
             yield Finding(Status.WARNING, f"{message}, and a rollout waits for a new pod", pods)
         else:
             yield Finding(Status.OK, message)
+    for each in await installation.kube.list_all(DEPLOYMENTS, installation.namespace, label_selector=EMULATOR):
+        message = f"{each.name} is a Snowflake emulator, which is not for production"
+        yield Finding(Status.WARNING, message, "install production releases without emulator.enabled")
 
 
 async def definitions(installation: Installation) -> Findings:

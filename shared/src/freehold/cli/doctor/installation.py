@@ -16,6 +16,8 @@ from freehold.kube.objects import Object
 DEPLOYMENTS = GroupResource("apps", "v1", "deployments", "Deployment")
 
 WEBHOOK = "webhook"
+EMULATOR = "freehold.dev/emulator"
+"""Label of the objects of the chart's Snowflake emulator."""
 VERSION = "app.kubernetes.io/version"
 REAPPLY = "apply the chart again: helm upgrade, or a sync of your GitOps tool"
 
@@ -83,7 +85,7 @@ class Installation:
 async def installations(kube: Kube, namespace: str | None) -> Sequence[Installation]:
     """The releases of a namespace, or of all for None."""
     releases: dict[tuple[str, str], dict[str, Object]] = {}
-    ours = f"app.kubernetes.io/name=freehold,{_COMPONENT}"
+    ours = f"app.kubernetes.io/name=freehold,{_COMPONENT},!{EMULATOR}"
     for each in await kube.list_all(DEPLOYMENTS, namespace, label_selector=ours):
         component = each.labels[_COMPONENT]
         releases.setdefault((each.namespace, each.name.removesuffix(f"-{component}")), {})[component] = each

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping
 
 from freehold import role_script
 from freehold.cli.doctor.findings import Finding, Findings, Status, some
-from freehold.cli.doctor.installation import Installation
+from freehold.cli.doctor.installation import EMULATOR, Installation
 from freehold.cli.doctor.resources import unready
 from freehold.cli.plan.access import USER, Access
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
@@ -39,6 +39,10 @@ async def privileges(installation: Installation, only: str | None) -> Findings:
         for name, config in configs.items():
             # One more log-in with a credential that is being refused could lock the user out.
             if only not in (None, name) or unready(config):
+                continue
+            if EMULATOR in config.labels:
+                message = f"{name}: not checked: the emulator is reachable only inside the cluster"
+                yield Finding(Status.UNKNOWN, message, f"run SHOW GRANTS TO ROLE {config.spec.get('role')} in its pod")
                 continue
             tag = QueryTag(config.kind, config.namespace, config.name, config.uid)
             try:

@@ -1,0 +1,156 @@
+"""The chart's emulator without pods: its manifests, and the requests that its pod sends to the API server."""
+
+from __future__ import annotations
+
+import base64
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+import yaml
+
+from freehold_devstack.pki import Authority
+from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfig
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY
+from tests.integration.chart.release import Release
+from tests.integration.chart.test_rendering import containers, of_kind
+
+TEAM = "emulated"
+ENABLED = ("crds.enabled=false", "emulator.enabled=true")
+VALUES = (*ENABLED, f"emulator.providerConfig.namespace={TEAM}", "networkPolicy.enabled=true")
+HOST = f"freehold-emulator.{NAMESPACE}.svc"
+CA = Authority().pair.certificate.decode()
+
+
+@pytest.fixture(scope="module")
+def manifests(release: Release) -> list[dict[str, Any]]:
+    return release.manifests(*VALUES)
+
+
+def test_there_is_no_emulator_by_default(release: Release) -> None:
+    assert "emulator" not in release.render("crds.enabled=false").stdout
+
+
+def test_every_rendering_is_the_same_and_has_no_secret_value_or_hook(
+    release: Release, manifests: list[dict[str, Any]]
+) -> None:
+    assert release.manifests(*VALUES) == manifests
+    assert [each.keys() & {"data", "stringData"} for each in of_kind(manifests, "Secret")] == [set()]
+    assert not {each["kind"] for each in manifests} & {"Job", "ProviderConfig"}
+
+
+def test_its_objects_are_marked_as_not_for_production(manifests: list[dict[str, Any]]) -> None:
+    labels = [each["metadata"]["labels"] for each in manifests if each["metadata"]["name"] == "freehold-emulator"]
+    assert {each["freehold.dev/emulator"] for each in labels} == {"not-for-production"}
+
+
+def test_its_host_is_allowed_beside_the_others(manifests: list[dict[str, Any]]) -> None:
+    for component in ("webhook", "account", "schema"):
+        allowed = f"--allowed-hosts=.snowflakecomputing.com,.snowflakecomputing.cn,{HOST}:8443"
+        assert allowed in containers(manifests)[component]["args"]
+
+
+def test_the_network_policies_let_only_the_controllers_connect(manifests: list[dict[str, Any]]) -> None:
+    policies = {each["metadata"]["name"]: each["spec"] for each in of_kind(manifests, "NetworkPolicy")}
+    controllers = [policies[f"freehold-{each}"] for each in ("account", "schema")]
+    [rule] = (each for each in policies["freehold-emulator"]["ingress"] if {"port": 8443} in each["ports"])
+    assert rule["from"] == [{"podSelector": each["podSelector"]} for each in controllers]
+    for each in controllers:
+        assert {"port": 8443, "protocol": "TCP"} in each["egress"][0]["ports"]
+
+
+def test_an_existing_namespace_is_not_taken_over(release: Release) -> None:
+    def namespaces(name: str) -> list[str]:
+        values = (REGISTRY, *ENABLED, "certificates.mode=selfManaged", f"emulator.providerConfig.namespace={name}")
+        template = ("template", release.name, str(CHART), f"--namespace={NAMESPACE}", "--dry-run=server")
+        rendered = release.control_plane.helm(*template, "--set", ",".join(values)).stdout
+        found = of_kind(list(filter(None, yaml.load_all(rendered, yaml.CSafeLoader))), "Namespace")
+        return [each["metadata"]["name"] for each in found]
+
+    assert (namespaces("default"), namespaces("missing")) == ([], ["missing"])
+
+
+@pytest.mark.parametrize(
+    ("values", "complaint"),
+    [
+        ("account.enabled=false,schema.enabled=false,postgres.enabled=true", "emulator.enabled needs account.enabled"),
+        ("account.replicas=0", "account.replicas above 0"),
+        ("watchNamespaces={team}", "set emulator.providerConfig.namespace to one of watchNamespaces"),
+        ("emulator.providerConfig.namespace=Data", "/emulator/providerConfig/namespace"),
+    ],
+)
+def test_values_that_cannot_work_are_refused(release: Release, values: str, complaint: str) -> None:
+    assert complaint in release.render(*ENABLED, values, check=False).stderr
+
+
+@dataclass(frozen=True)
+class Pod:
+    """The pod's client, as an administrator, and the ProviderConfig that the chart passes to the pod."""
+
+    api: ApiServer
+    manifest: dict[str, Any]
+
+    def config(self, name: str) -> ProviderConfig:
+        return ProviderConfig(self.api, self.manifest | {"metadata": {"name": name, "namespace": TEAM}})
+
+    def create(self, kind: str, name: str, spec: dict[str, Any]) -> None:
+        path = f"/apis/{self.manifest['apiVersion']}/namespaces/{TEAM}/{kind.lower()}s/{name}"
+        self.api.request("PATCH", path, self.manifest | {"kind": kind, "metadata": {"name": name}, "spec": spec})
+
+
+@pytest.fixture(scope="module")
+def pod(release: Release, manifests: list[dict[str, Any]], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pod]:
+    for each in (*of_kind(manifests, "Namespace"), *of_kind(manifests, "Secret")):
+        release.kubectl("create", "-f", "-", manifest=each)
+    release.kubectl(
+        "create", "rolebinding", "pod", "-n", TEAM, "--clusterrole=cluster-admin", f"--serviceaccount={TEAM}:pod"
+    )
+    release.kubectl("create", "serviceaccount", "pod", "--namespace", TEAM)
+    kubeconfig = yaml.safe_load(release.control_plane.kubeconfig_for(TEAM, "pod").read_text())
+    cluster, folder = kubeconfig["clusters"][0]["cluster"], tmp_path_factory.mktemp("serviceaccount")
+    (folder / "ca.crt").write_bytes(base64.b64decode(cluster["certificate-authority-data"]))
+    (folder / "token").write_text(kubeconfig["users"][0]["user"]["token"])
+    [variable] = containers(manifests)["emulator"]["env"]
+    yield Pod(ApiServer(cluster["server"], folder), json.loads(variable["value"]))
+    release.kubectl("delete", "providerconfigs,databases", "--all", "--namespace", TEAM)
+
+
+def test_a_new_pod_keeps_the_key_and_replaces_the_certificate(release: Release, pod: Pod) -> None:
+    assert pod.config("renewed").public_key() == pod.config("renewed").public_key()
+    for ca in (CA, Authority().pair.certificate.decode()):
+        with pytest.raises(PendingError, match="is not Ready: waiting for the account controller"):
+            pod.config("renewed").apply(ca)
+        assert release.get("providerconfig/renewed", "--namespace", TEAM)["spec"]["caBundle"] == ca
+
+
+def test_the_provider_config_of_another_account_is_neither_changed_nor_deleted(release: Release, pod: Pod) -> None:
+    pod.create("ProviderConfig", "real", pod.manifest["spec"] | {"host": "acme-demo.snowflakecomputing.com"})
+    pod.create("Database", "real", {"name": "REAL", "providerRef": {"name": "real"}})
+    both = ("providerconfig/real", "database/real", "--namespace", TEAM)
+    before = release.get(*both)
+    with pytest.raises(PendingError, match=r"does not point to this emulator: set emulator\.providerConfig\.name"):
+        pod.config("real").apply(CA)
+    pod.config("real").delete()
+    assert release.get(*both) == before
+
+
+def test_an_uninstall_deletes_only_the_resources_that_use_the_emulator(release: Release, pod: Pod) -> None:
+    references = {
+        "implicit": {},
+        "explicit": {"providerRef": {"name": "default", "namespace": TEAM}},
+        "other-name": {"providerRef": {"name": "other"}},
+        "other-namespace": {"providerRef": {"name": "default", "namespace": "other"}},
+    }
+    for name, reference in references.items():
+        pod.create("Database", name, {"name": name} | reference)
+    pod.create("ProviderConfig", "other", pod.manifest["spec"])
+    with suppress(PendingError):
+        pod.config("default").apply(CA)
+    with pytest.raises(PendingError, match="is being deleted"):
+        pod.config("default").delete()
+    pod.config("default").delete()
+    left = {each["metadata"]["name"] for each in release.get("databases,providerconfigs", "-n", TEAM)["items"]}
+    assert left & {*references, "default", "other"} == {"other-name", "other-namespace", "other"}

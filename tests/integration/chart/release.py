@@ -70,16 +70,29 @@ class Release:
         return self.control_plane.kubectl(*arguments, *impersonate, input=text, check=check)
 
     def dry_run(self, manifests: list[dict[str, Any]]) -> None:
-        """Have the API server check manifests, every field of them."""
+        """Have the API server check every field of the manifests, and assert that it would store each."""
         apply = ("apply", "--server-side", "--force-conflicts", "--dry-run=server", "--validate=strict", "-f", "-")
-        taken = self.kubectl(
-            *apply, "--field-manager=helm", manifest={"apiVersion": "v1", "kind": "List", "items": manifests}
-        )
-        assert len(taken.stdout.splitlines()) == len(manifests)
+        listed = {"apiVersion": "v1", "kind": "List", "items": manifests}
+        answer = json.loads(self.kubectl(*apply, "--field-manager=helm", "--output=json", manifest=listed).stdout)
+        pairs = zip(manifests, answer.get("items", [answer]), strict=True)
+        lost = [path for a, b in pairs for path in dropped(a, b, f"{a['kind']}/{a['metadata']['name']}")]
+        assert not lost, f"the API server drops or changes {lost}"
 
     def get(self, *arguments: str) -> Any:
         """An object or a list, as JSON."""
         return json.loads(self.kubectl("get", *arguments, "--output", "json").stdout)
+
+
+def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
+    """Yield the path of each value of a manifest that the stored object lacks or has changed."""
+    if isinstance(sent, dict) and isinstance(stored, dict):
+        for key, value in sent.items():
+            yield from dropped(value, stored[key], f"{path}.{key}") if key in stored else (f"{path}.{key}",)
+    elif isinstance(sent, list) and isinstance(stored, list) and len(sent) == len(stored):
+        for index, (one, other) in enumerate(zip(sent, stored, strict=True)):
+            yield from dropped(one, other, f"{path}[{index}]")
+    elif stored not in (sent, str(sent)):  # a quantity such as `cpu: 1` is stored as a string
+        yield path
 
 
 def service_account(component: str) -> str:

@@ -1,0 +1,79 @@
+"""The subchart freehold-crds: it can be installed alone, and Helm's release Secret has room for 150 CRDs."""
+
+from __future__ import annotations
+
+import base64
+import gzip
+import itertools
+import json
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+
+from tests.harness.chart import CHART, REGISTRY
+from tests.integration.chart.release import ROOT, Release
+
+SUBCHART = "charts/freehold-crds"
+CRDS = 150
+SECRET_BYTES = 1024 * 1024
+"""The most data that the API server accepts in a Secret."""
+
+
+@pytest.fixture(scope="module")
+def large_chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The chart, filled up to CRDS with copies of its CRDs in other API groups.
+
+    Each group repeats the whole set in order. Copies of one CRD are therefore a megabyte apart, and gzip, which looks
+    back 32 KiB, compresses them no better than the originals.
+    """
+    chart = shutil.copytree(CHART, tmp_path_factory.mktemp("large") / "freehold")
+    originals = sorted((chart / SUBCHART / "charts/definitions/files").iterdir())
+    copies = ((f"x{number}", each) for number in itertools.count() for each in originals)
+    for prefix, file in itertools.islice(copies, max(0, CRDS - len(originals))):
+        text = re.sub(r"(?m)^(  name: \w+\.|  group: )", rf"\1{prefix}.", file.read_text())
+        file.with_name(f"{prefix}.{file.name}").write_text(text)
+    return chart
+
+
+def release_record(release: Release, chart: Path, *options: str) -> bytes:
+    """Return the JSON that helm would store for an installation, without installing anything."""
+    install = ("install", release.name, str(chart), "--namespace", release.namespace, *options)
+    return release.control_plane.helm(*install, "--dry-run=client", "--output=json").stdout.encode()
+
+
+def secret_bytes(record: bytes) -> int:
+    """Return the size of a record in the release Secret. Source: `encodeRelease` in Helm's storage driver."""
+    return len(base64.b64encode(gzip.compress(record)))
+
+
+@pytest.mark.parametrize(("folder", "options"), [(".", ("--set", REGISTRY)), (SUBCHART, ())], ids=["parent", "alone"])
+def test_150_crds_leave_a_quarter_of_the_release_secret_free(
+    release: Release, large_chart: Path, folder: str, options: tuple[str, ...]
+) -> None:
+    record = release_record(release, large_chart / folder, *options)
+    assert json.loads(record)["manifest"].count("\nkind: CustomResourceDefinition\n") >= CRDS
+    assert secret_bytes(record) < SECRET_BYTES * 3 / 4
+
+
+def test_the_computed_size_is_that_of_the_secret_that_helm_stores(release: Release, tmp_path: Path) -> None:
+    selector = f"--selector=owner=helm,name={release.name},status=deployed"
+    [secret] = release.get("secrets", "--namespace", release.namespace, selector)["items"]
+    stored = base64.b64decode(secret["data"]["release"])
+    values = tmp_path / "values.json"
+    values.write_text(json.dumps(json.loads(gzip.decompress(base64.b64decode(stored)))["config"]))
+    assert secret_bytes(release_record(release, CHART, f"--values={values}")) == pytest.approx(len(stored), rel=0.05)
+
+
+def test_the_subchart_alone_renders_the_crds_of_the_chart(release: Release) -> None:
+    alone = release.control_plane.helm("template", release.name, str(CHART / SUBCHART)).stdout
+    within = release.render("crds.enabled=true").stdout.replace("freehold/charts/crds/", "freehold-crds/")
+    assert alone.count("\nkind: CustomResourceDefinition\n") == len(list((ROOT / "crds").iterdir()))
+    assert alone.strip() in within
+
+
+def test_the_crds_have_the_labels_of_the_release(release: Release) -> None:
+    crd = release.get("crd", "claims.freehold.dev")["metadata"]["labels"]
+    role = release.get("clusterrole", "freehold-secrets")["metadata"]["labels"]
+    assert crd == role | {"helm.sh/chart": role["helm.sh/chart"].replace("freehold", "freehold-crds")}

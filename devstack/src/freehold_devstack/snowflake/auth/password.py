@@ -21,7 +21,8 @@ _WITHOUT = frozenset({"SERVICE", "SERVICE_AGENT"})
 def hash_password(password: str, salt: bytes | None = None) -> str:
     """What is stored of a password: the salt, by default a new one, and the digest."""
     salt = secrets.token_bytes(8) if salt is None else salt
-    return f"{salt.hex()}${hashlib.scrypt(password.encode(), salt=salt, n=2**10, r=8, p=1).hex()}"
+    # A low cost: the emulator holds test passwords only, and every seeded user and every login needs a digest.
+    return f"{salt.hex()}${hashlib.scrypt(password.encode(), salt=salt, n=2**4, r=8, p=1).hex()}"
 
 
 def is_password(stored: str, password: str) -> bool:

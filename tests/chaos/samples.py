@@ -32,7 +32,7 @@ OTHERS = "OTHERS"
 @cache
 def sample(kind: str) -> Mapping[str, Any]:
     """The sample manifest of a kind."""
-    found: dict[str, Any] = yaml.safe_load((SAMPLES / f"{kind.lower()}.yaml").read_text())
+    found: dict[str, Any] = yaml.load((SAMPLES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
     return found
 
 

@@ -4,7 +4,6 @@ Unlike the cases themselves this needs no driver: a mutant is tried inside a tra
 which the statement was accepted and in the state that it left, where IF EXISTS and OR REPLACE show what they are for.
 """
 
-import copy
 import re
 import zlib
 from collections.abc import Iterator
@@ -19,6 +18,7 @@ from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.statements import execute
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 from tests.endpoint.bench import Bench, load
+from tests.harness.memory import copied
 
 LEAST_KILLED = 0.95
 MUTANTS_PER_STATEMENT = 24
@@ -78,7 +78,7 @@ def _plain(sql: str) -> str:
 
 def _observed(bench: Bench, *statements: str) -> list[object]:
     """What statements would do now, one after the other: refusal, or effects, result and what the session becomes."""
-    session = vars(copy.deepcopy(bench.session))
+    session = vars(copied(bench.session))
     with bench.engine.context(bench.session).catalog.rehearsal() as changes, ExitStack() as undo:
         outcomes = [_outcome(bench, sql, changes, undo) for sql in statements]
     vars(bench.session).update(session)

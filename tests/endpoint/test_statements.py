@@ -85,6 +85,8 @@ async def driver(case: Case, certificate: Certificate) -> AsyncIterator[Client]:
             retry_max_attempts=1,
             login_timeout=10,
         )
+        # As in Freehold's own connections: the driver would otherwise read the telemetry parameter at each call.
+        connection.telemetry_enabled = False
         try:
             yield Client(endpoint, connection, clock)
         finally:

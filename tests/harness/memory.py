@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import copy
 import itertools
+import pickle
 from collections.abc import AsyncGenerator, Callable, Mapping
 from datetime import UTC, datetime, timedelta
-from typing import Any, Self
+from typing import Any, Self, TypeVar
 
 from freehold.kinds.resource import GroupResource
 from freehold.kube.client import Kube
@@ -15,6 +15,14 @@ from freehold.kube.objects import Object, Page
 
 Place = tuple[str, str, str]
 """Plural, namespace, name."""
+
+T = TypeVar("T")
+
+
+def copied(value: T) -> T:
+    """Return a deep copy of plain data, several times faster than `copy.deepcopy`."""
+    copy: T = pickle.loads(pickle.dumps(value))  # noqa: S301  # our own bytes
+    return copy
 
 
 def _selects(selector: str | None, labels: Mapping[str, str]) -> bool:
@@ -66,14 +74,14 @@ class MemoryKube(Kube):
 
     async def get(self, path: GroupResource, name: str, namespace: str | None = None) -> Object:
         self.before("get", path.plural, name)
-        return Object(copy.deepcopy(self._find(path, namespace, name)))
+        return Object(copied(self._find(path, namespace, name)))
 
     async def list(
         self, path: GroupResource, namespace: str | None = None, *, label_selector: str | None = None, **_: Any
     ) -> AsyncGenerator[Page, None]:
         self.before("list", path.plural, "")
         found = [
-            Object(copy.deepcopy(body))
+            Object(copied(body))
             for (plural, at, _), body in self.objects.items()
             if plural == path.plural
             and namespace in (None, at)
@@ -90,7 +98,7 @@ class MemoryKube(Kube):
             raise AlreadyExists(409, "AlreadyExists", f"{path.plural} {name!r} already exists")
         self.writes.append(("create", path.plural, name))
         metadata = {**body["metadata"], "namespace": namespace} if namespace else body["metadata"]
-        return self._store(path, copy.deepcopy({**body, "metadata": metadata}))
+        return self._store(path, copied({**body, "metadata": metadata}))
 
     async def replace(self, path: GroupResource, body: Mapping[str, Any], **_: Any) -> Object:
         metadata = body["metadata"]
@@ -98,7 +106,7 @@ class MemoryKube(Kube):
         stored = self._find_as_read(path, metadata.get("namespace"), metadata["name"], body)
         self.writes.append(("replace", path.plural, metadata["name"]))
         kept = {key: stored["metadata"][key] for key in ("uid", "creationTimestamp")}
-        return self._store(path, {**copy.deepcopy(dict(body)), "metadata": {**metadata, **kept}})
+        return self._store(path, {**copied(dict(body)), "metadata": {**metadata, **kept}})
 
     async def delete(
         self,
@@ -137,4 +145,4 @@ class MemoryKube(Kube):
         metadata = {"uid": f"uid-{version}", "creationTimestamp": now, **body["metadata"], "resourceVersion": version}
         stored = {**body, "metadata": metadata}
         self.objects[path.plural, metadata.get("namespace", ""), metadata["name"]] = stored
-        return Object(copy.deepcopy(stored))
+        return Object(copied(stored))

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from copy import deepcopy
 from typing import Any
 
 from freehold.kinds.resource import GroupResource
 from freehold.kube.objects import Object
+from tests.harness.memory import copied
 from tests.model.trouble import Trouble
 from tests.unit.reconciler.world import Api, Copies
 
@@ -23,7 +23,7 @@ class Cluster(Api):
         metadata = body["metadata"]
         before = self.objects.get((path.plural, metadata.get("namespace", ""), metadata["name"]))
         after = super()._store(path, body)
-        self.changed(Object(deepcopy(before)) if before else None, after)
+        self.changed(Object(copied(before)) if before else None, after)
         return after
 
     async def delete(self, path: GroupResource, name: str, namespace: str | None = None, **preconditions: Any) -> None:

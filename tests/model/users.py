@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Coroutine, Mapping
-from copy import deepcopy
 from typing import Any
 
 from freehold import fingerprint
@@ -17,7 +16,7 @@ from freehold.kube.objects import DEFINITIONS, Key, Object
 from freehold.resolve import live
 from freehold_webhook.admission import Admission
 from freehold_webhook.review import Outcome, Request, Verdict
-from tests.harness.memory import Place
+from tests.harness.memory import Place, copied
 from tests.model.account import FACTS
 from tests.model.cluster import Cluster
 from tests.model.objects import Thing
@@ -120,7 +119,7 @@ class Users:
 
     def get(self, key: Key) -> Object | None:
         body = self._kube.objects.get(_place(key))
-        return Object(deepcopy(body)) if body else None
+        return Object(copied(body)) if body else None
 
     def config_of(self, key: Key) -> Object:
         return Object(self._kube.objects[PROVIDER_CONFIG.path.plural, key.namespace, "default"])

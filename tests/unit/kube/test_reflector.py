@@ -227,7 +227,10 @@ async def test_one_named_object_is_asked_for_by_field(kube: Kube, script: Script
     assert {each.path for each in script.requests} == {"/api/v1/namespaces/n/secrets"}
 
 
-async def test_a_server_that_throttles_the_start_is_asked_little_at_a_time_and_all_types_sync() -> None:
+async def test_a_server_that_throttles_the_start_is_asked_little_at_a_time_and_all_types_sync(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(Backoff, "delay", lambda *_: 0.001)
     together = most = requests = 0
 
     async def busy(request: web.Request) -> web.StreamResponse:

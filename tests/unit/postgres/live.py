@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from copy import deepcopy
 from typing import Any
 
 from freehold.kube.objects import Object
 from freehold.postgres.common import CLUSTERS
 from freehold.postgres.objects import Owner
+from tests.harness.memory import copied
 
 OWNER = Owner(CLUSTERS, "dbs", "orders", "u-1")
 
@@ -37,7 +37,7 @@ DEFAULTS: Mapping[str, Any] = {
 def merged(target: Any, patch: Any) -> Any:
     """What a merge patch makes of a value (RFC 7386)."""
     if not isinstance(patch, Mapping):
-        return deepcopy(patch)
+        return copied(patch) if isinstance(patch, list) else patch
     result = dict(target) if isinstance(target, Mapping) else {}
     for key, value in patch.items():
         if value is None:
@@ -50,7 +50,7 @@ def merged(target: Any, patch: Any) -> Any:
 def stored(wanted: Mapping[str, Any], **spec: Any) -> Object:
     """A Cluster that was created so, and has been changed since."""
     body = merged(wanted, {"metadata": {"resourceVersion": "7", "uid": "c-1", "generation": 1}})
-    defaults = deepcopy(dict(DEFAULTS))
+    defaults = copied(dict(DEFAULTS))
     if "backup" in body["spec"]:
         defaults["backup"] = {"volumeSnapshot": {"onlineConfiguration": {"waitForArchive": True}}}
     if "walStorage" in body["spec"]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import copy
 import itertools
 import re
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
@@ -42,7 +41,7 @@ from freehold_controllers.reconciler.reconcile import Reconciler
 from freehold_controllers.reconciler.secret import Secret, Secrets
 from freehold_controllers.reconciler.services import Services
 from freehold_controllers.runtime.work import Unfinished
-from tests.harness.memory import MemoryKube
+from tests.harness.memory import MemoryKube, copied
 
 KEY = Key("Warehouse", "n", "x")
 LONGEST = (STATEMENT_TIMEOUT + ARRIVAL).total_seconds()
@@ -286,7 +285,7 @@ class Copies(Reflector):
     def __init__(self, kube: MemoryKube, path: GroupResource) -> None:
         super().__init__(kube, path)
         found = ((namespace, name, body) for (plural, namespace, name), body in kube.objects.items())
-        self._found = {(at, name): Object(copy.deepcopy(body)) for at, name, body in found if body["kind"] == path.kind}
+        self._found = {(at, name): Object(copied(body)) for at, name, body in found if body["kind"] == path.kind}
 
     @property
     def store(self) -> Mapping[tuple[str, str], Object]:

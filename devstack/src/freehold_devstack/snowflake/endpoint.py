@@ -181,5 +181,7 @@ class SnowflakeEndpoint:
         transports = [connection.transport for connection in connections if connection.transport is not None]
         await self._runner.cleanup()
         for transport in transports:
-            transport.abort()
+            # Python 3.11.2 (Debian 12) raises this for a TLS transport that was closed twice; later ones ignore it.
+            with suppress(AttributeError):
+                transport.abort()
         await asyncio.sleep(0)

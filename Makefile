@@ -20,8 +20,12 @@ help: ## Say what can be made
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: demo
-demo: $(READY) ## Bring up Kubernetes and Snowflake's endpoint, install Freehold, show what it does (KEEP=1 leaves it running)
+demo: $(READY) ## Start Kubernetes and a Snowflake emulator, install Freehold and run a tour (KEEP=1 leaves it running)
 	@$(BIN)/python -m freehold_devstack.demo
+
+.PHONY: demo-cluster
+demo-cluster: $(READY) ## The same with real nodes, images and cert-manager; needs root and Go
+	@$(BIN)/python -m freehold_devstack.demo --tier cluster
 
 .PHONY: demo-postgres
 demo-postgres: $(READY) ## The same for PostgreSQL: CloudNativePG, real servers, an application, a node that is killed

@@ -2,8 +2,10 @@
 
 import json
 import os
+import shlex
 import shutil
 import sys
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, NoReturn
 
@@ -91,7 +93,23 @@ def logs(
     if component not in files:
         sys.stdout.write("\n".join(files) + "\n")
         raise typer.Exit(code=bool(component))
-    _replace(("tail", "--lines=+1", *(("--follow",) if follow else ()), str(files[component])))
+    _replace(("tail", "-n", "+1", *(("-f",) if follow else ()), str(files[component])))
+
+
+@app.command()
+def shell(name: Name = None) -> None:
+    """Open a shell in which kubectl, helm, freehold and devstack work on an instance."""
+    instance = choose(name)
+    variables = {"DEVSTACK_NAME": instance.name, "PS1": f"({instance.name}) $ "}
+    if (ready := account.ready_file(instance.state.directory)).exists():
+        variables["FREEHOLD_ALLOWED_HOSTS"] = account.allowed_host(ControlClient.read(ready))
+    # Start-up files are not read: they could point KUBECONFIG, or an alias of kubectl, at a real cluster.
+    environment = instance.process_environment | variables
+    for variable in ("ENV", "BASH_ENV", "PROMPT_COMMAND"):
+        environment.pop(variable, None)
+    if sys.stdin.isatty():
+        console.print(f"kubectl, helm, freehold and devstack now work on {instance.name}. Type `exit` to leave.")
+    _replace(instance.command(*(("bash", "--norc") if shutil.which("bash") else ("sh",))), environment)
 
 
 @app.command()
@@ -100,12 +118,12 @@ def env(name: Name = None) -> None:
     instance = choose(name)
     if instance.record.tier is Tier.CLUSTER:
         raise DevstackError(
-            f"{instance.name} is a cluster, whose network this shell isn't in",
-            f"use `{COMMAND} kubectl` and `{COMMAND} helm`",
+            f"{instance.name} is a cluster, and this shell is not in its network",
+            f"use `{COMMAND} shell`, or `{COMMAND} kubectl` and `{COMMAND} helm`",
         )
     for variable, value in instance.environment.items():
-        sys.stdout.write(f"export {variable}='{value}'\n")
-    sys.stdout.write(f"export PATH='{instance.binaries.bin}':\"$PATH\"\n")
+        sys.stdout.write(f"export {variable}={shlex.quote(value)}\n")
+    sys.stdout.write(f'export PATH={shlex.quote(str(instance.binaries.bin))}:"$PATH"\n')
 
 
 @app.command(context_settings=PASS_THROUGH)
@@ -129,10 +147,10 @@ def snowflake(context: typer.Context) -> None:
 @app.command()
 def sql(
     statement: Annotated[str, typer.Argument(help="One statement.")],
-    role: Annotated[str, typer.Option(help="As whom.")] = "ACCOUNTADMIN",
+    role: Annotated[str, typer.Option(help="Role that runs it.")] = "ACCOUNTADMIN",
     name: Name = None,
 ) -> None:
-    """Run a statement in the demo's Snowflake account, as somebody beside Freehold; prints its rows as JSON."""
+    """Run a statement in the demo's Snowflake account, outside of Freehold, and print its rows as JSON."""
     instance = choose(name)
     ready = account.ready_file(instance.state.directory)
     if not ready.exists():
@@ -141,7 +159,7 @@ def sql(
         try:
             rows = ControlClient.read(ready).sql(statement, role=role)
         except RefusedError as error:
-            raise DevstackError(str(error), f"it was run as {role}; --role says as whom") from error
+            raise DevstackError(str(error), f"it was run as {role}; choose another role with --role") from error
     for row in rows:
         sys.stdout.write(f"{json.dumps(row)}\n")
 
@@ -168,15 +186,14 @@ def _show_process(name: str, process: ProcessId | None) -> None:
 
 def _become(program: str, arguments: list[str]) -> NoReturn:
     instance = choose(os.environ.get("DEVSTACK_NAME"))
-    os.environ.update(instance.environment)
-    _replace(instance.command(instance.binaries.path(program), *arguments))
+    _replace(instance.command(instance.binaries.path(program), *arguments), instance.process_environment)
 
 
-def _replace(command: tuple[str, ...]) -> NoReturn:
+def _replace(command: tuple[str, ...], environment: Mapping[str, str] = os.environ) -> NoReturn:
     path = shutil.which(command[0])
     if path is None:
         raise DevstackError(f"{command[0]} is missing on this machine", "install it")
-    os.execv(path, command)  # noqa: S606 - no shell is the point
+    os.execve(path, command, environment)  # noqa: S606 - no shell is the point
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ from freehold_devstack.errors import AlreadyRunningError, StartError, tail
 from freehold_devstack.instance import Instance, instances
 from freehold_devstack.prerequisites import Tier
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import READY, START_SECONDS, Plan
+from freehold_devstack.supervisor import FAILED, READY, START_SECONDS, Plan
 
 
 def prebuilt() -> build.Binaries:
@@ -30,6 +30,7 @@ class ControlPlane(Instance):
     Args:
         name: what it is called; a new name by default.
         from_source: use the newest Kubernetes and run cert-manager, both built with Go, in place of prebuilt programs.
+        run_pods: run Freehold's pods as local processes; see `freehold_devstack.process_node`.
         owner: number of the process whose end ends it, whatever happens; this process by default.
         detached: whether it has no owner, and stays until it is told to end.
     """
@@ -37,10 +38,17 @@ class ControlPlane(Instance):
     tier: ClassVar[Tier] = Tier.CONTROL_PLANE
 
     def __init__(
-        self, name: str | None = None, *, from_source: bool = False, owner: int | None = None, detached: bool = False
+        self,
+        name: str | None = None,
+        *,
+        from_source: bool = False,
+        run_pods: bool = False,
+        owner: int | None = None,
+        detached: bool = False,
     ) -> None:
         super().__init__(name)
         self._from_source = from_source
+        self._run_pods = run_pods
         self._owner = None if detached else owner or os.getpid()
 
     def __enter__(self) -> Self:
@@ -99,19 +107,19 @@ class ControlPlane(Instance):
         return build.ensure() if self._from_source else prebuilt()
 
     def _plan(self, binaries: build.Binaries) -> Plan:
-        return Plan(self.name, self.tier, str(binaries.folder), owner=self._owner)
+        return Plan(self.name, self.tier, str(binaries.folder), run_pods=self._run_pods, owner=self._owner)
 
     def _launch(self, plan: Plan, recorded: Callable[[], None]) -> None:
         lines: list[str] = []
         try:
-            with progress.task(f"devstack {self.name} ({self.tier})") as show, plan.launch() as process:
+            with progress.task(f"Start {self.name} ({self.tier} tier)") as show, plan.launch() as process:
                 for line in process.stdout or ():
                     lines.append(line.rstrip())
                     if self.running:
                         recorded()
                     show(lines[-1])
                 if lines[-1:] != [READY]:
-                    raise StartError(f"devstack {self.name} did not start", "\n".join(lines))
+                    raise StartError(f"devstack {self.name} did not start:", "\n".join(lines).split(f"{FAILED}\n")[-1])
         except KeyboardInterrupt:
             self.stop()
             raise

@@ -54,7 +54,7 @@ class AlreadyRunningError(DevstackError):
     def __init__(self, name: str) -> None:
         super().__init__(
             f"a devstack named {name!r} is running already",
-            f"`{COMMAND} down --name {name}` ends it, or choose another name",
+            f"stop it with `{COMMAND} down --name {name}`, then run this again",
         )
 
 

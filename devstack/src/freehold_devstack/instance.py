@@ -15,7 +15,7 @@ from pathlib import Path
 from freehold_devstack import cache, pki, state
 from freehold_devstack.api import Api
 from freehold_devstack.build import Binaries
-from freehold_devstack.errors import DevstackError, NotRunningError, tail
+from freehold_devstack.errors import COMMAND, DevstackError, NotRunningError, tail
 from freehold_devstack.kubernetes import LOOPBACK
 from freehold_devstack.node import CLONE_NEWNET, HUB_ADDRESS
 from freehold_devstack.prerequisites import Tier
@@ -106,15 +106,27 @@ class Instance:
     @property
     def environment(self) -> dict[str, str]:
         """Variables that point kubectl and helm at it, and keep their caches out of the home folder."""
+        no_proxy = os.environ.get("no_proxy") or os.environ.get("NO_PROXY")
         return {
             "KUBECONFIG": str(self.kubeconfig),
             "KUBECACHEDIR": str(self.state.directory / "kubectl"),
             "KUBECTL_KUBERC": "false",
+            **dict.fromkeys(("NO_PROXY", "no_proxy"), ",".join(filter(None, (LOOPBACK, HUB_ADDRESS, no_proxy)))),
             **{
                 f"HELM_{kind}_HOME": str(self.state.directory / "helm" / kind.lower())
                 for kind in ("CACHE", "CONFIG", "DATA")
             },
         }
+
+    @property
+    def process_environment(self) -> dict[str, str]:
+        """This process's environment plus `environment`, with kubectl, helm and freehold first on PATH.
+
+        Helm's own variables are left out: some of them take precedence over KUBECONFIG.
+        """
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith("HELM_")}
+        path = os.pathsep.join((str(self.binaries.bin), str(COMMAND.parent), os.environ.get("PATH", os.defpath)))
+        return inherited | self.environment | {"PATH": path}
 
     def command(self, *arguments: str) -> tuple[str, ...]:
         """A command that runs in the instance's network, which for the cluster tier is not the machine's."""
@@ -233,7 +245,7 @@ class Instance:
         return Path(f"/proc/{record.supervisor.pid}/ns/net") if record.tier is Tier.CLUSTER else None
 
     def _run(self, command: tuple[str, ...], text: str | None, *, check: bool) -> subprocess.CompletedProcess[str]:
-        environment = GO_RUNTIME | os.environ | self.environment
+        environment = GO_RUNTIME | self.process_environment
         try:
             return subprocess.run(
                 self.command(*command), input=text, capture_output=True, text=True, env=environment, check=check

@@ -15,6 +15,21 @@ ISSUER = "https://kubernetes.default.svc"
 ALL_INTERFACES = "0.0.0.0"
 LOOPBACK = "127.0.0.1"
 
+EGRESS_SOCKET, EGRESS_FILE = "egress.socket", "egress.json"
+"""Relative to the instance's folder, in which all components run: the path of a socket must be short."""
+
+EGRESS_CONFIGURATION = {
+    "apiVersion": "apiserver.k8s.io/v1beta1",
+    "kind": "EgressSelectorConfiguration",
+    "egressSelections": [
+        {
+            "name": "cluster",
+            "connection": {"proxyProtocol": "HTTPConnect", "transport": {"uds": {"udsName": EGRESS_SOCKET}}},
+        }
+    ],
+}
+"""Sends the API server's connections to pods and kubelets through the proxy of the process node."""
+
 
 @dataclass(frozen=True)
 class Ports:
@@ -33,12 +48,14 @@ class Layout:
 
     Attributes:
         address: where nodes reach the API server; a loopback address means that there are no nodes.
+        process_node: whether pods run on the process node.
     """
 
     binaries: Binaries
     directory: Path
     address: str
     ports: Ports
+    process_node: bool = False
 
     @property
     def pki(self) -> Path:
@@ -121,6 +138,8 @@ class Layout:
             "default-not-ready-toleration-seconds": "15",
             "default-unreachable-toleration-seconds": "15",
         }
+        if self.process_node:
+            flags["egress-selector-config-file"] = EGRESS_FILE
         return self._command("kube-apiserver", flags)
 
     def controller_manager(self) -> tuple[str, ...]:
@@ -134,6 +153,8 @@ class Layout:
             "node-monitor-grace-period": "12s",
             "node-monitor-period": "2s",
         }
+        if self.process_node:  # it sends no heartbeats
+            flags["controllers"] = "*,-node-lifecycle-controller"
         return self._command("kube-controller-manager", flags)
 
     def scheduler(self) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ network namespace, which is the control plane's, and forwards the API server's p
 import ctypes
 import json
 import os
+import re
 import signal
 import socket
 import ssl
@@ -22,7 +23,6 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 from pathlib import Path
 from queue import SimpleQueue
-from secrets import randbelow
 from typing import NoReturn
 
 from freehold_devstack import cgroups, kubernetes, pki, tunnel
@@ -30,6 +30,8 @@ from freehold_devstack.build import Binaries
 from freehold_devstack.errors import DevstackError, StartError, tail
 from freehold_devstack.kubernetes import LOOPBACK, Layout, Ports
 from freehold_devstack.node import CLONE_NEWNET, HUB, HUB_ADDRESS, REGISTRY_PORT, Node
+from freehold_devstack.ports import VARIABLE as PORTS_VARIABLE
+from freehold_devstack.ports import free_ports
 from freehold_devstack.prerequisites import SYSTEM_PATH, Tier
 from freehold_devstack.processes import GO_RUNTIME, WITH_PARENT, ProcessId, until
 from freehold_devstack.state import Component, Record, State
@@ -37,14 +39,11 @@ from freehold_devstack.state import Component, Record, State
 READY = "ready"
 """The last line that a supervisor prints when all went well."""
 
+FAILED = "failed"
+"""The line that a supervisor prints before an error message."""
+
 START_SECONDS = 60.0
 """How long each part may take to become ready."""
-
-PORTS = range(20_000, 32_000)
-"""Where ports are picked from: below those that the kernel gives to outgoing connections."""
-
-_RESERVED: list[socket.socket] = []
-"""Bound to the ports that this process was given."""
 
 
 @dataclass(frozen=True)
@@ -52,6 +51,7 @@ class Plan:
     """What a supervisor is asked to bring up.
 
     Attributes:
+        run_pods: whether a control plane gets the node that runs Freehold's pods as processes.
         owner: the process whose end ends the instance; none for an instance that stays until it is told to end.
     """
 
@@ -59,13 +59,16 @@ class Plan:
     tier: Tier
     binaries: str
     nodes: int = 0
+    run_pods: bool = False
     owner: int | None = None
 
     def launch(self) -> subprocess.Popen[str]:
         """Start a supervisor in a session of its own; its output is a line per step, at last `READY` or an error."""
+        # Nothing in an instance leaves the machine, and the API server would send requests for webhooks to a proxy.
+        inherited = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
         return subprocess.Popen(
             (sys.executable, "-m", "freehold_devstack.supervisor", json.dumps(asdict(self))),
-            env=GO_RUNTIME | os.environ | {"PATH": SYSTEM_PATH},
+            env=GO_RUNTIME | inherited | {"PATH": SYSTEM_PATH},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -83,7 +86,8 @@ class Supervisor:
         self._state = State(plan.name)
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         address = HUB_ADDRESS if plan.tier is Tier.CLUSTER else LOOPBACK
-        self._layout = Layout(Binaries(Path(plan.binaries)), self._state.directory, address, Ports(*free_ports(5)))
+        binaries, ports = Binaries(Path(plan.binaries)), Ports(*free_ports(5))
+        self._layout = Layout(binaries, self._state.directory, address, ports, plan.run_pods)
         self._authority = pki.Authority()
 
     def bring_up(self) -> None:
@@ -106,12 +110,16 @@ class Supervisor:
             self._isolate_network()
         self._write_credentials()
         self._start_api_server()
+        if self._plan.run_pods:
+            self._add("process-node", (sys.executable, "-m", "freehold_devstack.process_node", self._plan.name))
         with_cert_manager = self._layout.binaries.has_cert_manager
         if with_cert_manager:
             self._start_cert_manager()
         self._start_controllers()
         if with_cert_manager:
             self._wait("cert-manager", self._cert_manager_answers)
+        if self._plan.run_pods:
+            self._wait("process-node", lambda: self._node_ready("process-node"))
         if self._plan.tier is Tier.CLUSTER:
             self._start_nodes()
         self._state.save_record(replace(record, ready=True))
@@ -164,6 +172,8 @@ class Supervisor:
 
     def _start_api_server(self) -> None:
         self._add("etcd", self._layout.etcd())
+        if self._plan.run_pods:
+            (self._state.directory / kubernetes.EGRESS_FILE).write_text(json.dumps(kubernetes.EGRESS_CONFIGURATION))
         self._add("kube-apiserver", self._layout.api_server())
         trust = ssl.create_default_context(cafile=self._layout.pki / "ca.crt")
         self._wait("kube-apiserver", lambda: answers(f"{self._layout.server}/readyz", trust))
@@ -262,8 +272,9 @@ class Supervisor:
         log = self._state.log(name)
 
         def holds() -> bool:
-            if (code := self._running[name].poll()) is not None:
-                raise StartError(f"{name} has ended with exit code {code}", f"its log ({log}) ends with:\n{tail(log)}")
+            for each, process in self._running.items():
+                if (code := process.poll()) is not None:
+                    raise exit_error(each, code, self._state.log(each))
             return condition()
 
         until(holds, START_SECONDS, f"{name} to be ready", lambda: f"its log ({log}) ends with:\n{tail(log)}")
@@ -284,23 +295,14 @@ class Supervisor:
         )
 
 
-def free_ports(count: int) -> list[int]:
-    """Different TCP ports that nobody listens on, and that nobody else is given while this process lives.
-
-    They stay bound: a server, which says SO_REUSEADDR, can listen there, while whoever else looks finds them taken.
-    """
-    found: list[int] = []
-    while len(found) < count:
-        candidate = socket.socket()
-        try:
-            candidate.bind(("", PORTS[randbelow(len(PORTS))]))
-        except OSError:
-            candidate.close()
-            continue
-        candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        _RESERVED.append(candidate)
-        found.append(candidate.getsockname()[1])
-    return found
+def exit_error(component: str, code: int, log: Path) -> StartError:
+    """Return the error for a component that has ended during the start."""
+    if taken := re.search(r":(\d+): bind: address already in use", tail(log)):
+        return StartError(
+            f"{component} cannot listen on port {taken[1]}: another program has taken it",
+            f"run this again to use other ports, or set {PORTS_VARIABLE} to a free range such as 33000-33999",
+        )
+    return StartError(f"{component} has ended with exit code {code}", f"its log ({log}) ends with:\n{tail(log)}")
 
 
 def make_hub() -> None:
@@ -352,7 +354,10 @@ def main() -> NoReturn:
     signal.signal(signal.SIGHUP, lambda *_: wishes.put(None))
     if plan.owner is not None:
         end_with(plan.owner)
-    supervisor = Supervisor(plan, _say)
+    try:
+        supervisor = Supervisor(plan, _say)
+    except DevstackError as error:
+        _fail(error)
     keep_logs = False
     try:
         supervisor.bring_up()
@@ -363,8 +368,7 @@ def main() -> NoReturn:
             supervisor.reconcile()
     except DevstackError as error:
         keep_logs = True
-        _say(str(error))
-        sys.exit(1)
+        _fail(error)
     finally:
         for number in (signal.SIGTERM, signal.SIGINT):
             signal.signal(number, signal.SIG_IGN)
@@ -376,6 +380,11 @@ def main() -> NoReturn:
 def _say(line: str) -> None:
     sys.stdout.write(f"{line}\n")
     sys.stdout.flush()
+
+
+def _fail(error: DevstackError) -> NoReturn:
+    _say(f"{FAILED}\n{error}")
+    sys.exit(1)
 
 
 def _leave_terminal(log: Path) -> None:

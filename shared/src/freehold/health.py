@@ -44,6 +44,9 @@ class Endpoints:
         bool,
         typer.Option("--metrics-authentication", help="Demand a bearer token whose user may get the URL /metrics."),
     ] = False
+    bind_address: Annotated[str | None, typer.Option(help="IP address that all ports listen on; by default all.")] = (
+        None
+    )
 
     def __post_init__(self) -> None:
         if self.metrics_port == self.health_port:
@@ -54,7 +57,7 @@ class Endpoints:
 
 @asynccontextmanager
 async def serve_health(kube: Kube, endpoints: Endpoints, *, alive: Check, ready: Check) -> AsyncIterator[None]:
-    """Serve the endpoints, on all addresses, while the context is open.
+    """Serve the endpoints while the context is open.
 
     Args:
         kube: tells who may read metrics.
@@ -76,18 +79,20 @@ async def serve_health(kube: Kube, endpoints: Endpoints, *, alive: Check, ready:
         if endpoints.metrics_port is None:
             routes |= metrics
         else:
-            await _listen(stack, endpoints.metrics_port, metrics, tls)
-        await _listen(stack, endpoints.health_port, routes, None)
+            await _listen(stack, endpoints.bind_address, endpoints.metrics_port, metrics, tls)
+        await _listen(stack, endpoints.bind_address, endpoints.health_port, routes, None)
         yield
 
 
-async def _listen(stack: AsyncExitStack, port: int, routes: Mapping[str, Handler], tls: ssl.SSLContext | None) -> None:
+async def _listen(
+    stack: AsyncExitStack, host: str | None, port: int, routes: Mapping[str, Handler], tls: ssl.SSLContext | None
+) -> None:
     app = web.Application()
     app.add_routes(web.get(path, handler) for path, handler in routes.items())
     runner = web.AppRunner(app, access_log=None)
     await runner.setup()
     stack.push_async_callback(runner.cleanup)
-    await web.TCPSite(runner, port=port, ssl_context=tls).start()
+    await web.TCPSite(runner, host, port, ssl_context=tls).start()
 
 
 def _authenticated(kube: Kube) -> Handler:

@@ -148,7 +148,7 @@ async def serve(
                 await established.wait()
             certificates = Certificates(certificate_dir)
             tasks += [background.create_task(each) for each in (certificates.watch(), readiness.run(certificates))]
-            async with server.serve(port, certificates):
+            async with server.serve(port, certificates, host=endpoints.bind_address):
                 await _told_to_stop()
                 # Callers learn only by and by that we are no longer ready; until then they are answered.
                 server.draining = True

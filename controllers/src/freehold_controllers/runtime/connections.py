@@ -22,7 +22,7 @@ connect(2) of Linux. Python's sockets take no such address."""
 
 def reset_unacknowledged() -> None:
     """Reset each TCP connection that holds data which its peer hasn't acknowledged; its user gets an error."""
-    for file in Path("/proc/self/fd").iterdir():
+    for file in Path("/dev/fd").iterdir():
         # It is no connection, or another thread has just closed it.
         with suppress(OSError):
             descriptor = os.dup(int(file.name))

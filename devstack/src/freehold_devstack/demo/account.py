@@ -1,4 +1,4 @@
-"""The Snowflake account of the demo: an endpoint in the cluster's network, who is in it, and what it was asked."""
+"""The Snowflake account of the demo: the emulator, its seed, and its journal of statements."""
 
 import json
 import sys
@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from freehold_devstack.cluster import Cluster
+from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.errors import tail
 from freehold_devstack.processes import until
 from freehold_devstack.snowflake.control_client import ControlClient
@@ -21,7 +22,7 @@ NAME = "snowflake"
 """The endpoint among the cluster's processes, and its log."""
 
 PORT = 443
-"""Free: the cluster's network is its own."""
+"""The emulator's port on the cluster tier, which has its own network. On a control plane it is any free one."""
 
 SEED = Path(__file__).parent / "account.yaml"
 
@@ -30,12 +31,17 @@ USER = "FREEHOLD"
 CHANGES = frozenset({"CREATE", "ALTER", "DROP", "UNDROP", "GRANT", "REVOKE"})
 """First words of statements that change something."""
 
-START_SECONDS = 20.0
+START_SECONDS = 60.0
 
 
 def ready_file(instance: Path) -> Path:
     """Where the endpoint writes how it is reached, in the folder of its instance."""
     return instance / NAME / "ready.json"
+
+
+def allowed_host(emulator: ControlClient) -> str:
+    """Return the entry of the chart's `allowedHosts` that permits logins to the emulator."""
+    return emulator.host if emulator.port == PORT else f"{emulator.host}:{emulator.port}"
 
 
 @dataclass(frozen=True)
@@ -67,7 +73,7 @@ class Account:
         control: journal and faults, for those who have joined the cluster's network.
     """
 
-    cluster: Cluster
+    cluster: ControlPlane
     private_key: str
     control: ControlClient
 
@@ -82,8 +88,8 @@ class Account:
         return self.control.ca
 
     @classmethod
-    def opened(cls, cluster: Cluster) -> Self:
-        """Start an endpoint in a cluster.
+    def opened(cls, cluster: ControlPlane) -> Self:
+        """Start the emulator as a component of an instance.
 
         Raises:
             StartError: it did not become ready.
@@ -95,19 +101,15 @@ class Account:
         seed = folder / "account.yaml"
         seed.write_text(Template(SEED.read_text()).substitute(PUBLIC_KEY=json.dumps(public_key)))
         ready = ready_file(cluster.state.directory)
+        port = PORT if isinstance(cluster, Cluster) else 0
         command = (
-            *(
-                str(Path(sys.executable).with_name("devstack")),
-                "snowflake",
-                f"--seed={seed}",
-                f"--state={folder}/state",
-            ),
-            *(f"--host={cluster.host_address}", f"--port={PORT}", f"--tls-dir={folder}/tls"),
+            *(sys.executable, "-m", "freehold_devstack.snowflake", f"--seed={seed}", f"--state={folder}/state"),
+            *(f"--host={cluster.host_address}", f"--port={port}", f"--tls-dir={folder}/tls"),
             f"--ready-file={ready}",
         )
         cluster.supervise(Component(NAME, command))
         log = cluster.state.log(NAME)
-        until(ready.exists, START_SECONDS, "the Snowflake endpoint to be ready", lambda: tail(log))
+        until(ready.exists, START_SECONDS, "the Snowflake emulator to be ready", lambda: tail(log))
         private_key = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
         return cls(cluster, private_key, ControlClient.read(ready))
 

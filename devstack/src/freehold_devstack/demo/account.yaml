@@ -1,9 +1,9 @@
-# Who and what is in the account before Freehold comes.
+# The account before Freehold is installed.
 accounts:
   - organization: ACME
     name: DEMO
     roles:
-      FREEHOLD: {comment: Owns what is declared in Kubernetes}
+      FREEHOLD: {comment: Owns the objects that are declared in Kubernetes, granted_to: [SYSADMIN]}
     users:
       FREEHOLD:
         roles: [FREEHOLD]

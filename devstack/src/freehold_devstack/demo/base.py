@@ -1,21 +1,23 @@
-"""What every story is told on: a cluster, a folder of manifests, and the screen."""
+"""The parts that all demos share: a cluster, a folder of manifests, and the screen."""
 
 import json
 import shlex
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Self
+from typing import Any, Generic, Self
 
-from freehold_devstack import images, prerequisites
+from typing_extensions import TypeVar
+
 from freehold_devstack.cluster import Cluster
+from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.errors import COMMAND, DevstackError, StartError
-from freehold_devstack.processes import until
+from freehold_devstack.errors import DevstackError, StartError
+from freehold_devstack.processes import GO_RUNTIME, until
 
 REPOSITORY = Path(__file__).parents[4]
 
@@ -40,6 +42,10 @@ KEPT: dict[str, tuple[str, ...]] = {
 """Files to keep of a story that went wrong, and the kubectl commands that write them."""
 
 
+Tier_co = TypeVar("Tier_co", bound=ControlPlane, default=Cluster, covariant=True)
+"""The tier that a demo runs on."""
+
+
 class UnexpectedError(DevstackError):
     """The story took another turn than it should."""
 
@@ -48,14 +54,14 @@ class UnexpectedError(DevstackError):
 
 
 @dataclass(frozen=True)
-class BaseStage:
+class BaseStage(Generic[Tier_co]):
     """A cluster without Freehold.
 
     Attributes:
         folder: where commands run; it holds the chart and the manifests.
     """
 
-    cluster: Cluster
+    cluster: Tier_co
     folder: Path
     screen: Screen
 
@@ -90,7 +96,7 @@ class BaseStage:
         result = subprocess.run(
             self.cluster.command(self.cluster.binaries.path(program), *arguments),
             cwd=self.folder,
-            env=self.cluster.environment | {"PATH": prerequisites.SYSTEM_PATH},
+            env=GO_RUNTIME | self.cluster.process_environment,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,
@@ -138,26 +144,22 @@ class BaseStage:
 
 
 @contextmanager
-def started(screen: Screen, cluster: Cluster, built: Iterable[images.Image], *, keep: bool) -> Iterator[Path]:
-    """Start a cluster, and end it with the body unless it is to be kept; yields the folder for a stage.
+def started(cluster: ControlPlane, *, keep: bool) -> Iterator[Path]:
+    """Start a cluster, and yield the folder for a stage. The cluster is stopped afterwards, and after any failure.
+
+    Args:
+        cluster: not yet running.
+        keep: leave it running if the body succeeds.
 
     Raises:
         DevstackError: it did not start.
     """
-    with screen.step("Start Kubernetes"):
-        cluster.start()
-        cluster.add_images(built)
-    folder = cluster.state.directory / "demo"
-    try:
+    cluster.start()
+    with ExitStack() as cleanup:
+        cleanup.callback(cluster.stop)
+        folder = cluster.state.directory / "demo"
         folder.mkdir()
         (folder / "charts").symlink_to(REPOSITORY / "charts")
         yield folder
-    finally:
         if keep:
-            screen.say("Everything is left running:")
-            screen.command(f"cd {folder}; export DEVSTACK_NAME={cluster.name}")
-            screen.command(f"{COMMAND} kubectl get freehold --all-namespaces")
-            screen.say("To end it:")
-            screen.command(f"make --directory {REPOSITORY} demo-down")
-        else:
-            cluster.stop()
+            cleanup.pop_all()

@@ -1,30 +1,26 @@
-"""What the steps of the story work on: a cluster, an account, a folder of manifests, the screen they are shown on."""
+"""The setting of the Snowflake demo, on either tier: Kubernetes, the emulator, and a folder of manifests."""
 
 import json
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from string import Template
 
 from freehold_devstack import build, images, prerequisites
 from freehold_devstack.cluster import Cluster
-from freehold_devstack.demo import account
+from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo.account import Account
-from freehold_devstack.demo.base import REPOSITORY, BaseStage, started
+from freehold_devstack.demo.base import REPOSITORY, BaseStage, Tier_co, started
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.errors import COMMAND
 from freehold_devstack.prerequisites import Tier
 
 MANIFESTS = Path(__file__).parent / "manifests"
 
-RECEIVED = rf"""grep --only-matching --perl-regexp '"text":"\K(\\.|[^"\\])*' ../{account.NAME}/state"""
-"""Prints the statements in the journal that the endpoint keeps next to the stage's folder."""
-
 
 @dataclass(frozen=True)
-class Stage(BaseStage):
-    """A cluster without Freehold, and an account that nobody has worked in."""
+class Stage(BaseStage[Tier_co]):
+    """A cluster without Freehold, and a freshly seeded account."""
 
     account: Account
 
@@ -36,13 +32,31 @@ class Stage(BaseStage):
 
 
 @contextmanager
-def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes: int = 1) -> Iterator[Stage]:
-    """Build what is needed, start cluster and account, and end them with the body, unless they are to be kept.
+def opened_without_containers(
+    screen: Screen, name: str | None = None, *, keep: bool = False
+) -> Iterator[Stage[ControlPlane]]:
+    """Start a prebuilt control plane that runs pods as processes, and the emulator. Needs neither root nor Go.
 
     Args:
-        screen: where it is shown.
+        screen: shows the progress.
+        name: of the control plane; a new one by default.
+        keep: leave everything running until `devstack down`, unless the body fails.
+
+    Raises:
+        DevstackError: the platform is not supported, a download failed, or a component did not start.
+    """
+    with _opened(screen, ControlPlane(name, run_pods=True, detached=keep), keep=keep) as stage:
+        yield stage
+
+
+@contextmanager
+def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes: int = 1) -> Iterator[Stage]:
+    """Build Kubernetes and Freehold's images, and start a cluster with real nodes, and the emulator.
+
+    Args:
+        screen: shows the progress.
         name: of the cluster; a new one by default.
-        keep: leave everything running until `devstack down`.
+        keep: leave everything running until `devstack down`, unless the body fails.
         nodes: of the cluster.
 
     Raises:
@@ -52,26 +66,30 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes
         prerequisites.ensure(Tier.CLUSTER)
         build.ensure()
         built = images.project(REPOSITORY)
-    cluster = Cluster(name, nodes=nodes, detached=keep)
-    with started(screen, cluster, built, keep=keep) as folder:
-        with screen.step("Open a Snowflake account"):
+    with _opened(screen, Cluster(name, nodes=nodes, detached=keep), keep=keep) as stage:
+        stage.cluster.add_images(built)
+        yield stage
+
+
+@contextmanager
+def _opened(screen: Screen, cluster: Tier_co, *, keep: bool) -> Iterator[Stage[Tier_co]]:
+    with ExitStack() as stack:
+        with screen.step("Start Kubernetes and the Snowflake emulator"):
+            folder = stack.enter_context(started(cluster, keep=keep))
             stage = Stage(cluster, folder, screen, Account.opened(cluster))
             set_up(stage)
             stage.run("kubectl get nodes")
         yield stage
-    if keep:
-        screen.say("Until then:")
-        screen.command(f"{COMMAND} kubectl explain warehouse.spec")
-        screen.command(f"{COMMAND} kubectl describe warehouse loading --namespace team-a")
-        screen.say("The SQL that Snowflake has received:")
-        screen.command(RECEIVED)
-        screen.say("To change something in Snowflake behind Freehold's back:")
-        screen.command(f"{COMMAND} sql 'ALTER WAREHOUSE LOADING SET AUTO_SUSPEND = 86400'")
 
 
-def set_up(stage: Stage) -> None:
-    """Fill the stage's folder: the private key, the manifests with what is only known now filled in."""
+def set_up(stage: Stage[ControlPlane]) -> None:
+    """Write the private key, and the manifests with the emulator's address, to the stage's folder."""
     (stage.folder / "private_key.pem").write_text(stage.account.private_key)
-    facts = {"SNOWFLAKE_HOST": stage.account.host, "SNOWFLAKE_CA": json.dumps(stage.account.ca)}
+    facts = {
+        "SNOWFLAKE_HOST": stage.account.host,
+        "SNOWFLAKE_PORT": stage.account.control.port,
+        "SNOWFLAKE_CA": json.dumps(stage.account.ca),
+        "PRIVATE_KEY": json.dumps(stage.account.private_key),
+    }
     for manifest in MANIFESTS.iterdir():
         (stage.folder / manifest.name).write_text(Template(manifest.read_text()).substitute(facts))

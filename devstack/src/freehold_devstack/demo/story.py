@@ -1,14 +1,17 @@
-"""The story: what a person does with Freehold and what comes of it, each step checking what it shows."""
+"""The steps of the Snowflake demo, which are the same on both tiers. Each step checks the result that it shows."""
 
 import json
 from collections.abc import Callable
 from typing import Any
 
-from freehold_devstack.demo.account import USER
+from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.demo.account import USER, allowed_host
 from freehold_devstack.demo.base import SYSTEM
 from freehold_devstack.demo.stage import Stage
 
-Step = Callable[[Stage], None]
+AnyStage = Stage[ControlPlane]
+
+Step = Callable[[AnyStage], None]
 
 SCHEMA_PODS = "app.kubernetes.io/component=schema"
 """Labels of the schema controller's pods."""
@@ -20,24 +23,32 @@ RESOURCES = "warehouse/loading database/sales schema/sales-raw"
 """What team-a.yaml declares."""
 
 
-def install(stage: Stage) -> None:
-    """Install Freehold by helm"""
-    stage.screen.say("cert-manager runs already. Freehold may log in at this Snowflake only:")
-    stage.run(
-        f"helm install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait"
-        f" --hide-notes --set image.registry=registry.example --set allowedHosts={{{stage.account.host}}}"
+def install(stage: AnyStage) -> None:
+    """Install Freehold with Helm"""
+    command = (
+        f"helm install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait --hide-notes"
+        f" --set image.registry=registry.example --set 'allowedHosts={{{allowed_host(stage.account.control)}}}'"
     )
-    stage.run(f"kubectl get certificates,pods --namespace {SYSTEM}")
+    if stage.cluster.binaries.has_cert_manager:
+        stage.screen.say("cert-manager is already running. Freehold may log in to the emulator only:")
+        stage.run(command)
+        stage.run(f"kubectl get certificates,pods --namespace {SYSTEM}")
+    else:
+        stage.screen.say(
+            "This node runs the chart's pods as local processes. Freehold may log in to the emulator only:"
+        )
+        stage.run(f"{command} --set certificates.mode=selfManaged")
+        stage.run(f"kubectl get pods --namespace {SYSTEM}")
     pods = stage.read("get", "pods", f"--namespace={SYSTEM}")["items"]
     stage.expect(len(pods) == 4, "two pods of the webhook, and one of each controller")
     stage.expect(all(_ready(pod) for pod in pods), "all pods ready")
     bundle = stage.read("get", "validatingwebhookconfiguration", "freehold")["webhooks"][0]["clientConfig"]
-    stage.expect("caBundle" in bundle, "cert-manager to have told the API server which certificate to trust")
+    stage.expect("caBundle" in bundle, "a CA bundle in the webhook configuration")
 
 
-def declare(stage: Stage) -> None:
+def declare(stage: AnyStage) -> None:
     """Declare an account, a warehouse, a database and a schema"""
-    stage.screen.say("The platform team hands out the account:")
+    stage.screen.say("The platform team shares the account:")
     stage.run(f"kubectl create secret generic snowflake --namespace {SYSTEM} --from-file=private_key.pem")
     stage.run("kubectl apply -f providerconfig.yaml")
     stage.run(f"kubectl wait providerconfig/default --namespace {SYSTEM} --for=condition=Ready --timeout=60s")
@@ -50,48 +61,48 @@ def declare(stage: Stage) -> None:
     stage.run("kubectl get claims")
 
 
-def look_at_statements(stage: Stage) -> None:
-    """See what Snowflake was asked to do"""
+def look_at_statements(stage: AnyStage) -> None:
+    """Show the statements that Snowflake received"""
     changes = _show_changes(stage, 0)
     for created in ('CREATE WAREHOUSE "LOADING"', 'CREATE DATABASE "SALES"', 'CREATE SCHEMA "SALES"."RAW"'):
         sent = [each for each in changes if each.startswith(created)]
         stage.expect(len(sent) == 1, f"{created} to have been sent once")
 
 
-def refuse_second_owner(stage: Stage) -> None:
-    """Refuse a second owner, at once and by kubectl itself"""
+def refuse_second_owner(stage: AnyStage) -> None:
+    """Reject a second owner at kubectl apply"""
     stage.run("kubectl create namespace team-b")
-    stage.screen.say("Team B wants a database of the same name. It is told that there is an owner, not who in team A:")
+    stage.screen.say("Team B declares the same database. The denial does not reveal team A's resource:")
     for dry_run in (" --dry-run=server", ""):
         refusal = stage.run(f"kubectl apply -f second-owner.yaml{dry_run}", exit_code=1)
         stage.expect('"SALES"' in refusal and "Database" in refusal, "the owner's kind and the object's name")
         stage.expect("team-a" not in refusal, "nothing about resources of another namespace")
-    stage.screen.say("A colleague within team A is told which resource owns it:")
+    stage.screen.say("Within team A, the denial names the owner:")
     for dry_run in (" --dry-run=server", ""):
         refusal = stage.run(f"kubectl apply -f same-team.yaml{dry_run}", exit_code=1)
         stage.expect("team-a/sales" in refusal, "the owner's name")
     stage.run("kubectl get databases --all-namespaces")
 
 
-def leave_strangers_alone(stage: Stage) -> None:
-    """Leave alone what somebody else has made"""
+def leave_strangers_alone(stage: AnyStage) -> None:
+    """Leave an existing, unmanaged database unchanged"""
     before = len(stage.account.statements())
     stage.run("kubectl apply -f legacy.yaml")
     taken = "--for=jsonpath='{.status.conditions[?(@.type==\"Ready\")].reason}'=ResourceAlreadyExists"
     stage.run(f"kubectl wait database/legacy --namespace team-b {taken} --timeout=60s")
     stage.run("kubectl get database/legacy --namespace team-b")
     stage.run("kubectl events --namespace team-b --for database/legacy")
-    stage.screen.say("Snowflake itself says who was first:")
+    stage.screen.say("Snowflake refused the CREATE, and Freehold changed nothing:")
     changes = _show_changes(stage, before)
     stage.expect(changes == ['CREATE DATABASE "LEGACY"'], "nothing but a plain CREATE to have been tried")
 
 
-def repair(stage: Stage) -> None:
-    """Repair what was changed behind Freehold's back"""
+def repair(stage: AnyStage) -> None:
+    """Correct drift"""
     before = len(stage.account.statements())
     stage.screen.command("ALTER WAREHOUSE LOADING SET AUTO_SUSPEND = 86400", prompt="ACCOUNTADMIN>")
     stage.account.execute("ACCOUNTADMIN", "ALTER WAREHOUSE LOADING SET AUTO_SUSPEND = 86400")
-    stage.screen.say("Freehold would see it within its resync interval, five minutes; it can be told to look now:")
+    stage.screen.say("Freehold checks for drift every five minutes. An annotation requests a check now:")
     stage.run("kubectl annotate warehouse/loading --namespace team-a freehold.dev/reconcile-now=please")
     stage.wait_for(
         lambda: any(each.user == USER and each.changes for each in stage.account.statements(before)),
@@ -103,22 +114,22 @@ def repair(stage: Stage) -> None:
     stage.run("kubectl events --namespace team-a --for warehouse/loading")
 
 
-def scale(stage: Stage) -> None:
+def scale(stage: AnyStage) -> None:
     """Scale a controller"""
     stage.run(f"kubectl scale deployment/freehold-schema --namespace {SYSTEM} --replicas=3")
     stage.run(f"kubectl rollout status deployment/freehold-schema --namespace {SYSTEM} --timeout=60s")
     stage.run(f"kubectl get pods --namespace {SYSTEM} --selector {SCHEMA_PODS}")
     pods = stage.read("get", "pods", f"--namespace={SYSTEM}", f"--selector={SCHEMA_PODS}")["items"]
     stage.expect(len(pods) == 3 and all(_ready(pod) for pod in pods), "three pods ready")
-    stage.screen.say(f"None of them leads, none stands by. They divide {PARTITIONS} partitions among them:")
+    stage.screen.say(f"All replicas are active. They share {PARTITIONS} partitions:")
     _divided(stage, 3)
-    stage.screen.say("When one goes, the others take over:")
+    stage.screen.say("When one replica stops, the others take over its partitions:")
     stage.run(f"kubectl scale deployment/freehold-schema --namespace {SYSTEM} --replicas=2")
     _divided(stage, 2)
 
 
-def delete(stage: Stage) -> None:
-    """Delete, and drop exactly what is owned"""
+def delete(stage: AnyStage) -> None:
+    """Delete the resources, which drops only the owned objects"""
     before = len(stage.account.statements())
     stage.run("kubectl delete -f team-a.yaml -f legacy.yaml --timeout=60s")
     drops = _show_changes(stage, before)
@@ -134,19 +145,26 @@ def delete(stage: Stage) -> None:
     stage.expect([row["name"] for row in databases] == ["LEGACY"], "the stranger's database to be there")
 
 
-def uninstall(stage: Stage) -> None:
+def uninstall(stage: AnyStage) -> None:
     """Uninstall"""
     stage.run("kubectl delete -f providerconfig.yaml --timeout=60s")
     stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait --cascade foreground")
     # helm may return while the pods still end.
     stage.wait_for(lambda: not stage.read("get", "pods", f"--namespace={SYSTEM}")["items"], 120, "no pod left")
     stage.run(f"kubectl get pods --namespace {SYSTEM}")
-    stage.screen.say("The resource definitions stay, so that no declaration is ever lost with the chart:")
-    stage.run("kubectl api-resources --api-group=snowflake.freehold.dev")
+    stage.screen.say("The CRDs stay, so that uninstalling the chart deletes no resource:")
+    stage.run("kubectl get crd/databases.snowflake.freehold.dev crd/claims.freehold.dev")
     stage.run("kubectl get databases --all-namespaces")
 
 
-def _show_changes(stage: Stage, since: int) -> list[str]:
+def prepare_quick_start(stage: AnyStage) -> None:
+    """Prepare the namespace data for the quick start"""
+    stage.run("kubectl apply -f quickstart.yaml")
+    stage.run("kubectl wait providerconfig/default --namespace data --for=condition=Ready --timeout=60s")
+    stage.screen.say("Continue with docs/quickstart.md.")
+
+
+def _show_changes(stage: AnyStage, since: int) -> list[str]:
     """Show what Freehold has sent since then; returns the statements that change something."""
     sent = [each for each in stage.account.statements(since) if each.user == USER]
     changes = [each for each in sent if each.changes]
@@ -156,7 +174,7 @@ def _show_changes(stage: Stage, since: int) -> list[str]:
     return [each.text for each in changes]
 
 
-def _divided(stage: Stage, pods: int) -> None:
+def _divided(stage: AnyStage, pods: int) -> None:
     """Wait until so many pods of the schema controller have equal shares of all partitions, and show these."""
     shares: dict[str, int] = {}
 
@@ -190,4 +208,4 @@ STORY: tuple[Step, ...] = (
 """All steps, in the only order that makes sense."""
 
 ENDING = (delete, uninstall)
-"""What is left out where people want to go on by themselves."""
+"""The steps that KEEP=1 leaves out."""

@@ -1,42 +1,62 @@
-"""Telling a story from the command line; with KEEP=1, it stops before its end and leaves everything running."""
+"""Running a demo from the command line. With KEEP=1 it stops before its cleanup and leaves everything running."""
 
 import os
+import shlex
+import signal
 import sys
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from typing import TypeVar
 
+from freehold_devstack import cache
+from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo.base import BaseStage
 from freehold_devstack.demo.screen import Screen
-from freehold_devstack.errors import DevstackError
+from freehold_devstack.errors import COMMAND, DevstackError
 
-S = TypeVar("S", bound=BaseStage)
+S = TypeVar("S", bound=BaseStage[ControlPlane])
 
 NAME = "demo"
+"""Name of the instance that KEEP=1 leaves running."""
 
 
 def tell(
     opened: Callable[..., AbstractContextManager[S]],
     story: Sequence[Callable[[S], None]],
     ending: Sequence[Callable[[S], None]],
+    kept_ending: Sequence[Callable[[S], None]] = (),
 ) -> None:
-    """Set the stage and go through the steps; ends with exit code 1 where it took another turn than it should.
+    """Run the steps of a demo. Exit with code 1 if one fails; nothing is left running then.
 
     Args:
-        opened: sets the stage, given the screen, the cluster's name and `keep`.
+        opened: starts the stage, given the screen, the instance's name and `keep`.
         story: the steps.
-        ending: those of them that are left out where everything is to be kept.
+        ending: the steps among them that KEEP=1 leaves out.
+        kept_ending: the steps that KEEP=1 runs instead.
     """
     screen = Screen()
-    keep = os.environ.get("KEEP", "0") not in ("", "0")
+    keep = os.environ.get("KEEP", "").lower() not in ("", "0", "false", "no")
+    steps = [*(step for step in story if step not in ending), *kept_ending] if keep else story
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, signal.default_int_handler)
     try:
-        with opened(screen, NAME, keep=keep) as stage:
-            for step in story:
-                if not (keep and step in ending):
-                    stage.play(step)
+        with opened(screen, NAME if keep else None, keep=keep) as stage:
+            for step in steps:
+                stage.play(step)
             screen.summary()
     except DevstackError as error:
         screen.failure(error)
         sys.exit(1)
     except KeyboardInterrupt:
         sys.exit(130)
+    if keep:
+        screen.say(f"The demo keeps running until `make demo-down`. Its manifests are in {stage.folder}.")
+        screen.say("Open a shell in which kubectl, helm and freehold work on it:\n")
+        screen.console.print(_shell_command(), markup=False, style="bold cyan")
+
+
+def _shell_command() -> str:
+    """Return a command line that opens the demo's shell from any folder and any terminal of this user."""
+    settings = [f"FREEHOLD_CACHE={cache.folder()}"] if os.environ.keys() & {"FREEHOLD_CACHE", "XDG_CACHE_HOME"} else []
+    sudo = ["sudo"] if "SUDO_USER" in os.environ and os.geteuid() == 0 else []
+    return shlex.join((*sudo, *(["env", *settings] if settings else []), str(COMMAND), "shell", "--name", NAME))

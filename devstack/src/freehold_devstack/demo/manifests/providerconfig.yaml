@@ -1,4 +1,4 @@
-# The platform team gives out an account: who may use it, and as whom Freehold works in it.
+# The platform team shares an account: the login that Freehold uses, and the namespaces that may use it.
 apiVersion: snowflake.freehold.dev/v1alpha1
 kind: ProviderConfig
 metadata:
@@ -12,6 +12,7 @@ spec:
   credentials:
     secretRef: {name: snowflake, key: private_key.pem}
   allowedNamespaces: [team-a, team-b]
-  # Only because this Snowflake isn't at snowflakecomputing.com, with a certificate that everybody trusts.
+  # Only for the emulator. A real account needs none of these.
   host: ${SNOWFLAKE_HOST}
+  port: ${SNOWFLAKE_PORT}
   caBundle: ${SNOWFLAKE_CA}

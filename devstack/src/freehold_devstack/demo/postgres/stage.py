@@ -3,7 +3,7 @@
 import base64
 import shutil
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -130,7 +130,10 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False) -> It
         addons.coredns()
         built = [*cnpg_images.ensure(), *images.project(REPOSITORY)]
     cluster = Cluster(name, nodes=1 + len(SERVER_NODES), detached=keep)
-    with started(screen, cluster, built, keep=keep) as folder:
+    with ExitStack() as stack:
+        with screen.step("Start Kubernetes"):
+            folder = stack.enter_context(started(cluster, keep=keep))
+            cluster.add_images(built)
         stage = PostgresStage(cluster, folder, screen)
         stage.play(_set_up)
         yield stage

@@ -23,7 +23,7 @@ from freehold.kinds.registry import KINDS
 from freehold.kinds.resources import UTILITIES
 from freehold.kube.client import Kube
 from freehold.login_policy import LoginPolicy
-from freehold.options import SNOWFLAKE, AllowedHosts
+from freehold.options import SNOWFLAKE
 
 CHANGES = 2
 """Exit code where there is something to do; 0 where there is nothing, 1 where something is refused or unknown. As
@@ -69,7 +69,12 @@ def plan(
     offline: Annotated[
         bool, typer.Option("--offline", help="Print the SQL that creates all objects, without cluster or account.")
     ] = False,
-    allowed_hosts: AllowedHosts = SNOWFLAKE,
+    allowed_hosts: Annotated[
+        str,
+        typer.Option(
+            envvar="FREEHOLD_ALLOWED_HOSTS", help="Hosts that ProviderConfigs may point to, separated by commas."
+        ),
+    ] = SNOWFLAKE,
     context: Context = None,
 ) -> None:
     """Tell what applying manifests would create, alter, reset, adopt or drop, and what is refused.

@@ -7,7 +7,6 @@ import asyncio
 import os
 import platform
 import shutil
-import sys
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -109,7 +108,9 @@ class Environment:
                 f"{elsewhere}; or run `make lock-programs` to add the packages for {current}, which are untested",
             )
         library, version = platform.libc_ver()
-        if sys.platform == "linux" and (library != "glibc" or rattler.Version(version) < rattler.Version(OLDEST_GLIBC)):
+        if current.startswith("linux") and (
+            library != "glibc" or rattler.Version(version) < rattler.Version(OLDEST_GLIBC)
+        ):
             found = f"{library} {version}".strip() or "another C library"
             raise MissingPrerequisiteError(
                 f"{self.title} needs glibc {OLDEST_GLIBC} or later, and this machine has {found}", elsewhere

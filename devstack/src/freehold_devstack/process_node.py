@@ -325,7 +325,8 @@ class ProcessNode:
 
 async def _unsupported(_request: web.Request) -> web.Response:
     message = "pods on this node are local processes: only their logs are available; `make demo-cluster` has containers"
-    return web.Response(status=HTTPStatus.BAD_REQUEST, text=message)
+    status = {"apiVersion": "v1", "kind": "Status", "status": "Failure", "code": 400, "message": message}
+    return web.json_response(status, status=HTTPStatus.BAD_REQUEST)
 
 
 def _now() -> str:

@@ -3,10 +3,15 @@
 from __future__ import annotations
 
 import socket
+import subprocess
+from pathlib import Path
 
 import pytest
 
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.controlplane import prebuilt
+from freehold_devstack.errors import StartError
+from freehold_devstack.ports import free_ports
+from freehold_devstack.supervisor import exit_error
 
 
 def test_a_port_that_was_given_out_can_be_listened_on_while_others_find_it_taken() -> None:
@@ -16,3 +21,20 @@ def test_a_port_that_was_given_out_can_be_listened_on_while_others_find_it_taken
     for _ in range(2):
         with socket.create_server(("", port)):
             pass
+
+
+def test_ports_in_use_are_skipped_and_a_full_range_names_the_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        monkeypatch.setenv("DEVSTACK_PORTS", f"{port}-{port}")
+        with pytest.raises(StartError, match=f"from {port} to {port}, .* in use\nstop the programs .* DEVSTACK_PORTS"):
+            free_ports(1)
+
+
+def test_a_component_whose_port_was_taken_meanwhile_names_it(tmp_path: Path) -> None:
+    log = tmp_path / "etcd.log"
+    with socket.create_server(("127.0.0.1", 0)) as taken, log.open("w") as output:
+        port = taken.getsockname()[1]
+        command = (prebuilt().path("etcd"), f"--listen-peer-urls=http://127.0.0.1:{port}")
+        code = subprocess.run(command, cwd=tmp_path, stderr=output, timeout=60, check=False).returncode
+    assert str(exit_error("etcd", code, log)).startswith(f"etcd cannot listen on port {port}: another program")

@@ -124,6 +124,19 @@ async def test_a_broken_watch_is_resumed_without_a_list(kube: Kube, script: Scri
     assert script.asked.count("LIST") == 1
 
 
+async def test_an_idle_watch_without_bookmarks_is_healthy(kube: Kube, script: Script) -> None:
+    async def idle(request: web.Request) -> web.StreamResponse:
+        response = await watched()(request)
+        await asyncio.sleep(int(request.query["timeoutSeconds"]))
+        return response
+
+    seen = Seen()
+    script.then(listed(version="1"), refuse(500, "InternalError"), idle)
+    async with running(kube, seen, silence=2.9):
+        await until(lambda: script.asked.count("WATCH") == 3)
+    assert seen.failures == [500, None]
+
+
 async def test_an_unknown_type_of_event_changes_nothing(kube: Kube, script: Script) -> None:
     script.then(listed(version="1"), watched(("NOVELTY", secret("x", "2")), ("ADDED", secret("a", "3")), hold=True))
     async with running(kube) as reflector:

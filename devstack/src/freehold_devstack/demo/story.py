@@ -142,7 +142,7 @@ def delete(stage: AnyStage) -> None:
     databases = stage.account.execute("ACCOUNTADMIN", "SHOW DATABASES")
     for row in databases:
         stage.screen.output(f"{row['name']}, owned by {row['owner']}: {row['comment']}")
-    stage.expect([row["name"] for row in databases] == ["LEGACY"], "the stranger's database to be there")
+    stage.expect([row["name"] for row in databases] == ["LEGACY"], "only the unmanaged database to remain")
 
 
 def uninstall(stage: AnyStage) -> None:

@@ -17,7 +17,7 @@ PAGE = 500
 """Objects of a list that are asked for at a time."""
 
 SILENCE = 90.0
-"""Seconds without a byte after which a watch counts as dead; API servers send a bookmark about every minute."""
+"""Seconds without a byte after which a watch counts as dead."""
 
 
 class Kube(Transport):

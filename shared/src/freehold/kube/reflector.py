@@ -216,12 +216,16 @@ class Reflector:
         return version
 
     async def _watch(self, version: str) -> None:
+        # An API server sends no bookmark while its cache's resourceVersion is unchanged. So that an idle watch is not
+        # taken for a dead one, the server is asked to end it first.
+        timeout, started = max(self._silence * 2 // 3, 1), time.monotonic()
         events = self._kube.watch(
             self.path,
             self._namespace,
             resource_version=version,
             label_selector=self._label_selector,
             field_selector=self._field_selector,
+            timeout=timeout,
             silence=self._silence,
         )
         async with aclosing(events):
@@ -235,6 +239,9 @@ class Reflector:
                     self._remove((event.object.namespace, event.object.name))
                 # Whatever else it is: its version is where the watch goes on.
                 self._version = event.object.resource_version or self._version
+        if time.monotonic() - started >= timeout:
+            self._progress = True
+            self._recover()
 
     def _put(self, after: Object) -> None:
         key = (after.namespace, after.name)

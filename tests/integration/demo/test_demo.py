@@ -1,0 +1,192 @@
+"""`KEEP=1 make demo`, the shell that it offers, and the quick start in that shell, run as a user would run them."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import psutil
+import pytest
+import yaml
+
+from freehold_devstack import cache, conda
+from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.demo.account import Account, ready_file
+from freehold_devstack.demo.base import REPOSITORY
+from freehold_devstack.demo.screen import Screen
+from freehold_devstack.demo.stage import Stage
+from freehold_devstack.demo.story import ENDING
+from freehold_devstack.demo.telling import NAME
+from freehold_devstack.processes import until
+from freehold_devstack.snowflake.control_client import ControlClient
+from tests.harness.pages import DOCS, fenced
+
+DEADLINE = 600
+
+HOSTILE = {"KUBECONFIG": "/absent", "HELM_KUBEAPISERVER": "https://127.0.0.1:1", "HTTPS_PROXY": "http://127.0.0.1:1"}
+"""Settings of a user who works with another cluster, behind a proxy."""
+
+
+def run(command: str, variables: Mapping[str, str], script: str = "") -> subprocess.CompletedProcess[str]:
+    """Run a command line in the repository, without the test run's own programs on PATH."""
+    environment = {"PATH": os.defpath, "HOME": os.environ.get("HOME", "/"), **HOSTILE, **variables}
+    return subprocess.run(
+        ("/bin/sh", "-c", command),
+        cwd=REPOSITORY,
+        env=environment,
+        input=script,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        timeout=DEADLINE,
+        check=False,
+    )
+
+
+def make(target: str, **variables: str) -> subprocess.CompletedProcess[str]:
+    # The virtual environment in which this test runs must not be rebuilt.
+    return run(
+        f"{shutil.which('make')} --old-file=.venv/.ready {target}", {"FREEHOLD_CACHE": str(cache.folder())} | variables
+    )
+
+
+@dataclass(frozen=True)
+class Demo:
+    """A demo that was left running, with the last line that it printed."""
+
+    stage: Stage[ControlPlane]
+    last_line: str
+
+    def attempt(self, script: str) -> subprocess.CompletedProcess[str]:
+        """Type a script into the demo's shell."""
+        return run(self.last_line, {}, f"set -e\n{script}")
+
+    def shell(self, script: str) -> str:
+        """Return the output of a script that must succeed."""
+        done = self.attempt(script)
+        assert done.returncode == 0, f"{script}\n{done.stdout}"
+        return done.stdout
+
+    def processes(self) -> list[psutil.Process]:
+        supervisor = psutil.Process(self.stage.cluster.record.supervisor.pid)
+        return [supervisor, *supervisor.children(recursive=True)]
+
+
+@pytest.fixture(scope="module")
+def own_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+    """A cache with the downloaded programs, so that a demo that the user has left running is not touched."""
+    folder = tmp_path_factory.mktemp("cache")
+    (folder / "conda").symlink_to(conda.KUBERNETES.ensure().parent)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("FREEHOLD_CACHE", str(folder))
+        yield folder
+
+
+@pytest.fixture(scope="module")
+def demo(own_cache: Path) -> Iterator[Demo]:
+    control_plane = ControlPlane(NAME)
+    try:
+        done = make("demo", KEEP="1")
+        assert done.returncode == 0, done.stdout
+        folder = own_cache / "instances" / NAME
+        key = (folder / "demo/private_key.pem").read_text()
+        account = Account(control_plane, key, ControlClient.read(ready_file(folder)))
+        yield Demo(Stage(control_plane, folder / "demo", Screen(), account), done.stdout.splitlines()[-1])
+    finally:
+        control_plane.stop()
+
+
+def test_the_quick_start_runs_exactly_as_written(demo: Demo) -> None:
+    blocks = fenced(DOCS / "quickstart.md")
+    assert {language for language, _ in blocks} == {"sh", "text"}
+    since = len(demo.stage.account.statements())
+    for (language, block), (next_language, error) in zip(blocks, [*blocks[1:], ("", "")], strict=True):
+        if next_language == "text":
+            done = demo.attempt(block)
+            assert done.returncode == 1
+            assert re.search(".*".join(map(re.escape, error.strip().split("..."))), done.stdout), done.stdout
+        elif language == "sh":
+            demo.shell(block)
+    sent = "\n".join(each.text for each in demo.stage.account.statements(since) if each.outcome == "ok")
+    assert re.search(r"ADD COLUMN.*'Changed by hand'.*'Managed by Freehold'.*DROP DATABASE", sent, re.DOTALL), sent
+    until(lambda: "DriftCorrected" in demo.shell("kubectl -n data events"), 30, "the event of the drift")
+
+
+def test_helm_and_freehold_work_in_the_shell(demo: Demo) -> None:
+    assert demo.shell("helm list --all-namespaces --short") == "freehold\n"
+    assert "the webhook answered a dry run" in demo.shell("COLUMNS=200 freehold doctor")
+    assert "nothing to do" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
+
+
+def test_logs_are_served_and_exec_names_the_demo_that_has_it(demo: Demo) -> None:
+    account = "--namespace freehold-system deployment/freehold-account"
+    assert "holds 64 of 64 partitions" in demo.shell(f"kubectl logs {account}")
+    assert len(demo.shell(f"kubectl logs {account} --tail=1").splitlines()) == 1
+    assert "make demo-cluster" in demo.attempt(f"kubectl exec {account} -- true").stdout
+
+
+def test_every_kubeconfig_and_every_listening_port_is_on_loopback(demo: Demo) -> None:
+    kubeconfigs = [yaml.safe_load(each.read_text()) for each in demo.stage.folder.parent.rglob("*.kubeconfig")]
+    assert {urlsplit(each["clusters"][0]["cluster"]["server"]).hostname for each in kubeconfigs} == {"127.0.0.1"}
+    sockets = [each for process in demo.processes() for each in process.net_connections("tcp")]
+    assert {each.laddr[0] for each in sockets if each.status == psutil.CONN_LISTEN} == {"127.0.0.1"}
+
+
+def test_each_process_runs_under_its_own_service_account(demo: Demo) -> None:
+    programs = {Path(each.cmdline()[1]).name: each for each in demo.processes()}
+    for name in ("freehold-webhook", "freehold-account", "freehold-schema"):
+        kubeconfig = programs[name].environ()["KUBECONFIG"]
+        user = demo.shell(f"kubectl --kubeconfig={kubeconfig} auth whoami -o jsonpath={{.status.userInfo.username}}")
+        assert user == f"system:serviceaccount:freehold-system:{name}"
+
+
+def test_a_process_that_dies_is_restarted(demo: Demo) -> None:
+    next(each for each in demo.processes() if each.cmdline()[1].endswith("freehold-webhook")).kill()
+
+    def restarted() -> bool:
+        pods = demo.stage.cluster.api.items("/api/v1/pods")
+        return any(
+            each["restartCount"] and each["ready"] for pod in pods for each in pod["status"]["containerStatuses"]
+        )
+
+    until(restarted, 120, "the webhook to be restarted and ready")
+
+
+def test_a_second_kept_demo_is_refused_and_leaves_the_first_running(demo: Demo) -> None:
+    done = make("demo", KEEP="1")
+    assert done.returncode != 0
+    assert "is running already\nstop it with" in done.stdout
+    assert demo.stage.cluster.ready
+
+
+def test_the_remaining_steps_succeed_and_demo_down_leaves_nothing(demo: Demo, own_cache: Path) -> None:
+    for step in ENDING:
+        demo.stage.play(step)
+    processes = demo.processes()
+    assert make("demo-down").returncode == 0
+    assert not psutil.wait_procs(processes, timeout=30)[1]
+    assert list((own_cache / "instances").iterdir()) == []
+
+
+@pytest.mark.parametrize(
+    ("variables", "message"),
+    [
+        ({"DEVSTACK_PORTS": "many"}, "DEVSTACK_PORTS=many is not a range of ports\nwrite it as in"),
+        ({"DEVSTACK_PORTS": "20000-20001"}, "5 free ports are needed from 20000 to 20001"),
+    ],
+)
+def test_a_failed_start_prints_one_message_and_leaves_nothing(
+    own_cache: Path, variables: dict[str, str], message: str
+) -> None:
+    before = set(own_cache.glob("instances/*"))
+    done = make("demo", **variables)
+    assert done.returncode != 0
+    assert done.stdout.count(message) == 1
+    assert "Traceback" not in done.stdout
+    assert set(own_cache.glob("instances/*")) == before

@@ -1,0 +1,107 @@
+"""Programs are installed exactly as the lock file pins them, or not at all."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import json
+import platform
+import tarfile
+import threading
+from collections.abc import Iterator
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+import pytest
+import rattler
+import yaml
+
+from freehold_devstack import conda
+from freehold_devstack.errors import DownloadError, MissingPrerequisiteError
+
+TOOL = conda.Environment("tool", "the tool", ("tool",))
+PACKAGE = "noarch/tool-1.0-0.tar.bz2"
+
+
+def package(program: str) -> bytes:
+    """Return a conda package with the file bin/tool."""
+    files = {
+        "info/index.json": json.dumps({"name": "tool", "version": "1.0", "build": "0", "build_number": 0}),
+        "info/paths.json": json.dumps({"paths_version": 1, "paths": [{"_path": "bin/tool", "path_type": "hardlink"}]}),
+        "bin/tool": program,
+    }
+    archive = io.BytesIO()
+    with tarfile.open(fileobj=archive, mode="w:bz2") as tar:
+        for name, text in files.items():
+            entry = tarfile.TarInfo(name)
+            entry.size = len(text)
+            tar.addfile(entry, io.BytesIO(text.encode()))
+    return archive.getvalue()
+
+
+@pytest.fixture
+def served(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Path]:
+    """The file of a package that a mirror serves and the lock file pins."""
+    file = tmp_path / "mirror" / PACKAGE
+    file.parent.mkdir(parents=True)
+    file.write_bytes(package("genuine"))
+    pins = {PACKAGE: hashlib.sha256(file.read_bytes()).hexdigest()}
+    (tmp_path / "conda.lock").write_text(yaml.safe_dump({"tool": {str(rattler.Subdir.current()): pins}}))
+    monkeypatch.setattr(conda, "LOCK_FILE", tmp_path / "conda.lock")
+    monkeypatch.setenv("FREEHOLD_CACHE", str(tmp_path / "cache"))
+    monkeypatch.setenv("NO_PROXY", "127.0.0.1")
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as server:
+        monkeypatch.setenv(conda.CHANNEL_VARIABLE, f"http://127.0.0.1:{server.server_port}/mirror")
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        yield file
+        server.shutdown()
+
+
+def test_a_package_is_downloaded_once(served: Path, tmp_path: Path) -> None:
+    assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
+    served.unlink()
+    assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
+    TOOL.install(tmp_path / "copy")
+    assert (tmp_path / "copy/bin/tool").read_text() == "genuine"
+
+
+def test_a_package_with_another_checksum_is_refused_and_not_kept(served: Path, tmp_path: Path) -> None:
+    genuine = served.read_bytes()
+    served.write_bytes(package("forged"))
+    with pytest.raises(DownloadError, match=r"(?i)the tool could not be installed: .*tool-1\.0-0.*(hash|sha256)"):
+        TOOL.ensure()
+    assert not list(tmp_path.glob("cache/conda/tool-*"))
+    served.write_bytes(genuine)
+    assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
+
+
+def test_a_failed_download_names_the_package_and_the_remedy(served: Path, tmp_path: Path) -> None:
+    served.unlink()
+    with pytest.raises(DownloadError, match=r"tool-1\.0-0.*404.*\ncheck the connection .* FREEHOLD_CONDA_CHANNEL"):
+        TOOL.ensure()
+    assert not list(tmp_path.glob("cache/conda/tool-*"))
+
+
+def test_an_unsupported_platform_is_named_with_the_supported_ones(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(conda, "_platform", lambda: "linux-s390x")
+    with pytest.raises(MissingPrerequisiteError, match=r"platform linux-s390x\nrun this on .*linux-64.*lock-programs"):
+        conda.KUBERNETES.ensure()
+
+
+@pytest.mark.parametrize(("library", "found"), [(("glibc", "2.17"), "glibc 2.17"), (("", ""), "another C library")])
+def test_an_old_or_other_c_library_is_refused(
+    monkeypatch: pytest.MonkeyPatch, library: tuple[str, str], found: str
+) -> None:
+    monkeypatch.setattr(conda, "_platform", lambda: "linux-64")
+    monkeypatch.setattr(platform, "libc_ver", lambda: library)
+    with pytest.raises(MissingPrerequisiteError, match=f"needs glibc 2.28 or later, and this machine has {found}\n"):
+        conda.KUBERNETES.ensure()
+
+
+@pytest.mark.parametrize("environment", conda.ENVIRONMENTS, ids=lambda each: each.name)
+def test_the_lock_file_pins_every_specification_and_names_no_host(environment: conda.Environment) -> None:
+    assert "://" not in conda.LOCK_FILE.read_text()
+    for spec in environment.specs:
+        name, version = spec.removesuffix(".*").split()
+        assert any(f"/{name}-{version}" in path for path in environment.pins()), spec

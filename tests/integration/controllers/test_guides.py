@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -41,7 +42,11 @@ def test_install_and_quick_start_work_from_the_key_pair_on(newcomer: Tenant, nam
     _images, _chart, *steps = fenced(DOCS / "install.md")
     for language, block in (*steps, *fenced(DOCS / "quickstart.md")):
         text = re.sub("|".join(here), lambda found: here[found[0]], block)
-        if language == "sh":
+        if text.startswith("devstack sql"):  # in a real account, the reader runs the statement in a worksheet
+            endpoint.sql(shlex.split(text)[-1])
+        elif "name: second" in text:  # no webhook runs here; the test of the demo covers the denial
+            continue
+        elif language == "sh":
             printed = shell(newcomer, tmp_path, text)
         elif language == "sql":
             for statement in text.replace("YOUR_KEY", printed).splitlines():

@@ -86,3 +86,14 @@ def test_its_bill_of_materials_lists_what_is_in_it(built: Built) -> None:
         f"pkg:pypi/{canonicalize_name(name)}@{number}" for name, number in installed
     }
     assert any(each.startswith("pkg:deb/debian/libc6@") for each in listed)
+
+
+def test_another_tag_gives_another_image() -> None:
+    """The upgrade test depends on this. The tag is the one that it builds anyway."""
+    configurations = set()
+    for tag in None, "0.0.1":
+        (image,) = images.project(REPOSITORY, ["webhook"], tag=tag)
+        with tarfile.open(image.archive) as archive:
+            (manifest,) = json.load(opened(archive, "manifest.json"))
+        configurations.add(manifest["Config"])
+    assert len(configurations) == 2

@@ -92,7 +92,7 @@ def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | No
     Args:
         repository: the checkout.
         targets: stages of the Dockerfile.
-        tag: in place of the version. Each tag gives another image, with the same layers.
+        tag: in place of the version. It also becomes a label, so each tag gives another image from the same layers.
 
     Raises:
         MissingPrerequisiteError: not root, or the machine lacks something.
@@ -100,11 +100,14 @@ def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | No
     """
     prerequisites.ensure(Tier.CLUSTER)
     version = tomllib.loads((repository / "shared/pyproject.toml").read_text())["project"]["version"]
-    return [_cached(repository, target, f"freehold/{target}:{tag or version}") for target in targets]
+    label = f"org.opencontainers.image.version={tag}" if tag else ""
+    return [_cached(repository, target, f"freehold/{target}:{tag or version}", label) for target in targets]
 
 
-def build(repository: Path, target: str, image: Image, *options: str) -> None:
+def build(repository: Path, target: str, image: Image, *options: str, label: str = "") -> None:
     """Build a stage of the repository's Dockerfile into the image's archive, with further options of buildah.
+
+    A label (`KEY=VALUE`) is added after the build: buildah 1.28 ignores `--label` when the last step is cached.
 
     Raises:
         BuildError: the build failed.
@@ -119,9 +122,12 @@ def build(repository: Path, target: str, image: Image, *options: str) -> None:
             *("bud", "--layers", "--pull-never", "--network", "host", "--timestamp", "0", *options),
             *("--volume", f"{CERTIFICATES}:{CERTIFICATES}:ro"),
             *(part for setting in (f"BASE={base}", *settings) for part in ("--build-arg", setting)),
-            *("--label", f"org.opencontainers.image.version={image.reference.rpartition(':')[2]}"),
             *("--target", target, "--tag", image.reference, "--file", str(file), str(repository)),
         )
+        if label:
+            container = _buildah("from", "--pull-never", image.reference)
+            _buildah("config", "--label", label, container)
+            _buildah("commit", "--rm", "--timestamp", "0", container, image.reference)
         show("writing the archive")
         _export(image)
 
@@ -188,13 +194,13 @@ def _once(reference: str, inputs: Sequence[str | Path], make: Callable[[], None]
     return image
 
 
-def _cached(repository: Path, target: str, reference: str) -> Image:
+def _cached(repository: Path, target: str, reference: str, label: str) -> Image:
     dockerfile = (repository / "Dockerfile").read_text()
     inputs = [path for name in (*INPUTS, *SOURCES[target]) if (path := repository / name).exists()]
-    key = cache.key(reference, _base(dockerfile), *_settings(dockerfile), *inputs)
+    key = cache.key(reference + label, _base(dockerfile), *_settings(dockerfile), *inputs)
     image = Image(reference, _folder() / f"{target}-{key}.tar")
     if not image.archive.exists():
-        build(repository, target, image)
+        build(repository, target, image, label=label)
     image.archive.touch()
     _forget_older(target)
     return image

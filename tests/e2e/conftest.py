@@ -1,8 +1,7 @@
-"""The cluster tier, for root alone: skipped loudly without, failed where that must not happen (CI)."""
+"""Fixtures of the cluster tier. Every test in this folder needs root and Go."""
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator
 
 import pytest
@@ -14,19 +13,20 @@ from freehold_devstack.demo.stage import Stage, opened
 from freehold_devstack.errors import MissingPrerequisiteError
 from freehold_devstack.prerequisites import Tier
 
-MISSING = pytest.StashKey[str]()
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Mark every test of this folder."""
+    item.add_marker(pytest.mark.root)
+    item.add_marker(pytest.mark.go)
 
 
 @pytest.fixture(scope="session", autouse=True)
-def cluster_tier(pytestconfig: pytest.Config) -> None:
-    """The rights and programs that every test here needs."""
+def cluster_tier() -> None:
+    """End the run with one message if the machine lacks a right or a program."""
     try:
         prerequisites.ensure(Tier.CLUSTER)
     except MissingPrerequisiteError as error:
-        if os.environ.get("CI", "false") not in ("", "0", "false"):
-            raise
-        pytestconfig.stash[MISSING] = str(error)
-        pytest.skip(str(error))
+        pytest.exit(str(error))
 
 
 @pytest.fixture(scope="session")
@@ -45,10 +45,3 @@ def stage() -> Iterator[Stage]:
     with opened(Screen(), nodes=2) as stage:
         stage.run("kubectl cordon node2")
         yield stage
-
-
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    """Say in red what was not tested."""
-    if reason := config.stash.get(MISSING, ""):
-        terminalreporter.section("END-TO-END TESTS WERE SKIPPED", red=True, bold=True)
-        terminalreporter.write_line(reason, red=True)

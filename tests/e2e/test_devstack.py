@@ -11,8 +11,10 @@ import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
+import yaml
 
 from freehold_devstack import cgroups, images
 from freehold_devstack.cluster import Cluster
@@ -40,10 +42,8 @@ def run_pod(cluster: Cluster, name: str, image: str) -> None:
 
 
 def await_service_account(cluster: Cluster) -> None:
-    def exists() -> bool:
-        return cluster.kubectl("get", "serviceaccount", "default", check=False).returncode == 0
-
-    until(exists, 20, "the default service account to be made")
+    path = cluster.api.path("v1", "ServiceAccount", name="default")
+    until(lambda: cluster.api.get(path) is not None, 60, "the default service account to be made")
 
 
 class Traces:
@@ -151,6 +151,19 @@ def test_the_caller_reaches_the_clusters_network_only_while_joined(cluster: Clus
             with pytest.raises(ConnectionRefusedError):
                 socket.create_connection(("127.0.0.1", own))
         socket.create_connection(("127.0.0.1", own)).close()
+
+
+@pytest.mark.parametrize("user", ["admin", "system:serviceaccount:default:default"])
+def test_a_kubeconfig_points_at_loopback_and_works_outside_the_clusters_network(cluster: Cluster, user: str) -> None:
+    await_service_account(cluster)
+    kubeconfig = cluster.kubeconfig if user == "admin" else cluster.kubeconfig_for("default", "default")
+    (entry,) = yaml.safe_load(kubeconfig.read_text())["clusters"]
+    assert urlsplit(entry["cluster"]["server"]).hostname == "127.0.0.1"
+    assert not Path("/proc/thread-self/ns/net").samefile(f"/proc/{cluster.record.supervisor.pid}/ns/net")
+    command = (cluster.binaries.path("kubectl"), "auth", "whoami", "--output=jsonpath={.status.userInfo.username}")
+    environment = cluster.environment | {"KUBECONFIG": str(kubeconfig)}
+    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    assert result.stdout == user, result.stderr
 
 
 def test_a_node_dies_by_a_power_cut_and_comes_back_and_nothing_is_left_of_the_cluster() -> None:

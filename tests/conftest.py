@@ -1,10 +1,16 @@
-"""What all tests have in common."""
+"""Settings and checks that apply to all tests."""
 
 from __future__ import annotations
 
 import gc
+from collections.abc import Generator
+from pathlib import Path
+from typing import NoReturn
 
 import hypothesis
+import pytest
+
+from freehold_devstack.gomodule import GoModule
 
 # The machines that run the tests are shared: how long an example takes tells of their other users.
 hypothesis.settings.register_profile("freehold", deadline=None)
@@ -17,3 +23,23 @@ gc.set_threshold(50_000)
 def pytest_collection_finish() -> None:
     """Exclude the imported modules and the collected tests from garbage collection."""
     gc.freeze()
+
+
+WITH_GO = tuple(Path(__file__).with_name(name) for name in ("e2e", "chaos", "chaos_postgres"))
+"""Folders that `make test` does not run. Their tests may use Go without the marker."""
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
+    """Fail a test without the marker `go` if it or one of its fixtures needs Go, even where the build is cached."""
+
+    def refuse(module: GoModule) -> NoReturn:
+        pytest.fail(
+            f"{item.nodeid} needs Go for {module.title}, but `make test` must pass without Go: "
+            "use the prebuilt programs, or add @pytest.mark.go"
+        )
+
+    with pytest.MonkeyPatch.context() as patch:
+        if not item.get_closest_marker("go") and not any(map(item.path.is_relative_to, WITH_GO)):
+            patch.setattr(GoModule, "_go", property(refuse))
+        return (yield)

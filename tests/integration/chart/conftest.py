@@ -7,15 +7,40 @@ from collections.abc import Iterator
 import pytest
 
 from freehold_devstack.controlplane import ControlPlane
-from tests.integration.chart.release import Release
+from tests.harness.chart import NAMESPACE
+from tests.integration.chart.release import COMPANY, WITH_CRDS, WITHOUT_CRDS, Release
+
+PROVIDED = (
+    *("certificates.mode=provided", "certificates.secretName=freehold-webhook"),
+    f"certificates.caBundle={COMPANY.pair.certificate.decode()}",
+)
+
+
+def install(control_plane: ControlPlane, *values: str) -> Release:
+    """Install the chart with its CRDs in a namespace that takes only restricted pods. Upgrades leave the CRDs out."""
+    metadata = {"name": NAMESPACE, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}
+    control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
+    installed = Release(control_plane, values=(WITHOUT_CRDS, *values))
+    installed.install(WITH_CRDS)
+    control_plane.await_definitions()
+    return installed
 
 
 @pytest.fixture(scope="package")
 def release() -> Iterator[Release]:
-    """The chart with its default values, in a namespace that takes only restricted pods."""
+    """The chart with its default values, but with provided certificates in place of cert-manager's."""
     with ControlPlane() as control_plane:
-        installed = Release(control_plane)
-        installed.kubectl("create", "namespace", installed.namespace)
-        installed.kubectl("label", "namespace", installed.namespace, "pod-security.kubernetes.io/enforce=restricted")
-        installed.install()
+        installed = install(control_plane, *PROVIDED)
+        for service in "webhook", "metrics":
+            pair = COMPANY.issue(service, names=[f"freehold-{service}.{NAMESPACE}.svc"])
+            files = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": COMPANY.pair.certificate}
+            texts = {name: content.decode() for name, content in files.items()}
+            installed.create("v1", "Secret", f"freehold-{service}", NAMESPACE, stringData=texts)
         yield installed
+
+
+@pytest.fixture(scope="package")
+def default_release() -> Iterator[Release]:
+    """The chart with its default values, on the newest Kubernetes with cert-manager. Its tests need the marker `go`."""
+    with ControlPlane(from_source=True) as control_plane:
+        yield install(control_plane)

@@ -14,7 +14,10 @@ from typing import Any
 
 import yaml
 
+from freehold_devstack.api import Api, ApiError
 from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.pki import Authority
+from freehold_devstack.processes import until
 from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY
 
@@ -22,6 +25,14 @@ ROOT = Path(__file__).parents[3]
 COMPONENTS = ("webhook", "account", "schema", "postgres")
 READY_SECONDS = 30.0
 GROUPS = ("freehold.dev", "snowflake.freehold.dev", "postgres.freehold.dev")
+CLAIMS = "/apis/freehold.dev/v1alpha1/claims"
+RBAC = "rbac.authorization.k8s.io"
+
+WITH_CRDS, WITHOUT_CRDS = "crds.enabled=true", "crds.enabled=false"
+"""The CRDs take most of the time of a rendering or an upgrade. An upgrade without them keeps those that exist."""
+
+COMPANY = Authority()
+"""The authority of certificates that the user provides, or that cert-manager issues with the user's Issuer."""
 
 
 @dataclass(frozen=True)
@@ -32,17 +43,20 @@ class Release:
         control_plane: where it is.
         name: its name.
         namespace: its namespace.
+        values: of every installation (`key=value`), unless `install` overrides them.
     """
 
     control_plane: ControlPlane
     name: str = "freehold"
     namespace: str = NAMESPACE
+    values: tuple[str, ...] = ()
 
     def install(self, *values: str) -> None:
         """Install it, or upgrade it to other values (`key=value`)."""
         self.control_plane.helm(
             *("upgrade", "--install", self.name, str(CHART), "--namespace", self.namespace, "--create-namespace"),
-            *_set(values),
+            # Helm would parse an OpenAPI document for every object. `dry_run` has the API server check the fields.
+            *("--disable-openapi-validation", "--history-max=2", *_set((*self.values, *values))),
         )
 
     def uninstall(self) -> None:
@@ -58,8 +72,38 @@ class Release:
         )
 
     def manifests(self, *values: str, files: Sequence[str] = ()) -> list[dict[str, Any]]:
-        """Every rendered manifest."""
-        return [each for each in yaml.load_all(self.render(*values, files=files).stdout, yaml.CSafeLoader) if each]
+        """Return the rendered manifests, without the CRDs unless `values` has `WITH_CRDS`."""
+        return parsed(self.render(WITHOUT_CRDS, *values, files=files).stdout)
+
+    def api(self, user: str | None = None) -> Api:
+        """Return a client that acts as a user, or as the administrator."""
+        return self.control_plane.api if user is None else self.control_plane.api.impersonating(user)
+
+    def create(self, api_version: str, kind: str, name: str, namespace: str = "", **fields: object) -> None:
+        """Create an object as the administrator."""
+        metadata = {"name": name} | ({"namespace": namespace} if namespace else {})
+        self.api().create({"apiVersion": api_version, "kind": kind, "metadata": metadata, **fields})
+
+    def bind(self, name: str, role: str, user: str, namespace: str = "") -> None:
+        """Bind a ClusterRole to a user, in a namespace or cluster-wide, and wait until the authorizer knows it."""
+        self.create(
+            *(f"{RBAC}/v1", "RoleBinding" if namespace else "ClusterRoleBinding", name, namespace),
+            roleRef={"apiGroup": RBAC, "kind": "ClusterRole", "name": role},
+            subjects=[{"kind": "User", "name": user}],
+        )
+
+        def known() -> bool:
+            rules = self.api().request("GET", f"/apis/{RBAC}/v1/clusterroles/{role}").json()["rules"]
+            granted = self.rules(user, namespace or "default")
+            return all(rule in granted for rule in rules if "resources" in rule)
+
+        until(known, READY_SECONDS, f"the binding {name} to take effect")
+
+    def rules(self, user: str, namespace: str) -> list[dict[str, Any]]:
+        """Return the RBAC rules on resources that apply to a user in a namespace, the cluster-wide ones included."""
+        review = {"spec": {"namespace": namespace}}
+        answer = self.api(user).request("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", review)
+        return list(answer.json()["status"]["resourceRules"])
 
     def kubectl(
         self, *arguments: str, user: str | None = None, manifest: object = None, check: bool = True
@@ -93,6 +137,25 @@ def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
             yield from dropped(one, other, f"{path}[{index}]")
     elif stored not in (sent, str(sent)):  # a quantity such as `cpu: 1` is stored as a string
         yield path
+
+
+def parsed(text: str) -> list[dict[str, Any]]:
+    """Return the manifests in a YAML stream."""
+    return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]
+
+
+def built_in(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the manifests that need neither cert-manager nor the Prometheus operator."""
+    return [each for each in manifests if not each["apiVersion"].startswith(("cert-manager.", "monitoring.coreos."))]
+
+
+def refusal(request: Callable[[], object]) -> str:
+    """Send a request, and return the API server's reason for refusing it; empty if it was accepted."""
+    try:
+        request()
+    except ApiError as error:
+        return error.message
+    return ""
 
 
 def service_account(component: str) -> str:

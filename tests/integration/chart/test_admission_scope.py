@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import base64
-import subprocess
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
+from freehold_devstack.api import Manifest
 from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import READY_SECONDS, Release, service_account, webhook_process
+from tests.integration.chart.release import READY_SECONDS, Release, refusal, service_account, webhook_process
 
-DATABASE = ("database", "scope", "--namespace", "default")
+DATABASE = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/databases/scope"
 COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"
 GOING = "going"
-REFUSED_AFTER_SECONDS = 15.0
 
 
 def database(name: str, namespace: str = "default") -> dict[str, object]:
@@ -32,37 +30,37 @@ def database(name: str, namespace: str = "default") -> dict[str, object]:
 @pytest.fixture(scope="module")
 def strict(release: Release) -> Iterator[Release]:
     """The release with a database, then with strict admission; no pod of the webhook can run here."""
-    release.kubectl("create", "-f", "-", manifest=database("scope"))
-    release.kubectl("create", "namespace", GOING)
-    release.kubectl("create", "-f", "-", manifest=database("scope", GOING))
+    release.api().create(database("scope"))
+    release.create("v1", "Namespace", GOING)
+    release.api().create(database("scope", GOING))
     release.install("strictAdmission=true")
-    deadline = time.monotonic() + REFUSED_AFTER_SECONDS
-    while not asked(create(release)):
-        assert time.monotonic() < deadline, "the API server never asked the webhook"
+    until(lambda: asked(create(release)), READY_SECONDS, "the API server to call the webhook")
     yield release
     release.install("strictAdmission=false")
-    release.kubectl("delete", *DATABASE, "--ignore-not-found")
+    until(lambda: not asked(create(release)), READY_SECONDS, "the API server to do without the webhook")
+    if release.api().get(DATABASE):
+        release.api().delete(DATABASE)
 
 
-def create(release: Release, namespace: str = "default") -> subprocess.CompletedProcess[str]:
-    return release.kubectl("create", "--dry-run=server", "-f", "-", manifest=database("other", namespace), check=False)
+def create(release: Release, namespace: str = "default") -> str:
+    return refusal(lambda: release.api().create(database("other", namespace), dryRun="All"))
 
 
-def patch(release: Release, change: str, *more: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
-    return release.kubectl("patch", *DATABASE, "--type=merge", "--patch", change, *more, user=user, check=False)
+def patch(release: Release, change: Manifest, path: str = DATABASE, user: str | None = None, **query: str) -> str:
+    return refusal(lambda: release.api(user).patch(path, change, **query))
 
 
-def asked(result: subprocess.CompletedProcess[str]) -> bool:
+def asked(refused: str) -> bool:
     """Whether the webhook would have been asked: nobody answers there."""
-    if result.returncode == 0:
+    if not refused:
         return False
-    assert 'failed calling webhook "admission.freehold.dev"' in result.stderr
+    assert 'failed calling webhook "admission.freehold.dev"' in refused
     return True
 
 
-SPEC = '{"spec": {"comment": "changed"}}'
-LABEL = '{"metadata": {"labels": {"team": "a"}}}'
-STATUS = '{"status": {"observedGeneration": 1}}'
+SPEC = {"spec": {"comment": "changed"}}
+LABEL = {"metadata": {"labels": {"team": "a"}}}
+STATUS = {"status": {"observedGeneration": 1}}
 
 
 def test_it_is_asked_about_new_resources(strict: Release) -> None:
@@ -70,7 +68,7 @@ def test_it_is_asked_about_new_resources(strict: Release) -> None:
 
 
 def test_it_is_asked_about_a_changed_spec(strict: Release) -> None:
-    assert asked(patch(strict, SPEC, "--dry-run=server"))
+    assert asked(patch(strict, SPEC, dryRun="All"))
 
 
 def test_it_is_not_asked_about_labels(strict: Release) -> None:
@@ -78,19 +76,19 @@ def test_it_is_not_asked_about_labels(strict: Release) -> None:
 
 
 def test_it_is_not_asked_about_status(strict: Release) -> None:
-    assert not asked(patch(strict, STATUS, "--subresource=status"))
+    assert not asked(patch(strict, STATUS, f"{DATABASE}/status"))
 
 
 @pytest.mark.parametrize("user", [service_account("account"), COLLECTOR])
 def test_it_is_not_asked_about_what_controllers_do(strict: Release, user: str) -> None:
-    assert not asked(patch(strict, SPEC, "--dry-run=server", user=user))
+    assert not asked(patch(strict, SPEC, dryRun="All", user=user))
 
 
 def test_a_resource_goes_without_it(strict: Release) -> None:
-    assert not asked(patch(strict, '{"metadata": {"finalizers": ["freehold.dev/claim"]}}'))
-    strict.kubectl("delete", *DATABASE, "--wait=false")
-    assert not asked(patch(strict, '{"metadata": {"finalizers": null}}'))
-    strict.kubectl("wait", "--for=delete", *DATABASE, "--timeout=30s")
+    assert not asked(patch(strict, {"metadata": {"finalizers": ["freehold.dev/claim"]}}))
+    strict.api().delete(DATABASE)
+    assert not asked(patch(strict, {"metadata": {"finalizers": None}}))
+    until(lambda: strict.api().get(DATABASE) is None, READY_SECONDS, "the Database to be gone")
 
 
 @pytest.mark.parametrize("namespace", [NAMESPACE, "kube-system"])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
@@ -15,22 +16,23 @@ from cryptography.x509.verification import PolicyBuilder, Store
 from freehold_devstack.pki import Authority
 from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import READY_SECONDS, Release, service_account, webhook_process
+from tests.integration.chart.release import READY_SECONDS, WITHOUT_CRDS, Release, service_account, webhook_process
 
 AUTHORITY = "freehold-webhook-authority"
+SELF_MANAGED = "certificates.mode=selfManaged"
 
 
 @pytest.fixture(scope="module")
-def issued(release: Release) -> Release:
-    """The release once the webhook's certificate is there."""
-    release.kubectl(
+def issued(default_release: Release) -> Release:
+    """The release once cert-manager has issued the webhook's certificate."""
+    default_release.kubectl(
         *("wait", "--namespace", NAMESPACE, "--for=condition=Ready", "certificate/freehold-webhook", "--timeout=60s")
     )
-    return release
+    return default_release
 
 
 def secret(release: Release, name: str) -> dict[str, bytes]:
-    data = release.get("secret", name, "--namespace", NAMESPACE)["data"]
+    data = release.api().request("GET", f"/api/v1/namespaces/{NAMESPACE}/secrets/{name}").json()["data"]
     return {key: base64.b64decode(value) for key, value in data.items()}
 
 
@@ -40,6 +42,7 @@ def bundle(release: Release) -> bytes:
     return base64.b64decode(webhook["clientConfig"]["caBundle"])
 
 
+@pytest.mark.go
 def test_the_root_verifies_what_the_webhook_serves(issued: Release) -> None:
     root = x509.load_pem_x509_certificate(secret(issued, "freehold-root")["tls.crt"])
     leaf = x509.load_pem_x509_certificate(secret(issued, "freehold-webhook")["tls.crt"])
@@ -47,6 +50,7 @@ def test_the_root_verifies_what_the_webhook_serves(issued: Release) -> None:
     assert verifier.verify(leaf, []) == [leaf, root]
 
 
+@pytest.mark.go
 def test_both_are_p256_and_last_ten_years_and_ninety_days(issued: Release) -> None:
     for name, lifetime in (("freehold-root", timedelta(hours=87_600)), ("freehold-webhook", timedelta(hours=2_160))):
         certificate = x509.load_pem_x509_certificate(secret(issued, name)["tls.crt"])
@@ -56,20 +60,31 @@ def test_both_are_p256_and_last_ten_years_and_ninety_days(issued: Release) -> No
         assert certificate.not_valid_after_utc - certificate.not_valid_before_utc == lifetime
 
 
+@pytest.mark.go
 def test_the_api_server_is_told_to_trust_the_root(issued: Release) -> None:
     injected = "--for=jsonpath={.webhooks[0].clientConfig.caBundle}"
     issued.kubectl("wait", "validatingwebhookconfiguration/freehold", injected, "--timeout=60s")
     assert secret(issued, "freehold-root")["tls.crt"].strip() in bundle(issued)
 
 
-@pytest.fixture
-def self_managed(release: Release, tmp_path: Path) -> Iterator[Release]:
+@pytest.mark.go
+def test_an_upgrade_to_self_managed_certificates_removes_those_of_cert_manager(issued: Release) -> None:
+    issued.install(SELF_MANAGED)
+    try:
+        assert not issued.get("certificates", "--namespace", NAMESPACE)["items"]
+    finally:
+        issued.install()
+
+
+@pytest.fixture(scope="module")
+def self_managed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Release]:
     """The release without cert-manager, and a webhook that has become ready with a certificate of its own."""
-    release.install("certificates.mode=selfManaged")
+    changed = replace(release, values=(WITHOUT_CRDS, SELF_MANAGED))
+    changed.install()
     secret_of_ours = f"--self-managed-secret={NAMESPACE}/{AUTHORITY}"
-    with webhook_process(release, tmp_path, secret_of_ours) as ready:
+    with webhook_process(release, tmp_path_factory.mktemp("webhook"), secret_of_ours) as ready:
         until(ready, READY_SECONDS, "the webhook to be ready")
-        yield release
+        yield changed
     release.install()
 
 
@@ -79,12 +94,11 @@ def test_without_cert_manager_the_webhook_makes_what_the_api_server_trusts(self_
     verifier = PolicyBuilder().store(Store([root])).build_server_verifier(x509.DNSName("freehold-webhook.freehold.svc"))
     assert verifier.verify(leaf, []) == [leaf, root]
     assert bundle(self_managed) == data["ca.crt"]
-    assert not self_managed.get("certificates", "--namespace", NAMESPACE)["items"]
 
 
 def test_an_upgrade_keeps_what_the_webhook_has_made(self_managed: Release) -> None:
     before = secret(self_managed, AUTHORITY), bundle(self_managed)
-    self_managed.install("certificates.mode=selfManaged", "logLevel=debug")
+    self_managed.install("logLevel=debug")
     assert (secret(self_managed, AUTHORITY), bundle(self_managed)) == before
 
 
@@ -94,12 +108,15 @@ def test_a_webhook_that_manages_certificates_writes_its_own_secret_and_configura
     user = service_account("webhook")
 
     def may(verb: str, what: str) -> bool:
-        query = ("auth", "can-i", verb, what, "--namespace", NAMESPACE)
-        return self_managed.kubectl(*query, user=user, check=False).stdout.strip() == "yes"
+        resource, _, name = what.partition("/")
+        scope = {"namespace": NAMESPACE} if resource == "secrets" else {"group": "admissionregistration.k8s.io"}
+        review = {"spec": {"resourceAttributes": {"verb": verb, "resource": resource, "name": name, **scope}}}
+        path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
+        return bool(self_managed.api(user).request("POST", path, review).json()["status"]["allowed"])
 
-    ours, configuration = f"secret/{AUTHORITY}", "validatingwebhookconfiguration/freehold"
+    ours, configuration = f"secrets/{AUTHORITY}", "validatingwebhookconfigurations/freehold"
     assert all(may(verb, what) for verb in ("get", "update") for what in (ours, configuration))
-    others = ("secret/other", "validatingwebhookconfiguration/other")
+    others = ("secrets/other", "validatingwebhookconfigurations/other")
     assert not any(may(verb, what) for verb in ("get", "update") for what in others)
     everywhere = ("list", "watch", "create", "patch", "delete")
     assert not any(may(verb, what) for verb in everywhere for what in (ours, configuration, "secrets"))

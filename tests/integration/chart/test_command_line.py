@@ -15,7 +15,7 @@ import pytest
 
 from freehold.claims import Account, ClaimedIdentity, Holder
 from freehold.identity import Identity, Name
-from tests.integration.chart.release import Release, service_account
+from tests.integration.chart.release import CLAIMS, RBAC, Release, service_account
 
 TEAM = "command-line"
 IDENTITY = Identity("R.L", "DATABASE", Name(("SALES",)))
@@ -53,18 +53,18 @@ class Person:
 
 def person(release: Release, name: str) -> Person:
     """Somebody with a service account, who may read claims, and edit in the team's namespace."""
-    release.kubectl("create", "serviceaccount", name, f"--namespace={TEAM}")
-    account = f"--serviceaccount={TEAM}:{name}"
-    release.kubectl("create", "clusterrolebinding", name, "--clusterrole=freehold-claims-view", account)
-    release.kubectl("create", "rolebinding", name, "--clusterrole=edit", account, f"--namespace={TEAM}")
+    release.create("v1", "ServiceAccount", name, TEAM)
+    account = f"system:serviceaccount:{TEAM}:{name}"
+    release.bind(name, "freehold-claims-view", account)
+    release.bind(name, "edit", account, TEAM)
     return Person(release.control_plane.kubeconfig_for(TEAM, name))
 
 
 @pytest.fixture(scope="module")
 def reader(release: Release) -> Iterator[Person]:
-    release.kubectl("create", "namespace", TEAM)
+    release.create("v1", "Namespace", TEAM)
     yield person(release, "reader")
-    release.kubectl("delete", "namespace", TEAM, "--wait=false")
+    release.api().delete(f"/api/v1/namespaces/{TEAM}")
 
 
 @pytest.fixture(scope="module")
@@ -72,10 +72,9 @@ def releaser(release: Release, reader: Person) -> Iterator[Person]:
     """Somebody who may delete claims too."""
     assert reader
     someone = person(release, "releaser")
-    account = f"--serviceaccount={TEAM}:releaser"
-    release.kubectl("create", "clusterrolebinding", "releases-claims", "--clusterrole=freehold-claims-admin", account)
+    release.bind("releases-claims", "freehold-claims-admin", f"system:serviceaccount:{TEAM}:releaser")
     yield someone
-    release.kubectl("delete", "clusterrolebinding", "releases-claims")
+    release.api().delete(f"/apis/{RBAC}/v1/clusterrolebindings/releases-claims")
 
 
 @pytest.fixture
@@ -92,13 +91,13 @@ def claim(release: Release) -> Iterator[dict[str, Any]]:
         "spec": {part: model.model_dump(mode="json", by_alias=True, exclude_none=True) for part, model in spec.items()},
     }
     manifest["spec"]["holder"]["since"] = LONG_AGO
-    release.kubectl("create", "-f", "-", user=service_account("account"), manifest=manifest)
+    release.api(service_account("account")).create(manifest)
     yield manifest
-    release.kubectl("delete", "claims", "--all")
+    release.api().delete(CLAIMS)
 
 
 def left(release: Release) -> bool:
-    return bool(release.kubectl("get", "claim", IDENTITY.hash, "--ignore-not-found").stdout)
+    return release.api().get(f"{CLAIMS}/{IDENTITY.hash}") is not None
 
 
 @pytest.mark.usefixtures("claim")
@@ -136,8 +135,9 @@ def test_a_claim_that_is_taken_while_its_release_is_confirmed_stays(
     while "evidence" not in process.stdout.readline():
         assert process.poll() is None, process.stderr
     holder = claim["spec"]["holder"] | {"name": "heir"}
-    taken = release.get("claim", IDENTITY.hash) | {"spec": claim["spec"] | {"holder": holder}}
-    release.kubectl("replace", "-f", "-", user=service_account("webhook"), manifest=taken)
+    path = f"{CLAIMS}/{IDENTITY.hash}"
+    taken = release.api().request("GET", path).json() | {"spec": claim["spec"] | {"holder": holder}}
+    release.api(service_account("webhook")).request("PUT", path, taken)
     _, err = process.communicate('"SALES"\n', DEADLINE)
     assert process.returncode == 1
     assert "taken or changed meanwhile" in err
@@ -152,15 +152,12 @@ def test_a_second_owner_is_explained_from_a_manifest(release: Release, reader: P
     api = "snowflake.freehold.dev/v1alpha1"
     place = {"namespace": TEAM}
     config = {"apiVersion": api, "kind": "ProviderConfig", "metadata": {"name": "default", **place}}
-    release.kubectl("create", "-f", "-", manifest=config | {"spec": provider | secret})
+    release.api().create(config | {"spec": provider | secret})
     account = {"key": "R.L", "name": "ACME.PROD", "region": "R", "locator": "L"}
-    release.kubectl(
-        *("apply", "--server-side", "--subresource=status", "--field-manager=freehold-account", "-f", "-"),
-        user=service_account("account"),
-        manifest=config | {"status": {"account": account}},
-    )
+    status = f"/apis/{api}/namespaces/{TEAM}/providerconfigs/default/status"
+    release.api(service_account("account")).patch(status, {"status": {"account": account}})
     owner = {"apiVersion": api, "kind": "Database", "metadata": {"name": "sales", **place}, "spec": {"name": "SALES"}}
-    release.kubectl("create", "-f", "-", manifest=owner)
+    release.api().create(owner)
     second = tmp_path / "second.yaml"
     second.write_bytes(orjson.dumps(owner | {"metadata": {"name": "second", **place}}))
     code, out, err = reader.runs("claims", "explain", f"--filename={second}")

@@ -1,5 +1,5 @@
 """Values that change behaviour, installed: all four processes run with the command lines of their Deployments, the
-rights of their service accounts, and the certificates that cert-manager has issued."""
+rights of their service accounts, and certificates that are provided or that cert-manager has issued."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ import socket
 import ssl
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, closing
-from dataclasses import dataclass, field
+from contextlib import ExitStack, closing, contextmanager
+from dataclasses import dataclass, field, replace
 from http.client import HTTPConnection
 from pathlib import Path
 
@@ -17,13 +17,19 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from freehold_controllers.reconciler.finalizer import IN_USE
-from freehold_devstack.pki import Authority
 from freehold_devstack.processes import until
 from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint
-from tests.integration.chart.release import COMPONENTS, READY_SECONDS, Release, service_account, webhook_process
+from tests.integration.chart.release import (
+    COMPANY,
+    COMPONENTS,
+    READY_SECONDS,
+    Release,
+    service_account,
+    webhook_process,
+)
 from tests.integration.chart.test_certificates import bundle, secret
 from tests.integration.chart.test_permissions import READ, permissions
 from tests.integration.chart.test_rendering import containers
@@ -32,14 +38,13 @@ from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 TEAM = "tuned"
 RATE = 4
-COMPANY = Authority().pair
+DEPLOYMENTS = f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments"
 VALUES = (
     *(f"watchNamespaces={{{TEAM}}}", f"secretNamespaces={{{TEAM}}}", "protectSecrets=false"),
     *("installationID=west", "conflictDetail=none", "disabledKinds={Share}", "workloadIdentity.namespaces={other}"),
     *(f"budget.perController.rate={RATE}", "budget.perController.burst=1"),
-    *("certificates.issuerRef.name=company", "metrics.tls.enabled=true", "metrics.authentication=true"),
+    *("metrics.tls.enabled=true", "metrics.authentication=true"),
     *("postgres.enabled=true", "fieldExports.enabled=true", "sqlStatements.enabled=true"),
-    "crds.enabled=false",  # those of the installation before are kept
 )
 
 
@@ -70,11 +75,13 @@ class Running:
         self.stop()
         self.release.install(*VALUES, f"allowedHosts={{{self.team.endpoint.host}:{self.team.endpoint.port}}}", *values)
         self.mount("metrics")
-        for domain in containers(self.release.get("deployments", "--namespace", NAMESPACE)["items"]).keys() - {
-            "webhook"
-        }:
+        for deployment in self.release.api().items(DEPLOYMENTS):
+            if (domain := deployment["metadata"]["name"].removeprefix("freehold-")) == "webhook":
+                continue
             self.controllers.append(Controller(self.release.control_plane, domain, self.folder, *self.options(domain)))
-            self.controllers[-1].start()
+            self.controllers[-1].begin()
+        for each in self.controllers:
+            each.ready()
         self.team.ready("providerconfig", "default")
         self.values = values
 
@@ -82,14 +89,16 @@ class Running:
         """Put a certificate into the folder, once the company has issued it."""
         name = f"freehold-{service}"
         self.release.kubectl("wait", "--namespace", NAMESPACE, "--for=create", f"secret/{name}", "--timeout=60s")
-        until(lambda: secret(self.release, name)["ca.crt"] == COMPANY.certificate, DEADLINE, f"{name} to be issued")
+        until(
+            lambda: secret(self.release, name)["ca.crt"] == COMPANY.pair.certificate, DEADLINE, f"{name} to be issued"
+        )
         (self.folder / service).mkdir(exist_ok=True)
         for key, content in secret(self.release, name).items():
             (self.folder / service / key).write_bytes(content)
 
     def options(self, component: str) -> list[str]:
         """Those of its Deployment, but for ports and paths that only a pod has."""
-        deployment = self.release.get("deployment", f"freehold-{component}", "--namespace", NAMESPACE)
+        deployment = self.release.api().request("GET", f"{DEPLOYMENTS}/freehold-{component}").json()
         (self.ports[component],) = free_ports(1)
         return [
             each.replace("=8081", f"={self.ports[component]}").replace(
@@ -105,8 +114,9 @@ class Running:
 
     def scrape(self, component: str, account: str | None = "prometheus") -> tuple[int, str]:
         """Status and text that a service account of the team gets, asking as the ServiceMonitor says."""
-        token = account and self.team.kubectl("create", "token", account).stdout.strip()
-        trust = ssl.create_default_context(cadata=COMPANY.certificate.decode())
+        tokens = f"/api/v1/namespaces/{TEAM}/serviceaccounts/{account}/token"
+        token = account and self.release.api().request("POST", tokens, {}).json()["status"]["token"]
+        trust = ssl.create_default_context(cadata=COMPANY.pair.certificate.decode())
         with closing(HTTPConnection("freehold-metrics.freehold.svc")) as connection:
             plain = socket.create_connection(("127.0.0.1", self.ports[component]), DEADLINE)
             connection.sock = trust.wrap_socket(plain, server_hostname=connection.host)
@@ -120,30 +130,46 @@ class Running:
         return sum(each.value for each in samples if labels.items() <= each.labels.items())
 
 
-@pytest.fixture(scope="module")
-def installed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+@contextmanager
+def run(release: Release, tmp_path_factory: pytest.TempPathFactory, *certificates: str) -> Iterator[Running]:
+    """Upgrade a release to `VALUES` and to the values of its certificates, and run its processes."""
     with ExitStack() as stack:
         endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
         stack.callback(endpoint.stop)
-        team, platform = (Tenant(release.control_plane, endpoint, each) for each in (TEAM, NAMESPACE))
-        pair = {"tls.crt": COMPANY.certificate.decode(), "tls.key": COMPANY.key.decode()}
-        platform.apply("Secret", "company", api="v1", stringData=pair)
-        platform.apply("Issuer", "company", api="cert-manager.io/v1", spec={"ca": {"secretName": "company"}})
-        release.kubectl("create", "namespace", TEAM)
+        team = Tenant(release.control_plane, endpoint, TEAM)
+        release.create("v1", "Namespace", TEAM)
         for account in "prometheus", "stranger":
-            team.kubectl("create", "serviceaccount", account)
+            release.create("v1", "ServiceAccount", account, TEAM)
         reader = ("--clusterrole=freehold-metrics-reader", f"--serviceaccount={TEAM}:prometheus")
         release.kubectl("create", "clusterrolebinding", "prometheus", *reader)
         team.secret("default", PASSWORD)
         team.provider("ANNA", budget=None)
 
-        found = Running(release, team, tmp_path_factory.mktemp("pods"))
+        found = Running(
+            replace(release, values=(*release.values, *certificates)), team, tmp_path_factory.mktemp("pods")
+        )
         stack.callback(release.install)
         stack.callback(found.stop)
         found.install()
         found.mount("webhook")
         ready = stack.enter_context(webhook_process(release, found.folder / "webhook", *found.options("webhook")))
         until(ready, READY_SECONDS, "the webhook to be ready")
+        yield found
+
+
+@pytest.fixture(scope="module")
+def installed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+    with run(release, tmp_path_factory, "metrics.tls.secretName=freehold-metrics") as found:
+        yield found
+
+
+@pytest.fixture(scope="module")
+def issued(default_release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+    """With certificates from cert-manager, by an Issuer of the company."""
+    pair = {"tls.crt": COMPANY.pair.certificate.decode(), "tls.key": COMPANY.pair.key.decode()}
+    default_release.create("v1", "Secret", "company", NAMESPACE, stringData=pair)
+    default_release.create("cert-manager.io/v1", "Issuer", "company", NAMESPACE, spec={"ca": {"secretName": "company"}})
+    with run(default_release, tmp_path_factory, "certificates.issuerRef.name=company") as found:
         yield found
 
 
@@ -154,14 +180,19 @@ def running(installed: Running) -> Running:
     return installed
 
 
-def test_the_api_server_trusts_the_issuer_that_is_given_and_no_root_is_made(running: Running) -> None:
-    assert COMPANY.certificate.strip() in bundle(running.release)
-    issuers = running.release.get("issuers", "--namespace", NAMESPACE)["items"]
+@pytest.mark.go
+def test_the_api_server_trusts_the_issuer_that_is_given_and_no_root_is_made(issued: Running) -> None:
+    assert COMPANY.pair.certificate.strip() in bundle(issued.release)
+    issuers = issued.release.get("issuers", "--namespace", NAMESPACE)["items"]
     assert [each["metadata"]["name"] for each in issuers] == ["company"]
 
 
 @pytest.mark.parametrize("component", COMPONENTS)
-def test_metrics_are_served_over_tls_to_their_readers_alone(running: Running, component: str) -> None:
+@pytest.mark.parametrize("fixture", [pytest.param("issued", marks=pytest.mark.go), "running"])
+def test_metrics_are_served_over_tls_to_their_readers_alone(
+    request: pytest.FixtureRequest, fixture: str, component: str
+) -> None:
+    running: Running = request.getfixturevalue(fixture)
     assert [running.scrape(component, each)[0] for each in (None, "stranger")] == [401, 403]
     assert running.count(component, "freehold_kubernetes_requests_total")
 

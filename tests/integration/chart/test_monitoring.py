@@ -30,6 +30,7 @@ OF_TARGETS = {"namespace", "pod", "container"}
 
 
 def promtool(*arguments: str | Path) -> None:
+    """Run promtool. It is installed by apt, so its tests have the marker `root`."""
     done = subprocess.run((prerequisites.promtool(), *arguments), capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 
@@ -80,12 +81,14 @@ def test_queries_name_only_metrics_and_labels_that_are_registered() -> None:
         assert grouped <= registered[selectors[0][0]], query
 
 
+@pytest.mark.root
 def test_prometheus_loads_the_alerts_and_reads_the_query_of_every_panel(tmp_path: Path) -> None:
     rules = [{"record": f"panel{number}", "expr": query} for number, query in enumerate(PANELS.values())]
     (tmp_path / "panels.yaml").write_text(yaml.safe_dump({"groups": [{"name": "panels", "rules": rules}]}))
     promtool("check", "rules", "--lint-fatal", ALERTS, tmp_path / "panels.yaml")
 
 
+@pytest.mark.root
 @pytest.mark.parametrize("alert", sorted({rule["alert"] for rule in RULES}))
 def test_an_alert_fires_once_for_all_replicas_and_not_without_cause(alert: str, tmp_path: Path) -> None:
     case: dict[str, Any] = CASES["alerts"][alert]
@@ -93,6 +96,7 @@ def test_an_alert_fires_once_for_all_replicas_and_not_without_cause(alert: str, 
     evaluate(tmp_path, (case["fires"], {firing: 1}), (case["quiet"], {firing: None}))
 
 
+@pytest.mark.root
 def test_panels_count_a_resource_once_however_many_replicas_see_it_and_nothing_without_them(tmp_path: Path) -> None:
     shown = {PANELS[title]: value for title, value in CASES["panels"]["shown"].items()}
     evaluate(tmp_path, (CASES["panels"]["series"], shown), ({}, dict.fromkeys(shown)))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import json
+from functools import partial
 from itertools import product
 
 import pytest
@@ -12,7 +12,7 @@ from freehold.kinds.resources import DECLARED, RESOURCES
 from freehold.postgres.common import POSTGRES_GROUP
 from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import GROUPS, Release, service_account
+from tests.integration.chart.release import CLAIMS, GROUPS, Release, refusal, service_account
 
 READ = {"get", "list", "watch"}
 EDIT = {"create", "update", "patch", "delete", "deletecollection"}
@@ -52,17 +52,9 @@ def elsewhere_leased(domain: Domain) -> set[Permission]:
 
 def permissions(release: Release, user: str, namespace: str) -> set[Permission]:
     """What a user may do in a namespace and cluster-wide."""
-    review = {
-        "apiVersion": "authorization.k8s.io/v1",
-        "kind": "SelfSubjectRulesReview",
-        "spec": {"namespace": namespace},
-    }
-    raw = release.kubectl(
-        "create", "--raw=/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", "-f", "-", user=user, manifest=review
-    )
     return {
         (group, f"{resource}/{name}" if name else resource, verb)
-        for rule in json.loads(raw.stdout)["status"]["resourceRules"]
+        for rule in release.rules(user, namespace)
         for group in rule["apiGroups"]
         for resource in rule["resources"]
         for name in rule.get("resourceNames") or [""]
@@ -148,24 +140,13 @@ def test_a_process_writes_claims_and_its_own_domain_and_is_denied_all_else(relea
         product({*DECLARABLE, "claims"}, READ)
     )
     assert beyond_reading == {*product(patched, ["patch"]), *product(["claims"], ["create", "update", "delete"])}
-    for request in ("get", "secrets", "--namespace=kube-system"), ("get", "--raw=/metrics"):
-        assert "(Forbidden)" in release.kubectl(*request, user=service_account(component), check=False).stderr
+    for path in "/api/v1/namespaces/kube-system/secrets", "/metrics":
+        assert "forbidden: User" in refusal(partial(release.api(service_account(component)).get, path))
 
 
 def test_a_namespace_lets_its_secrets_be_read_by_a_binding_of_its_own(release: Release) -> None:
-    release.kubectl("create", "namespace", "tenant")
-    subject = f"--serviceaccount={NAMESPACE}:freehold-account"
-    release.kubectl(
-        *(
-            "create",
-            "rolebinding",
-            "freehold-secrets",
-            "--namespace",
-            "tenant",
-            "--clusterrole=freehold-secrets",
-            subject,
-        )
-    )
+    release.create("v1", "Namespace", "tenant")
+    release.bind("freehold-secrets", "freehold-secrets", service_account("account"), "tenant")
     assert permissions(release, service_account("account"), "tenant") >= SECRETS
 
 
@@ -175,9 +156,9 @@ TEAM = "team"
 @pytest.fixture(scope="module")
 def team(release: Release) -> Release:
     """The release with a namespace in which each of three users has the built-in role that is the user's name."""
-    release.kubectl("create", "namespace", TEAM)
+    release.create("v1", "Namespace", TEAM)
     for role in ("view", "edit", "admin"):
-        release.kubectl("create", "rolebinding", role, "--namespace", TEAM, f"--clusterrole={role}", f"--user={role}")
+        release.bind(role, role, role, TEAM)
 
     def aggregated() -> bool:
         """Whether the controller manager has passed our rules on."""
@@ -191,9 +172,8 @@ def team(release: Release) -> Release:
 @pytest.mark.parametrize("role", ["view", "edit", "admin"])
 def test_who_has_a_builtin_role_or_ours_in_a_namespace_may_do_there_exactly(team: Release, role: str) -> None:
     ours = f"freehold-{role}"
-    team.kubectl("create", "rolebinding", ours, "--namespace", TEAM, f"--clusterrole={ours}", f"--user={ours}")
+    team.bind(ours, ours, ours, TEAM)
     edited = set() if role == "view" else DECLARABLE - {"sqlstatements", "postgresclusterclasses"}
-    until(lambda: bool(on_our_kinds(team, ours, TEAM)), AGGREGATED_SECONDS, "the binding to hold")
     for user in role, ours:
         assert on_our_kinds(team, user, TEAM) == {*product(DECLARABLE, READ), *product(edited, EDIT)}
         assert not on_our_kinds(team, user, "default")
@@ -212,21 +192,22 @@ def test_an_editor_declares_what_a_viewer_only_sees(team: Release) -> None:
         "metadata": {"name": "edited", "namespace": TEAM},
         "spec": {"name": "EDITED"},
     }
-    team.kubectl("create", "-f", "-", user="edit", manifest=database)
-    assert "edited" in team.kubectl("get", "databases", "--namespace", TEAM, user="view").stdout
-    label = ("label", "database/edited", "seen=yes", "--namespace", TEAM)
-    status = ("patch", "database/edited", "--namespace", TEAM, "--subresource=status", "--type=merge")
+    editor, viewer = team.api("edit"), team.api("view")
+    databases = f"/apis/{database['apiVersion']}/namespaces/{TEAM}/databases"
+    editor.create(database)
+    assert "edited" in [each["metadata"]["name"] for each in viewer.items(databases)]
+    path, label = f"{databases}/edited", {"metadata": {"labels": {"seen": "yes"}}}
     refusals = [
-        team.kubectl(*label, user="view", check=False),
-        team.kubectl(*status, '--patch={"status": {"observedGeneration": 1}}', user="edit", check=False),
-        team.kubectl("get", "claims", user="edit", check=False),
+        refusal(lambda: viewer.patch(path, label)),
+        refusal(lambda: editor.patch(f"{path}/status", {"status": {"observedGeneration": 1}})),
+        refusal(lambda: editor.items(CLAIMS)),
     ]
-    assert all("(Forbidden)" in refused.stderr for refused in refusals)
-    team.kubectl(*label, user="edit")
-    team.kubectl("delete", "database/edited", "--namespace", TEAM, user="edit")
+    assert all("is forbidden: User" in refused for refused in refusals)
+    editor.patch(path, label)
+    editor.delete(path)
 
 
 @pytest.mark.parametrize(("role", "expected"), [("claims-view", READ), ("claims-admin", READ | {"delete"})])
 def test_claims_are_for_whom_an_administrator_binds(release: Release, role: str, expected: set[str]) -> None:
-    release.kubectl("create", "clusterrolebinding", role, f"--clusterrole=freehold-{role}", f"--user={role}")
+    release.bind(role, f"freehold-{role}", role)
     assert of_ours(permissions(release, role, "default"), "claims") == expected

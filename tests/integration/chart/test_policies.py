@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator
-from copy import deepcopy
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import pytest
 
 from freehold.kinds.kind import Domain
+from freehold_devstack.api import Api, Manifest
 from freehold_devstack.processes import until
-from tests.harness.chart import CHART, REGISTRY
-from tests.integration.chart.release import Release, service_account
+from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, Release, refusal, service_account
 
 ADMINISTRATOR = "alice"
 EDITOR = "eve"
@@ -33,6 +33,9 @@ HOLDER = {"group": "snowflake.freehold.dev", "kind": "Database", "namespace": "a
 OTHER = HOLDER | {"namespace": "b", "since": "2026-01-01T00:00:00Z"}
 
 ALONE = "claims are written by Freehold alone"
+CLAIM = f"{CLAIMS}/{'a' * 52}"
+PROVIDERS = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/providerconfigs"
+PROVEN = f"{PROVIDERS}/proven"
 
 
 def claim(**parts: object) -> dict[str, Any]:
@@ -48,46 +51,41 @@ def claim(**parts: object) -> dict[str, Any]:
 @pytest.fixture(autouse=True, scope="module")
 def users(release: Release) -> None:
     """Somebody who may do everything that RBAC can allow, and somebody who may edit everything."""
-    release.kubectl("create", "clusterrolebinding", "alice", "--clusterrole=cluster-admin", f"--user={ADMINISTRATOR}")
-    role = {
-        "apiVersion": "rbac.authorization.k8s.io/v1",
-        "kind": "ClusterRole",
-        "metadata": {"name": "edit-everything"},
-        "rules": [
-            {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch", "create", "update", "patch"]}
-        ],
-    }
-    release.kubectl("create", "-f", "-", manifest=role)
-    release.kubectl("create", "clusterrolebinding", EDITOR, "--clusterrole=edit-everything", f"--user={EDITOR}")
+    release.bind(ADMINISTRATOR, "cluster-admin", ADMINISTRATOR)
+    rule = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch", "create", "update", "patch"]}
+    release.create(f"{RBAC}/v1", "ClusterRole", "edit-everything", rules=[rule])
+    release.bind(EDITOR, "edit-everything", EDITOR)
+    dry_run = partial(release.api(ADMINISTRATOR).create, claim(), dryRun="All")
+    until(lambda: bool(refusal(dry_run)), READY_SECONDS, "the policies to take effect")
 
 
 @pytest.fixture
 def clean(release: Release) -> Iterator[None]:
     yield
-    release.kubectl("delete", "claims", "--all")
+    release.api().delete(CLAIMS)
 
 
-def attempt(release: Release, user: str, *verb: str, manifest: object) -> str | None:
-    """What a user is told when he writes a manifest; None when it is taken."""
-    result = release.kubectl(*verb, "-f", "-", user=user, manifest=manifest, check=False)
-    return result.stderr if result.returncode else None
+def created(release: Release, user: str, manifest: Manifest, **query: str) -> str:
+    """Create an object as a user. Return the refusal, like all helpers here; empty if there is none."""
+    return refusal(lambda: release.api(user).create(manifest, **query))
 
 
-def replaced(release: Release, user: str, change: dict[str, Any]) -> str | None:
-    """Replace spec fields of the claim, None removing one; what the user is told, None when it is taken."""
-    manifest = deepcopy(release.get("claim", "a" * 52))
-    spec = manifest["spec"] | change
-    manifest["spec"] = {key: value for key, value in spec.items() if value is not None}
-    return attempt(release, user, "replace", manifest=manifest)
+def patched(release: Release, user: str, changes: Manifest, path: str = CLAIM) -> str:
+    return refusal(lambda: release.api(user).patch(path, changes))
+
+
+def replaced(release: Release, user: str, change: dict[str, Any], path: str = CLAIM) -> str:
+    """Replace an object with one that has other spec fields; None removes a field."""
+    manifest = release.api().request("GET", path).json()
+    manifest["spec"] = {key: value for key, value in (manifest["spec"] | change).items() if value is not None}
+    return refusal(lambda: release.api(user).request("PUT", path, manifest, fieldValidation="Strict"))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
-@pytest.mark.parametrize("verb", [("create",), ("apply", "--server-side")])
-def test_nobody_else_creates_a_claim(release: Release, user: str, verb: tuple[str, ...]) -> None:
-    refusal = attempt(release, user, *verb, manifest=claim())
-    assert refusal
-    assert ALONE in refusal
+@pytest.mark.parametrize("verb", [Api.create, Api.apply])
+def test_nobody_else_creates_a_claim(release: Release, user: str, verb: Callable[[Api, Manifest], object]) -> None:
+    assert ALONE in refusal(lambda: verb(release.api(user), claim()))
 
 
 @pytest.mark.usefixtures("clean")
@@ -96,51 +94,45 @@ def test_nobody_else_creates_a_claim(release: Release, user: str, verb: tuple[st
     "change", [*({part: PARTS[part]} for part in PARTS), {"holder": OTHER}], ids=[*PARTS, "holder"]
 )
 def test_nobody_else_writes_into_a_claim(release: Release, user: str, change: dict[str, Any]) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim()) is None
-    assert ALONE in (replaced(release, user, change) or "")
-    patch = ("--type=merge", f"--patch={json.dumps({'spec': change})}")
-    assert ALONE in release.kubectl("patch", "claim", "a" * 52, *patch, user=user, check=False).stderr
+    assert not created(release, ACCOUNT, claim())
+    assert ALONE in replaced(release, user, change)
+    assert ALONE in patched(release, user, {"spec": change})
 
 
 @pytest.mark.usefixtures("clean")
-@pytest.mark.parametrize(
-    "metadata", ['{"labels": {"freehold.dev/holder": "x"}}', '{"finalizers": ["example.com/hold"]}']
-)
-def test_nobody_else_hides_or_holds_a_claim(release: Release, metadata: str) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim()) is None
-    patch = ("--type=merge", f'--patch={{"metadata": {metadata}}}')
-    assert ALONE in release.kubectl("patch", "claim", "a" * 52, *patch, user=EDITOR, check=False).stderr
+@pytest.mark.parametrize("metadata", [{"labels": {"freehold.dev/holder": "x"}}, {"finalizers": ["example.com/hold"]}])
+def test_nobody_else_hides_or_holds_a_claim(release: Release, metadata: Manifest) -> None:
+    assert not created(release, ACCOUNT, claim())
+    assert ALONE in patched(release, EDITOR, {"metadata": metadata})
 
 
 def test_a_claim_that_is_deleted_in_the_foreground_goes(release: Release) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim(**PARTS)) is None
-    release.kubectl("delete", "claim", "a" * 52, "--cascade=foreground", "--timeout=60s", user=ADMINISTRATOR)
+    assert not created(release, ACCOUNT, claim(**PARTS))
+    release.api(ADMINISTRATOR).delete(CLAIM, propagationPolicy="Foreground")
+    until(lambda: release.api().get(CLAIM) is None, 60, "the claim to be gone")
 
 
 @pytest.mark.usefixtures("clean")
 def test_kubernetes_own_controllers_change_nothing_that_counts(release: Release) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim()) is None
-    release.kubectl("create", "clusterrolebinding", "collector", "--clusterrole=cluster-admin", f"--user={COLLECTOR}")
+    assert not created(release, ACCOUNT, claim())
+    release.bind("collector", "cluster-admin", COLLECTOR)
     try:
-        assert replaced(release, COLLECTOR, {}) is None
-        assert ALONE in (replaced(release, COLLECTOR, {"evidence": EVIDENCE}) or "")
+        assert not replaced(release, COLLECTOR, {})
+        assert ALONE in replaced(release, COLLECTOR, {"evidence": EVIDENCE})
     finally:
-        release.kubectl("delete", "clusterrolebinding", "collector")
+        release.api().delete(f"/apis/{RBAC}/v1/clusterrolebindings/collector")
 
 
 @pytest.mark.usefixtures("clean")
 def test_a_backup_restores_claims_where_it_may_and_changes_none(release: Release) -> None:
-    release.kubectl("create", "clusterrolebinding", "velero", "--clusterrole=cluster-admin", f"--user={BACKUP}")
-    assert ALONE in (attempt(release, BACKUP, "create", manifest=claim(**PARTS)) or "")
+    release.bind("velero", "cluster-admin", BACKUP)
+    assert ALONE in created(release, BACKUP, claim(**PARTS))
     release.install(f"claimRestorers={{{BACKUP}}}")
     try:
-        until(
-            lambda: attempt(release, BACKUP, "create", manifest=claim(**PARTS)) is None, 15.0, "claims to be restorable"
-        )
-        assert ALONE in (replaced(release, BACKUP, {"holder": OTHER}) or "")
-        patch = ("patch", "claim", "a" * 52, "--type=merge", f"--as={BACKUP}", "--patch")
-        release.kubectl(*patch, '{"metadata": {"managedFields": [{}]}}')
-        assert ALONE in release.kubectl(*patch, '{"metadata": {"labels": {"a": "b"}}}', check=False).stderr
+        until(lambda: not created(release, BACKUP, claim(**PARTS)), 15.0, "claims to be restorable")
+        assert ALONE in replaced(release, BACKUP, {"holder": OTHER})
+        assert not patched(release, BACKUP, {"metadata": {"managedFields": [{}]}})
+        assert ALONE in patched(release, BACKUP, {"metadata": {"labels": {"a": "b"}}})
     finally:
         release.install()
 
@@ -152,105 +144,103 @@ def test_a_tenant_can_not_pose_as_another_release(release: Release, domain: Doma
         return {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata}
 
     tenant, taken = f"tenant-of-{domain.value}", lease(f"freehold-{domain.value}")
-    release.kubectl("create", "role", tenant, "--verb=*", "--resource=leases", "--namespace=default")
-    release.kubectl("create", "rolebinding", tenant, f"--role={tenant}", f"--user={tenant}", "--namespace=default")
-    until(lambda: attempt(release, tenant, "create", "--dry-run=server", manifest=lease("own")) is None, 15.0, "rights")
-    assert "would stop Freehold" in (attempt(release, tenant, "create", manifest=taken) or "")
-    assert attempt(release, ADMINISTRATOR, "create", manifest=taken) is None
-    held = taken | {"spec": {"holderIdentity": "x"}}
-    assert "would stop Freehold" in (attempt(release, tenant, "replace", manifest=held) or "")
-    assert attempt(release, tenant, "delete", manifest=taken) is None
+    rule = {"apiGroups": ["coordination.k8s.io"], "resources": ["leases"], "verbs": ["*"]}
+    release.create(f"{RBAC}/v1", "ClusterRole", tenant, rules=[rule])
+    release.bind(tenant, tenant, tenant, "default")
+    assert not created(release, tenant, lease("own"), dryRun="All")
+    assert "would stop Freehold" in created(release, tenant, taken)
+    assert not created(release, ADMINISTRATOR, taken)
+    path = f"/apis/coordination.k8s.io/v1/namespaces/default/leases/freehold-{domain.value}"
+    assert "would stop Freehold" in replaced(release, tenant, {"holderIdentity": "x"}, path)
+    release.api(tenant).delete(path)
 
 
 @pytest.mark.usefixtures("clean")
 def test_an_administrator_may_release_a_claim(release: Release) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim(**PARTS)) is None
-    release.kubectl("delete", "claim", "a" * 52, user=ADMINISTRATOR)
+    assert not created(release, ACCOUNT, claim(**PARTS))
+    release.api(ADMINISTRATOR).delete(CLAIM)
 
 
 @pytest.mark.usefixtures("clean")
 def test_releases_that_know_of_one_another_share_the_claims(release: Release) -> None:
-    other = ("other", str(CHART), "--namespace=other", "--create-namespace", "--set", REGISTRY)
-    shared = "crds.enabled=false,watchNamespaces={team-a},otherReleases={freehold/freehold}"
+    other = replace(release, name="other", namespace="other")
     release.install("otherReleases={other/other-freehold}")
-    release.control_plane.helm("install", *other, "--set", shared)
+    other.install("watchNamespaces={team-a}", "otherReleases={freehold/freehold}")
     try:
         until(
-            lambda: attempt(release, OTHER_ACCOUNT, "create", manifest=claim(**PARTS)) is None,
+            lambda: not created(release, OTHER_ACCOUNT, claim(**PARTS)),
             15.0,
             "a claim of the other",
         )
-        assert replaced(release, SCHEMA, {"intent": None}) is None
-        assert ALONE in (replaced(release, ADMINISTRATOR, {"evidence": None}) or "")
+        assert not replaced(release, SCHEMA, {"intent": None})
+        assert ALONE in replaced(release, ADMINISTRATOR, {"evidence": None})
     finally:
-        release.control_plane.helm("uninstall", "other", "--namespace=other")
+        other.uninstall()
         release.install()
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("controller", [ACCOUNT, SCHEMA])
 def test_a_controller_sets_and_clears(release: Release, controller: str) -> None:
-    assert attempt(release, controller, "create", manifest=claim()) is None
-    assert replaced(release, controller, PARTS) is None
-    assert replaced(release, controller, dict.fromkeys(PARTS)) is None
+    assert not created(release, controller, claim())
+    assert not replaced(release, controller, PARTS)
+    assert not replaced(release, controller, dict.fromkeys(PARTS))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
 def test_the_webhook_creates_claims_without_evidence_mark_and_intent(release: Release, part: str) -> None:
-    assert attempt(release, WEBHOOK, "create", manifest=claim(**{part: PARTS[part]}))
-    assert attempt(release, WEBHOOK, "create", manifest=claim()) is None
+    assert created(release, WEBHOOK, claim(**{part: PARTS[part]}))
+    assert not created(release, WEBHOOK, claim())
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
 def test_the_webhook_neither_sets_nor_clears_for_the_same_holder(release: Release, part: str) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim(**{part: PARTS[part]})) is None
+    assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
     assert replaced(release, WEBHOOK, {part: None})
     assert replaced(release, WEBHOOK, {part: None, "holder": HOLDER | {"uid": "2"}})
     assert replaced(release, WEBHOOK, PARTS)
-    assert replaced(release, WEBHOOK, {"holder": HOLDER | {"uid": "2", "since": "2026-01-01T00:00:00Z"}}) is None
+    assert not replaced(release, WEBHOOK, {"holder": HOLDER | {"uid": "2", "since": "2026-01-01T00:00:00Z"}})
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
 def test_the_webhook_gives_a_claim_to_another_holder_only_cleared(release: Release, part: str) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim(**{part: PARTS[part]})) is None
+    assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
     assert replaced(release, WEBHOOK, {"holder": OTHER})
-    assert replaced(release, WEBHOOK, {"holder": OTHER, part: None}) is None
+    assert not replaced(release, WEBHOOK, {"holder": OTHER, part: None})
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
 def test_the_webhook_gives_back_no_claim_that_has_or_had_evidence_mark_or_intent(release: Release, part: str) -> None:
-    assert attempt(release, ACCOUNT, "create", manifest=claim(**{part: PARTS[part]})) is None
+    assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
     assert "only gives back a claim as it was created" in given_back(release)
-    assert replaced(release, WEBHOOK, {"holder": OTHER, part: None}) is None
+    assert not replaced(release, WEBHOOK, {"holder": OTHER, part: None})
     assert "only gives back a claim as it was created" in given_back(release)
 
 
 def test_the_webhook_gives_back_what_it_has_created(release: Release) -> None:
-    assert attempt(release, WEBHOOK, "create", manifest=claim()) is None
+    assert not created(release, WEBHOOK, claim())
     assert not given_back(release)
 
 
 def given_back(release: Release) -> str:
     """Delete the claim as the webhook, who may not look for it; what it is told when that is refused."""
-    path = f"--raw=/apis/freehold.dev/v1alpha1/claims/{'a' * 52}"
-    return release.kubectl("delete", path, user=WEBHOOK, check=False).stderr
+    return refusal(lambda: release.api(WEBHOOK).delete(CLAIM))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ACCOUNT, WEBHOOK])
 def test_a_claim_stays_with_its_object(release: Release, user: str) -> None:
-    assert attempt(release, user, "create", manifest=claim()) is None
-    refusal = replaced(release, user, {"identity": claim()["spec"]["identity"] | {"fqn": '"OTHER"'}})
-    assert refusal
-    assert "identity can't be changed" in refusal
+    assert not created(release, user, claim())
+    moved = {"identity": claim()["spec"]["identity"] | {"fqn": '"OTHER"'}}
+    assert "identity can't be changed" in replaced(release, user, moved)
 
 
 @pytest.fixture
-def provider_config(release: Release) -> Iterator[str]:
+def provider_config(release: Release) -> Iterator[None]:
     manifest = {
         "apiVersion": "snowflake.freehold.dev/v1alpha1",
         "kind": "ProviderConfig",
@@ -262,62 +252,46 @@ def provider_config(release: Release) -> Iterator[str]:
             "credentials": {"secretRef": {"name": "s", "key": "k"}},
         },
     }
-    release.kubectl("create", "-f", "-", manifest=manifest)
-    yield "providerconfig/proven"
-    release.kubectl("delete", "providerconfig", "proven", "--namespace", "default")
+    release.api().create(manifest)
+    yield
+    release.api().delete(PROVEN)
 
 
-def report(release: Release, user: str, **status: object) -> str | None:
-    """Apply a part of the ProviderConfig's status as controllers do; what the user is told, None when it is taken."""
+def report(release: Release, user: str, **status: object) -> str:
+    """Apply a part of the ProviderConfig's status as controllers do."""
     manifest = {
         "apiVersion": "snowflake.freehold.dev/v1alpha1",
         "kind": "ProviderConfig",
         "metadata": {"name": "proven", "namespace": "default"},
         "status": status,
     }
-    as_manager = f"--field-manager={user.rpartition(':')[2]}"
-    apply = ("apply", "--server-side", "--force-conflicts", "--subresource=status", as_manager)
-    return attempt(release, user, *apply, manifest=manifest)
+    apply = partial(release.api(user).request, "PATCH", f"{PROVEN}/status", manifest, "application/apply-patch+yaml")
+    return refusal(lambda: apply(fieldManager=user.rpartition(":")[2], force="true", fieldValidation="Strict"))
 
 
 @pytest.mark.usefixtures("provider_config")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
 def test_no_way_of_writing_it_lets_anybody_say_which_account_is_proven(release: Release, user: str) -> None:
     forged = {"status": {"account": {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}}}
-    patch = (
-        "patch",
-        "providerconfig",
-        "proven",
-        "--namespace",
-        "default",
-        "--type=merge",
-        f"--patch={json.dumps(forged)}",
-    )
-    assert (
-        "account controller alone writes it"
-        in release.kubectl(*patch, "--subresource=status", user=user, check=False).stderr
-    )
-    release.kubectl(*patch, user=user)
-    whole = release.get("providerconfig", "proven", "--namespace", "default")
+    assert "account controller alone writes it" in patched(release, user, forged, f"{PROVEN}/status")
+    api = release.api(user)
+    whole = api.patch(PROVEN, forged)
     assert "account" not in whole.get("status", {})
-    assert attempt(release, user, "replace", manifest=whole | forged) is None
-    copy = {**whole, "metadata": {"name": "copy", "namespace": "default"}, **forged}
-    assert attempt(release, user, "create", manifest=copy) is None
+    api.request("PUT", PROVEN, whole | forged)
+    api.create({**whole, "metadata": {"name": "copy", "namespace": "default"}, **forged})
     for name in ("proven", "copy"):
-        assert "account" not in release.get("providerconfig", name, "--namespace", "default").get("status", {})
-    release.kubectl("delete", "providerconfig", "copy", "--namespace", "default")
+        assert "account" not in api.request("GET", f"{PROVIDERS}/{name}").json().get("status", {})
+    release.api().delete(f"{PROVIDERS}/copy")
 
 
 @pytest.mark.usefixtures("provider_config")
 def test_the_account_controller_alone_says_which_account_is_proven(release: Release) -> None:
     proven = {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}
-    refusal = report(release, ADMINISTRATOR, account=proven)
-    assert refusal
-    assert "account controller alone writes it" in refusal
+    assert "account controller alone writes it" in report(release, ADMINISTRATOR, account=proven)
     assert report(release, SCHEMA, account=proven)
-    assert report(release, ACCOUNT, account=proven) is None
+    assert not report(release, ACCOUNT, account=proven)
     assert report(release, ADMINISTRATOR, account=proven | {"key": "R.OTHER"})
-    assert report(release, ADMINISTRATOR, role="R") is None
+    assert not report(release, ADMINISTRATOR, role="R")
 
 
 @pytest.mark.usefixtures("provider_config")
@@ -325,8 +299,8 @@ def test_the_account_controller_alone_says_which_account_is_proven(release: Rele
 def test_of_a_provider_configs_status_the_other_controllers_write_recent_drops_alone(
     release: Release, other: dict[str, str]
 ) -> None:
-    assert report(release, ACCOUNT, role="R", version="1") is None
-    told = report(release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], **other) or ""
+    assert not report(release, ACCOUNT, role="R", version="1")
+    told = report(release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], **other)
     assert ("write recentDrops alone" in told) == bool(other)
 
 
@@ -342,5 +316,5 @@ def test_of_a_provider_configs_status_the_other_controllers_write_recent_drops_a
 )
 def test_claims_and_leases_have_queues_of_their_own(release: Release, user: str, path: str, schema: str) -> None:
     said = release.kubectl("get", "--raw", path, "-v=8", user=user, check=False).stderr
-    uid = release.get("flowschema", schema)["metadata"]["uid"]
-    assert f"X-Kubernetes-Pf-Flowschema-Uid: {uid}" in said
+    found = release.api().request("GET", f"/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{schema}").json()
+    assert f"X-Kubernetes-Pf-Flowschema-Uid: {found['metadata']['uid']}" in said

@@ -102,10 +102,11 @@ def test_a_release_that_only_plans_does_not_run_it(release: Release) -> None:
 def test_classes_are_for_whom_an_administrator_binds(enabled: Release) -> None:
     user = "platform"
     role = "freehold-postgresclusterclasses-edit"
-    enabled.kubectl("create", "clusterrolebinding", user, f"--clusterrole={role}", f"--user={user}")
+    enabled.bind(user, role, user)
     assert of_ours(permissions(enabled, user, "default"), CLUSTER_CLASSES.plural) == EDIT
+    roles = of_kind(enabled.manifests(), "ClusterRole")
     for name in ("freehold-admin", "freehold-edit", "freehold-view"):
-        [found] = (each for each in of_kind(enabled.manifests(), "ClusterRole") if each["metadata"]["name"] == name)
+        [found] = (each for each in roles if each["metadata"]["name"] == name)
         verbs = {
             verb for rule in found["rules"] if CLUSTER_CLASSES.plural in rule["resources"] for verb in rule["verbs"]
         }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -11,7 +12,7 @@ import yaml
 from freehold.claim_contest import ROLLBACK
 from freehold_webhook.admission import BUDGET
 from tests.harness.chart import CHART, NAMESPACE
-from tests.integration.chart.release import ROOT, Release
+from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, built_in, parsed, refusal
 
 
 def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:
@@ -70,9 +71,30 @@ def test_a_value_that_means_nothing_is_refused_by_name(release: Release, value: 
     assert complaint in refused.stderr
 
 
-@pytest.mark.parametrize("values", [(), ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")])
-def test_the_api_server_takes_every_manifest_as_it_is(release: Release, values: tuple[str, ...]) -> None:
-    release.dry_run(release.manifests(*values))
+VARIANTS = pytest.mark.parametrize(
+    "values", [(), ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")]
+)
+
+
+@VARIANTS
+def test_the_api_server_takes_every_built_in_kind_as_it_is(release: Release, values: tuple[str, ...]) -> None:
+    release.dry_run(built_in(release.manifests(*values)))
+
+
+@pytest.mark.go
+@VARIANTS
+def test_the_api_server_takes_every_manifest_as_it_is(default_release: Release, values: tuple[str, ...]) -> None:
+    default_release.dry_run(default_release.manifests(WITH_CRDS, *values))
+
+
+def test_provided_certificates_change_no_permission_or_policy(release: Release) -> None:
+    """Tests of the installed release, which has no cert-manager, therefore hold for the default values too."""
+
+    def common(*values: str) -> list[dict[str, Any]]:
+        different = ("Deployment", "ValidatingWebhookConfiguration")
+        return [each for each in built_in(release.manifests(*values)) if each["kind"] not in different]
+
+    assert common(*release.values) == common()
 
 
 def test_rendering_twice_gives_the_same_bytes(release: Release) -> None:
@@ -80,9 +102,8 @@ def test_rendering_twice_gives_the_same_bytes(release: Release) -> None:
 
 
 def test_the_definitions_are_those_of_the_generator_and_kept(release: Release) -> None:
-    rendered = {
-        manifest["metadata"]["name"]: manifest for manifest in of_kind(release.manifests(), "CustomResourceDefinition")
-    }
+    definitions = of_kind(parsed(release.render().stdout), "CustomResourceDefinition")
+    rendered = {manifest["metadata"]["name"]: manifest for manifest in definitions}
     generated = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in sorted((ROOT / "crds").glob("*.yaml"))]
     assert sorted(rendered) == sorted(definition["metadata"]["name"] for definition in generated)
     for definition in generated:
@@ -92,13 +113,13 @@ def test_the_definitions_are_those_of_the_generator_and_kept(release: Release) -
 
 
 def test_the_definitions_go_with_the_release_if_one_says_so(release: Release) -> None:
-    definitions = of_kind(release.manifests("crds.keep=false"), "CustomResourceDefinition")
+    definitions = of_kind(release.manifests(WITH_CRDS, "crds.keep=false"), "CustomResourceDefinition")
     assert definitions
     assert all("helm.sh/resource-policy" not in each["metadata"].get("annotations", {}) for each in definitions)
 
 
 def test_the_definitions_can_be_left_out(release: Release) -> None:
-    assert not of_kind(release.manifests("crds.enabled=false"), "CustomResourceDefinition")
+    assert not of_kind(release.manifests(WITHOUT_CRDS), "CustomResourceDefinition")
 
 
 @pytest.mark.parametrize(
@@ -113,8 +134,9 @@ def test_the_plain_certificates_are_those_of_the_chart(release: Release, name: s
     assert without_labels(charted) == without_labels(plain(name))
 
 
-def test_the_api_server_takes_all_plain_manifests(release: Release) -> None:
-    release.dry_run([each for path in (ROOT / "certs").glob("*.yaml") for each in plain(path.name)])
+@pytest.mark.go
+def test_the_api_server_takes_all_plain_manifests(default_release: Release) -> None:
+    default_release.dry_run([each for path in (ROOT / "certs").glob("*.yaml") for each in plain(path.name)])
 
 
 def test_the_plain_manifests_without_cert_manager_grant_what_the_chart_does(release: Release) -> None:
@@ -259,13 +281,13 @@ def test_a_token_for_snowflake_is_projected_into_the_controllers_alone_and_only_
 
 def test_pods_meet_the_restricted_security_standard(release: Release) -> None:
     manifests = release.manifests("workloadIdentity.enabled=true", "postgres.enabled=true", "metrics.tls.enabled=true")
-    create = ("create", "--dry-run=server", "--namespace", NAMESPACE, "-f", "-")
     for deployment in of_kind(manifests, "Deployment"):
         spec = deployment["spec"]["template"]["spec"] | {"serviceAccountName": "freehold-account"}
-        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pod"}, "spec": spec}
-        release.kubectl(*create, manifest=pod)
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pod", "namespace": NAMESPACE}, "spec": spec}
+        create = partial(release.api().create, pod, dryRun="All")
+        create()
         del spec["securityContext"]
-        assert 'violates PodSecurity "restricted' in release.kubectl(*create, manifest=pod, check=False).stderr
+        assert 'violates PodSecurity "restricted' in refusal(create)
 
 
 def test_the_packaged_chart_has_the_definitions(release: Release, tmp_path: Path) -> None:

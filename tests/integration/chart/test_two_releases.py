@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import pytest
 
@@ -53,9 +53,9 @@ def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
 @pytest.fixture(scope="module")
 def releases(release: Release) -> Iterator[Release]:
     """The release `freehold`, which works in team-1 alone, and the release `second`, which works in team-2."""
-    second = Release(release.control_plane, "second", "second")
+    second = replace(release, name="second", namespace="second")
     release.install("watchNamespaces={team-1}", f"otherReleases={{second/{FULLNAME}}}")
-    second.install("watchNamespaces={team-2}", f"otherReleases={{{NAMESPACE}/freehold}}", "crds.enabled=false")
+    second.install("watchNamespaces={team-2}", f"otherReleases={{{NAMESPACE}/freehold}}")
     yield release
     second.uninstall()
     release.install()
@@ -72,10 +72,9 @@ def parts(
 
     def part(team: str, namespace: str, fullname: str) -> Part:
         tenant = Tenant(control_plane, endpoint, team)
-        control_plane.kubectl("create", "namespace", team)
-        tenant.kubectl(
-            *("create", "rolebinding", "freehold-secrets", "--clusterrole=freehold-secrets"),
-            f"--serviceaccount={namespace}:{fullname}-account",
+        releases.create("v1", "Namespace", team)
+        releases.bind(
+            "freehold-secrets", "freehold-secrets", f"system:serviceaccount:{namespace}:{fullname}-account", team
         )
         tenant.secret("default", PASSWORD)
         tenant.provider("ANNA")
@@ -105,8 +104,8 @@ def creators(endpoint: Endpoint, database: str) -> set[str]:
 
 def told(reason: str, team: Tenant) -> set[str]:
     """The notes of Events in the second release's namespace."""
-    found = team.control_plane.kubectl("get", "events", "--namespace=second", "--output=json").stdout
-    return {each["message"] for each in json.loads(found)["items"] if each["reason"] == reason}
+    found = team.control_plane.api.items("/api/v1/namespaces/second/events")
+    return {each["message"] for each in found if each["reason"] == reason}
 
 
 def test_each_release_works_in_its_own_namespaces_alone(parts: tuple[Part, Part], endpoint: Endpoint) -> None:

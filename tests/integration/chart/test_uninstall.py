@@ -4,44 +4,38 @@ from __future__ import annotations
 
 from freehold_devstack.processes import until
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY
-from tests.integration.chart.release import Release
+from tests.integration.chart.release import WITH_CRDS, Release, refusal
+
+API = "snowflake.freehold.dev/v1alpha1"
+
+
+def database(name: str) -> dict[str, object]:
+    metadata = {"name": name, "namespace": "default"}
+    return {"apiVersion": API, "kind": "Database", "metadata": metadata, "spec": {"name": name.upper()}}
 
 
 def test_definitions_and_resources_outlive_the_release(release: Release) -> None:
-    database = {
-        "apiVersion": "snowflake.freehold.dev/v1alpha1",
-        "kind": "Database",
-        "metadata": {"name": "kept", "namespace": "default"},
-        "spec": {"name": "KEPT"},
-    }
-    release.kubectl("create", "-f", "-", manifest=database)
-    before = release.get("database", "kept", "--namespace", "default")["metadata"]
+    api, path = release.api(), f"/apis/{API}/namespaces/default/databases/kept"
+    release.install(WITH_CRDS)
+    before = api.create(database("kept"))["metadata"]
     release.uninstall()
     try:
-        after = release.get("database", "kept", "--namespace", "default")["metadata"]
+        after = api.request("GET", path).json()["metadata"]
         assert (after["uid"], after["resourceVersion"]) == (before["uid"], before["resourceVersion"])
-        assert not release.get("deployments", "--namespace", NAMESPACE)["items"]
-        assert not release.get("validatingadmissionpolicies")["items"]
+        assert not api.items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
+        assert not api.items("/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies")
     finally:
-        release.install()
-    assert release.get("database", "kept", "--namespace", "default")["metadata"]["uid"] == before["uid"]
-    release.kubectl("delete", "database", "kept", "--namespace", "default")
+        release.install(WITH_CRDS)
+    assert api.request("GET", path).json()["metadata"]["uid"] == before["uid"]
+    api.delete(path)
 
 
 def test_nothing_of_strict_admission_stays(release: Release) -> None:
-    database = {
-        "apiVersion": "snowflake.freehold.dev/v1alpha1",
-        "kind": "Database",
-        "metadata": {"name": "free", "namespace": "default"},
-        "spec": {"name": "FREE"},
-    }
     release.install("strictAdmission=true")
     release.uninstall()
     try:
         until(
-            lambda: (
-                not release.kubectl("create", "--dry-run=server", "-f", "-", manifest=database, check=False).returncode
-            ),
+            lambda: not refusal(lambda: release.api().create(database("free"), dryRun="All")),
             30.0,
             "resources to be taken without anybody being asked",
         )
@@ -50,7 +44,8 @@ def test_nothing_of_strict_admission_stays(release: Release) -> None:
 
 
 def test_a_release_of_another_name_takes_over_the_definitions_when_told_to(release: Release) -> None:
-    other = ("install", "other", str(CHART), "--namespace=default", "--set", REGISTRY, "--dry-run=server")
+    values = f"--set={REGISTRY},certificates.mode=selfManaged"
+    other = ("install", "other", str(CHART), values, "--dry-run=server", "--disable-openapi-validation")
     release.uninstall()
     try:
         refused = release.control_plane.helm(*other, check=False)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from collections.abc import Mapping
 from functools import reduce
 from pathlib import Path
@@ -13,9 +14,10 @@ import yaml
 
 from freehold.generate.chart import walk
 from freehold.generate.values import Values
+from freehold_devstack.controlplane import prebuilt
 from freehold_devstack.gomodule import FOLDER, GoModule
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY
-from tests.integration.chart.release import COMPONENTS, Release
+from tests.integration.chart.release import COMPONENTS, WITHOUT_CRDS, Release, built_in, parsed
 from tests.integration.chart.test_rendering import containers, of_kind
 
 OPERATOR = GoModule(
@@ -33,8 +35,6 @@ OTHERS = {
         *(f"{each}.podDisruptionBudget.enabled=false" for each in ("webhook", "account", "schema")),
     ),
 }
-WITHOUT_CRDS = "crds.enabled=false"
-"""They take most of the time, and depend on no other value."""
 
 Objects = Mapping[tuple[str, str], Any]
 """By kind and name."""
@@ -43,20 +43,29 @@ components = pytest.mark.parametrize("component", COMPONENTS)
 
 
 @pytest.fixture(scope="module")
-def every(release: Release) -> Objects:
-    """What is rendered of every_value.yaml, once an API server that knows the Prometheus operator has taken it."""
+def every() -> Objects:
+    """The objects that are rendered from every_value.yaml."""
+    template = ("template", "freehold", CHART, "--namespace", NAMESPACE, "--skip-tests", "--values", EVERY_FILE)
+    rendered = subprocess.check_output((prebuilt().path("helm"), *template), text=True)
+    return {(each["kind"], each["metadata"]["name"]): each for each in parsed(rendered)}
+
+
+def test_the_api_server_takes_the_built_in_kinds_with_every_value(release: Release, every: Objects) -> None:
+    release.dry_run(built_in(list(every.values())))
+
+
+@pytest.mark.go
+def test_an_api_server_with_cert_manager_and_the_prometheus_operator_takes_every_value(
+    default_release: Release, every: Objects
+) -> None:
     folder = OPERATOR.source() / "example/prometheus-operator-crd"
     files = [
         f"--filename={folder}/monitoring.coreos.com_{each}.yaml" for each in ("servicemonitors", "prometheusrules")
     ]
-    release.kubectl("apply", "--server-side", *files)
-    release.control_plane.await_definitions()
-    rendered = release.control_plane.helm(
-        "template", "freehold", str(CHART), "-n", NAMESPACE, "--skip-tests", "-f", str(EVERY_FILE)
-    )
-    manifests = list(filter(None, yaml.load_all(rendered.stdout, yaml.CSafeLoader)))
-    release.dry_run(manifests)
-    return {(each["kind"], each["metadata"]["name"]): each for each in manifests}
+    default_release.kubectl("apply", "--server-side", *files)
+    default_release.control_plane.await_definitions()
+    default_release.dry_run(list(every.values()))
+    default_release.dry_run(default_release.manifests(*OTHERS["postgres"]))
 
 
 def test_no_value_is_left_at_its_default_by_these_tests() -> None:
@@ -153,7 +162,7 @@ def test_the_dashboards_are_where_grafana_looks(every: Objects) -> None:
 
 def test_alerts_are_about_the_releases_own_namespace_and_components(release: Release) -> None:
     other = Release(release.control_plane, "other", "platform")
-    [found] = of_kind(other.manifests(WITHOUT_CRDS, "monitoring.prometheusRule.enabled=true"), "PrometheusRule")
+    [found] = of_kind(other.manifests("monitoring.prometheusRule.enabled=true"), "PrometheusRule")
     rules = [rule for group in found["spec"]["groups"] for rule in group["rules"]]
     for rule in rules:
         assert rule["expr"].count('{namespace="platform"') == rule["expr"].count("freehold_") > 0
@@ -167,8 +176,8 @@ def test_a_bundle_that_is_given_is_not_overwritten_by_cert_manager(every: Object
 
 
 def test_of_a_component_that_is_off_there_is_nothing(release: Release) -> None:
-    manifests = release.manifests(WITHOUT_CRDS, *OTHERS["postgres"])
-    release.dry_run(manifests)
+    manifests = release.manifests(*OTHERS["postgres"])
+    release.dry_run(built_in(manifests))
     named = [part for each in manifests for part in (each["metadata"], *each.get("subjects", ()))]
     assert not {each["name"] for each in named} & {"freehold-webhook", "freehold-account", "freehold-schema"}
     assert not {each["kind"] for each in manifests} & {"ValidatingWebhookConfiguration", "PodDisruptionBudget"}
@@ -177,14 +186,14 @@ def test_of_a_component_that_is_off_there_is_nothing(release: Release) -> None:
 
 
 def test_a_release_does_without_disruption_budgets_and_cert_manager(release: Release) -> None:
-    manifests = release.manifests(WITHOUT_CRDS, *OTHERS["planning"])
+    manifests = release.manifests(*OTHERS["planning"])
     release.dry_run(manifests)
     assert not {each["kind"] for each in manifests} & {"Certificate", "PodDisruptionBudget"}
 
 
 def test_the_platform_may_assign_user_and_group(release: Release) -> None:
     unset = (f"account.podSecurityContext.{each}=null" for each in ("runAsUser", "runAsGroup"))
-    found = {each["metadata"]["name"]: each for each in of_kind(release.manifests(WITHOUT_CRDS, *unset), "Deployment")}
+    found = {each["metadata"]["name"]: each for each in of_kind(release.manifests(*unset), "Deployment")}
     pod = found["freehold-account"]["spec"]["template"]["spec"]
     assert pod["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
 

@@ -7,6 +7,7 @@ from types import TracebackType
 from typing import ClassVar, Self
 
 from freehold_devstack import build, cache, conda, progress
+from freehold_devstack.api import ApiError
 from freehold_devstack.errors import AlreadyRunningError, StartError, tail
 from freehold_devstack.instance import Instance, instances
 from freehold_devstack.prerequisites import Tier
@@ -96,12 +97,15 @@ class ControlPlane(Instance):
     def start_apiserver(self) -> None:
         """Start the API server again, and wait until it answers."""
         self.start_component("kube-apiserver")
-        until(
-            lambda: self.kubectl("get", "--raw", "/readyz", check=False).returncode == 0,
-            START_SECONDS,
-            "the API server to be ready",
-            lambda: tail(self.state.log("kube-apiserver")),
-        )
+
+        def ready() -> bool:
+            try:
+                self.api.request("GET", "/readyz")
+            except (ApiError, ConnectionError):
+                return False
+            return True
+
+        until(ready, START_SECONDS, "the API server to be ready", lambda: tail(self.state.log("kube-apiserver")))
 
     def _install(self) -> build.Binaries:
         return build.ensure() if self._from_source else prebuilt()

@@ -77,10 +77,12 @@ class Things:
             lambda: self.reflector.synced.is_set() and not isinstance(self.reflector.failure, NotServed), DEADLINE
         )
 
-    async def put(self, name: str, note: str = "", by: Kube | None = None) -> None:
+    def body(self, name: str, note: str) -> dict[str, object]:
         metadata = {"name": name, "annotations": {"note": note}}
-        body = {"apiVersion": self.path.api_version, "kind": self.path.kind, "metadata": metadata}
-        await (by or self._kube).apply(self.path, name, None, body, field_manager="test")
+        return {"apiVersion": self.path.api_version, "kind": self.path.kind, "metadata": metadata}
+
+    async def put(self, name: str, note: str = "", by: Kube | None = None) -> None:
+        await (by or self._kube).apply(self.path, name, None, self.body(name, note), field_manager="test")
 
     async def change(self) -> tuple[str, ...]:
         """Make a change of each sort; answers with what must be told of them."""
@@ -177,25 +179,6 @@ async def test_a_list_whose_continue_token_expires_begins_anew(
     assert seen.changes == ["added a", "added c", "deleted a"]
 
 
-async def test_a_watch_that_is_ended_for_being_slow_loses_no_change(
-    things: Things, control_plane: ControlPlane
-) -> None:
-    async def flood() -> list[str]:
-        names: list[str] = []
-        ended = f'apiserver_terminated_watchers_total{{group="{things.path.group}"'
-        async with asyncio.timeout(DEADLINE), Kube.from_kubeconfig(control_plane.kubeconfig) as writer:
-            while not names or ended not in control_plane.kubectl("get", "--raw", "/metrics").stdout:
-                for _ in range(60):
-                    names.append(f"large-{len(names)}")
-                    await things.put(names[-1], "x" * 200_000, by=writer)
-        return names
-
-    with ThreadPoolExecutor() as beside:
-        # The reflector's event loop stands still meanwhile.
-        written = beside.submit(asyncio.run, flood()).result()
-    await things.told(*(f"added {name}" for name in written))
-
-
 async def test_a_definition_that_is_removed_and_added_loses_no_change(things: Things, kube: Kube) -> None:
     await kube.delete(DEFINITIONS, things.path.definition)
     await things.told("deleted a", "deleted b")
@@ -264,3 +247,23 @@ async def test_an_outage_of_the_api_server_loses_no_change(things: Things, contr
     things.resume()
     await things.told(*changes)
     assert things.reflector.failure is None
+
+
+# Last, because a restart of the API server would load its large objects again.
+async def test_a_watch_that_is_ended_for_being_slow_loses_no_change(
+    things: Things, control_plane: ControlPlane
+) -> None:
+    async def flood() -> list[str]:
+        names: list[str] = []
+        ended = f'apiserver_terminated_watchers_total{{group="{things.path.group}"'
+        async with asyncio.timeout(DEADLINE), Kube.from_kubeconfig(control_plane.kubeconfig) as writer:
+            while not names or ended not in control_plane.api.request("GET", "/metrics").data.decode():
+                for _ in range(60):
+                    names.append(f"large-{len(names)}")
+                    await writer.create(things.path, things.body(names[-1], "x" * 200_000))
+        return names
+
+    with ThreadPoolExecutor() as beside:
+        # The reflector's event loop stands still meanwhile.
+        written = beside.submit(asyncio.run, flood()).result()
+    await things.told(*(f"added {name}" for name in written))

@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
 from freehold.postgres.phases import PHASES
 from freehold_devstack import cnpg
 
@@ -19,6 +21,7 @@ HANDED_ON = "phase"
 """A parameter of functions that are themselves called with a phase."""
 
 
+@pytest.mark.go
 def test_every_phase_of_the_installed_release_has_a_meaning() -> None:
     found = set(phases(cnpg.MODULE.source()))
     assert found == PHASES.keys() - {""}

@@ -8,17 +8,25 @@ from pathlib import Path
 
 import pytest
 
+from freehold.kinds.kind import parents_among
+from freehold.kinds.registry import KINDS
 from freehold.kube.client import Kube
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from tests.harness.chart import install_without_pods
 from tests.integration.webhook.harness import REPLICAS, Account, Site, eventually
 
+INSTALLED = {
+    *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
+    *(each.resource.kind for each in parents_among(KINDS.values())),
+}
+"""The kinds that these tests create, and those that the webhook watches."""
+
 
 @pytest.fixture(scope="package")
 def control_plane() -> Iterator[ControlPlane]:
     with ControlPlane() as started:
-        install_without_pods(started)
+        install_without_pods(started, INSTALLED)
         yield started
 
 

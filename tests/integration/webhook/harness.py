@@ -16,7 +16,6 @@ from pathlib import Path
 from typing import Any
 
 import aiohttp
-import yaml
 
 from freehold.claim_store import ClaimStore
 from freehold.claims import Claim
@@ -216,11 +215,14 @@ class Site:
         )
 
     def apply(self, *manifests: Mapping[str, Any]) -> None:
-        self.instance.kubectl("apply", "--filename=-", input=yaml.safe_dump_all(manifests))
+        for each in manifests:
+            self.instance.api.apply(each)
 
     def close(self) -> None:
         """End every process, and have the API server forget them."""
-        self.instance.kubectl("delete", "validatingwebhookconfiguration", self.name, "--ignore-not-found")
+        configuration = f"/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/{self.name}"
+        if self.instance.api.get(configuration):
+            self.instance.api.delete(configuration)
         for process in self.replicas:
             process.process.kill()
             process.process.wait()

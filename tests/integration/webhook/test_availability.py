@@ -60,9 +60,12 @@ async def test_a_rolling_update_under_load_fails_no_admission(service: Service, 
             created.append(await account.kube.create(DATABASE, account.database(here, name, name.upper()), here))
         return created
 
+    # A process gets no request while it starts, and the load would only slow that down.
+    successors = [pod(account.site) for _ in service.pods]
+    for new in successors:
+        await eventually(new.ready, "a new replica to have started")
     running = [asyncio.create_task(traffic(client)) for client in range(LOAD)]
-    for old in tuple(service.pods):
-        new = pod(account.site)
+    for old, new in zip(tuple(service.pods), successors, strict=True):
         service.pods.append(new)
         await eventually(partial(service.connects_to, new), "the new replica to be ready")
         old.terminate()

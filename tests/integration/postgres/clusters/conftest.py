@@ -10,8 +10,10 @@ from pathlib import Path
 
 import pytest
 
+from freehold.claims import CLAIM
 from freehold.kube.client import Kube
 from freehold.kube.objects import NAMESPACES
+from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold_devstack import cnpg
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import install_without_pods
@@ -22,7 +24,7 @@ from tests.integration.postgres.clusters.team import Team
 @pytest.fixture(scope="package")
 def control_plane() -> Iterator[ControlPlane]:
     with ControlPlane() as started:
-        install_without_pods(started)
+        install_without_pods(started, [each.kind for each in (CLAIM.path, CLUSTER_CLASSES, CLUSTERS, DATABASES)])
         cnpg.run_without_nodes(started)
         yield started
 
@@ -54,7 +56,7 @@ def team(control_plane: ControlPlane) -> Iterator[Team]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """All tests of this folder share one controller, so one worker runs them all."""
+    """Mark all tests of this folder `go`: CloudNativePG is built from source."""
     for item in items:
         if item.path.parent == Path(__file__).parent:
-            item.add_marker(pytest.mark.xdist_group("postgres-controller"))
+            item.add_marker(pytest.mark.go)

@@ -1,0 +1,44 @@
+"""What a pass reads of the resources that name its cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+import pytest
+
+from freehold.kube.client import Kube
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.postgres.common import CLUSTERS, DATABASES
+from freehold_controllers.postgres.dependents import databases_on
+from freehold_devstack.controlplane import ControlPlane
+
+
+@pytest.mark.parametrize("selectable", [True, False])
+async def test_the_databases_of_a_cluster_are_found_and_no_others_read_where_the_api_server_selects(
+    control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch, selectable: bool
+) -> None:
+    async with Kube.from_kubeconfig(control_plane.kubeconfig) as kube:
+        guest = (await kube.create(NAMESPACES, {"metadata": {"name": f"{namespace}-guest"}})).name
+        for where, name, reference in (
+            (namespace, "beside", {"name": "orders"}),
+            (namespace, "explicit", {"name": "orders", "namespace": namespace}),
+            (guest, "guest", {"name": "orders", "namespace": namespace}),
+            (namespace, "neighbour", {"name": "billing"}),
+            (guest, "namesake", {"name": "orders"}),
+        ):
+            head = {"apiVersion": DATABASES.api_version, "kind": DATABASES.kind, "metadata": {"name": name}}
+            spec = {"clusterRef": reference, "databases": [{"name": name}]}
+            await kube.create(DATABASES, {**head, "spec": spec}, where)
+        read, real = set[str](), kube.list_all
+
+        async def listing(*place: Any, field_selector: str = "") -> Sequence[Object]:
+            fields = field_selector if selectable else field_selector.replace("clusterRef", "unknown")
+            listed = await real(*place, field_selector=fields)
+            read.update(each.name for each in listed)
+            return listed
+
+        monkeypatch.setattr(kube, "list_all", listing)
+        found = await databases_on(kube, Key(CLUSTERS.kind, namespace, "orders"))
+    assert sorted(each.name for each in found) == ["beside", "explicit", "guest"]
+    assert (read == {each.name for each in found}) == selectable

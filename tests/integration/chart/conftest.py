@@ -8,7 +8,7 @@ import pytest
 
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import COMPANY, WITH_CRDS, WITHOUT_CRDS, Release
+from tests.integration.chart.release import COMPANY, FIRST_REVISION, WITH_CRDS, WITHOUT_CRDS, Release
 
 PROVIDED = (
     *("certificates.mode=provided", "certificates.secretName=freehold-webhook"),
@@ -31,6 +31,9 @@ def release() -> Iterator[Release]:
     """The chart with its default values, but with provided certificates in place of cert-manager's."""
     with ControlPlane() as control_plane:
         installed = install(control_plane, *PROVIDED)
+        # Upgrades replace helm's own Secret.
+        first = installed.get("secret", "sh.helm.release.v1.freehold.v1", "--namespace", NAMESPACE)
+        installed.create("v1", "Secret", FIRST_REVISION, NAMESPACE, data=first["data"])
         for service in "webhook", "metrics":
             pair = COMPANY.issue(service, names=[f"freehold-{service}.{NAMESPACE}.svc"])
             files = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": COMPANY.pair.certificate}

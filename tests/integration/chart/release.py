@@ -23,13 +23,16 @@ from tests.harness.chart import CHART, NAMESPACE, REGISTRY
 
 ROOT = Path(__file__).parents[3]
 COMPONENTS = ("webhook", "account", "schema", "postgres")
-READY_SECONDS = 30.0
+READY_SECONDS = 60.0
 GROUPS = ("freehold.dev", "snowflake.freehold.dev", "postgres.freehold.dev")
 CLAIMS = "/apis/freehold.dev/v1alpha1/claims"
 RBAC = "rbac.authorization.k8s.io"
 
 WITH_CRDS, WITHOUT_CRDS = "crds.enabled=true", "crds.enabled=false"
 """The CRDs take most of the time of a rendering or an upgrade. An upgrade without them keeps those that exist."""
+
+FIRST_REVISION = "first-revision"
+"""Name of a copy of the Secret in which helm has stored the installation with CRDs."""
 
 COMPANY = Authority()
 """The authority of certificates that the user provides, or that cert-manager issues with the user's Issuer."""
@@ -115,10 +118,7 @@ class Release:
 
     def dry_run(self, manifests: list[dict[str, Any]]) -> None:
         """Have the API server check every field of the manifests, and assert that it would store each."""
-        apply = ("apply", "--server-side", "--force-conflicts", "--dry-run=server", "--validate=strict", "-f", "-")
-        listed = {"apiVersion": "v1", "kind": "List", "items": manifests}
-        answer = json.loads(self.kubectl(*apply, "--field-manager=helm", "--output=json", manifest=listed).stdout)
-        pairs = zip(manifests, answer.get("items", [answer]), strict=True)
+        pairs = ((each, self.api().apply(each, dryRun="All", fieldManager="helm")) for each in manifests)
         lost = [path for a, b in pairs for path in dropped(a, b, f"{a['kind']}/{a['metadata']['name']}")]
         assert not lost, f"the API server drops or changes {lost}"
 

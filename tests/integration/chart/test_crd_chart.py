@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.harness.chart import CHART, REGISTRY
-from tests.integration.chart.release import ROOT, Release
+from tests.integration.chart.release import FIRST_REVISION, ROOT, Release
 
 SUBCHART = "charts/freehold-crds"
 CRDS = 150
@@ -58,8 +58,7 @@ def test_150_crds_leave_a_quarter_of_the_release_secret_free(
 
 
 def test_the_computed_size_is_that_of_the_secret_that_helm_stores(release: Release, tmp_path: Path) -> None:
-    selector = f"--selector=owner=helm,name={release.name},status=deployed"
-    [secret] = release.get("secrets", "--namespace", release.namespace, selector)["items"]
+    secret = release.get("secret", FIRST_REVISION, "--namespace", release.namespace)
     stored = base64.b64decode(secret["data"]["release"])
     values = tmp_path / "values.json"
     values.write_text(json.dumps(json.loads(gzip.decompress(base64.b64decode(stored)))["config"]))

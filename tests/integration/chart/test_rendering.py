@@ -71,18 +71,16 @@ def test_a_value_that_means_nothing_is_refused_by_name(release: Release, value: 
     assert complaint in refused.stderr
 
 
-VARIANTS = pytest.mark.parametrize(
-    "values", [(), ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")]
-)
+STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")
 
 
-@VARIANTS
+@pytest.mark.parametrize("values", [(WITH_CRDS,), STRICT])
 def test_the_api_server_takes_every_built_in_kind_as_it_is(release: Release, values: tuple[str, ...]) -> None:
     release.dry_run(built_in(release.manifests(*values)))
 
 
 @pytest.mark.go
-@VARIANTS
+@pytest.mark.parametrize("values", [(), STRICT])
 def test_the_api_server_takes_every_manifest_as_it_is(default_release: Release, values: tuple[str, ...]) -> None:
     default_release.dry_run(default_release.manifests(WITH_CRDS, *values))
 

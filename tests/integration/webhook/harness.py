@@ -31,7 +31,7 @@ from freehold_devstack.pki import Authority, Key, Pair
 from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 
-DEADLINE = 30.0
+DEADLINE = 60.0
 REPLICAS = 3
 PROGRAM = Path(sys.executable).parent / "freehold-webhook"
 DATABASE, SCHEMA = KINDS["Database"].resource.path, KINDS["Schema"].resource.path

@@ -11,10 +11,11 @@ import pytest
 from freehold.kinds.kind import parents_among
 from freehold.kinds.registry import KINDS
 from freehold.kube.client import Kube
+from freehold.kube.errors import Unavailable
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from tests.harness.chart import install_without_pods
-from tests.integration.webhook.harness import REPLICAS, Account, Site, eventually
+from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, eventually, manifest
 
 INSTALLED = {
     *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
@@ -30,7 +31,7 @@ def control_plane() -> Iterator[ControlPlane]:
         yield started
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="package")
 def started(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """The replicas, started and registered."""
     folder = tmp_path_factory.mktemp("certificates")
@@ -56,10 +57,21 @@ def unregistered(control_plane: ControlPlane, tmp_path: Path) -> Iterator[Site]:
 
 
 @pytest.fixture
-async def site(started: Site) -> Site:
-    """The replicas, ready."""
+async def site(started: Site, kube: Kube) -> Site:
+    """The replicas, ready, and called by the API server: it takes a moment to notice a change of the configuration."""
     for replica in started.replicas[:REPLICAS]:
         await eventually(replica.ready, "a webhook to be ready")
+
+    async def called() -> bool:
+        here = started.namespaces[0]
+        probe = manifest(DATABASE.kind, here, "probe", {"name": "PROBE"}, replica=0)
+        try:
+            await kube.create(DATABASE, probe, here, dry_run=True)
+        except Unavailable:
+            return False
+        return True
+
+    await eventually(called, "the API server to reach a webhook")
     return started
 
 

@@ -7,6 +7,8 @@ from collections.abc import AsyncIterator, Iterator
 from functools import partial
 
 import pytest
+from kubernetes_asyncio.client import Configuration
+from kubernetes_asyncio.config import load_kube_config
 
 from freehold.claims import CLAIM
 from freehold.kube.client import Kube
@@ -14,6 +16,7 @@ from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
+from tests.harness.chart import NAMESPACE
 from tests.integration.webhook.harness import DATABASE, Account, Site, WebhookProcess, eventually
 from tests.integration.webhook.service import Service
 
@@ -26,8 +29,13 @@ CROWD = 500
 @pytest.fixture(scope="module")
 def site(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A certificate and namespaces; the processes come and go with each test."""
-    site = Site(control_plane, "freehold", Authority(), tmp_path_factory.mktemp("certificates"))
+    site = Site(control_plane, "availability", Authority(), tmp_path_factory.mktemp("certificates"))
     site.prepare()
+    # The chart lets the webhook read only the configuration "freehold", which the other tests share.
+    rights = ("--verb=get", "--resource=validatingwebhookconfigurations", f"--resource-name={site.name}")
+    control_plane.kubectl("create", "clusterrole", site.name, *rights)
+    account = f"--serviceaccount={NAMESPACE}:freehold-webhook"
+    control_plane.kubectl("create", "clusterrolebinding", site.name, f"--clusterrole={site.name}", account)
     try:
         yield site
     finally:
@@ -102,8 +110,13 @@ async def test_a_crowd_with_few_seats_leaves_nothing_unclaimed(account: Account)
     """All service accounts share three seats, but for what the chart gives the webhook for itself."""
     here = account.site.namespaces[0]
     account.site.apply(*few_seats(), *tenant(here))
+
+    async def load(configuration: Configuration) -> None:
+        await load_kube_config(str(account.site.instance.kubeconfig_for(here, "tenant")), None, configuration)
+
     try:
-        async with Kube.from_kubeconfig(account.site.instance.kubeconfig_for(here, "tenant")) as kube:
+        # On a busy machine, the last requests wait for their seats longer than the default timeout.
+        async with Kube(load, timeout=120) as kube:
             bodies = (account.database(here, f"crowd-{i}", f"CROWD_{i}") for i in range(CROWD))
             created = await asyncio.gather(*(kube.create(DATABASE, body, here) for body in bodies))
         assert await holders(account) == {each.name for each in created}

@@ -27,7 +27,7 @@ from freehold_webhook.certificates import Certificates
 from freehold_webhook.self_managed import SelfManaged
 from freehold_webhook.server import Server
 from tests.harness.chart import NAMESPACE
-from tests.integration.webhook.harness import DATABASE, Account, Site, WebhookProcess, eventually
+from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, WebhookProcess, eventually
 
 ROTATIONS = 10
 SECRET = (NAMESPACE, "freehold-webhook-authority")
@@ -61,7 +61,7 @@ async def traffic(account: Account) -> AsyncIterator[None]:
 async def test_mounted_pairs_are_renewed_ten_times_without_a_failed_request(account: Account) -> None:
     """As kubelet swaps a mounted Secret: EC and RSA in turn, then torn, then expired, at last by a new authority."""
     site = account.site
-    replicas, urls = site.replicas[:2], [replica.url for replica in site.replicas[:2]]
+    replicas, urls = site.replicas[:REPLICAS], [replica.url for replica in site.replicas[:REPLICAS]]
 
     async def rotate(authority: Authority, key: Key) -> None:
         pair = site.issue(authority=authority, key=key)
@@ -166,7 +166,7 @@ async def test_self_made_pairs_are_renewed_ten_times_without_a_failed_request(
                     seen.add(await agreed(members, kube))
             assert len(seen) == ROTATIONS + 1
         finally:
-            site.register(*(replica.url for replica in site.replicas[:2]))
+            site.register(*(replica.url for replica in site.replicas[:REPLICAS]))
 
 
 @asynccontextmanager
@@ -209,7 +209,7 @@ async def test_replicas_that_start_at_once_agree_on_one_authority_and_are_truste
         for replica in replicas:
             replica.terminate()
             await replica.ended()
-        site.register(*(replica.url for replica in site.replicas[:2]))
+        site.register(*(replica.url for replica in site.replicas[:REPLICAS]))
 
 
 def folders_in(parent: Path, count: int) -> list[Path]:

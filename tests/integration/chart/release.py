@@ -54,10 +54,11 @@ class Release:
     namespace: str = NAMESPACE
     values: tuple[str, ...] = ()
 
-    def install(self, *values: str) -> None:
-        """Install it, or upgrade it to other values (`key=value`)."""
+    def install(self, *values: str, force_conflicts: bool = False) -> None:
+        """Install it, or upgrade it to other values (`key=value`), if need be taking fields from other managers."""
         self.control_plane.helm(
             *("upgrade", "--install", self.name, str(CHART), "--namespace", self.namespace, "--create-namespace"),
+            f"--force-conflicts={str(force_conflicts).lower()}",
             # Helm would parse an OpenAPI document for every object. `dry_run` has the API server check the fields.
             *("--disable-openapi-validation", "--history-max=2", *_set((*self.values, *values))),
         )

@@ -85,7 +85,7 @@ def self_managed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> 
     with webhook_process(release, tmp_path_factory.mktemp("webhook"), secret_of_ours) as ready:
         until(ready, READY_SECONDS, "the webhook to be ready")
         yield changed
-    release.install()
+    release.install(force_conflicts=True)  # the webhook has become the manager of caBundle
 
 
 def test_without_cert_manager_the_webhook_makes_what_the_api_server_trusts(self_managed: Release) -> None:

@@ -166,13 +166,20 @@ async def test_claims_are_cluster_scoped(kube: Kube) -> None:
         await kube.get(CLAIM.path, "absent")
 
 
-def test_a_watch_that_was_given_up_just_before_the_end_leaves_no_socket_open(control_plane: ControlPlane) -> None:
+def test_a_watch_that_was_given_up_just_before_the_end_leaves_no_socket_open(
+    control_plane: ControlPlane, namespace: str
+) -> None:
+    secrets = f"/api/v1/namespaces/{namespace}/secrets"
+    before = control_plane.api.request("GET", secrets).json()["metadata"]["resourceVersion"]
+    control_plane.api.request("POST", secrets, secret("a"))
+
     async def give_up() -> None:
         async with Kube.from_kubeconfig(control_plane.kubeconfig) as kube:
-            events = kube.watch(NAMESPACES, resource_version="0")
+            events = kube.watch(SECRETS, namespace, resource_version=before)
             await anext(events)
             await events.aclose()
 
+    gc.collect()  # the garbage of earlier tests
     with warnings.catch_warnings(record=True, action="always", category=ResourceWarning) as unclosed:
         # It is a race with the server's answer.
         for _ in range(20):

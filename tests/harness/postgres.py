@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import atexit
+import functools
 import json
 import os
 import pwd
+import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterable, Iterator, Sequence
@@ -105,7 +108,7 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
         folder, user = Path(name), _account()
         if user is not None:
             os.chown(folder, user, -1)
-        programs, data = _programs(folder, user), folder / "data"
+        programs, data = _programs(user), folder / "data"
         _as(user, programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "-N")
         options = f"-k {folder} -c listen_addresses= -c fsync=off -c shared_buffers=16MB"
         if tls:
@@ -122,10 +125,14 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
             _as(user, programs / "pg_ctl", "-D", data, "-m", "immediate", "-s", "stop")
 
 
-def _programs(folder: Path, user: int | None) -> Path:
-    """Return the folder of PostgreSQL's programs. Another user cannot read our cache, and gets a copy in `folder`."""
+@functools.cache
+def _programs(user: int | None) -> Path:
+    """Return the folder of PostgreSQL's programs. Another user cannot read our cache, and gets a temporary copy."""
     if user is None:
         return conda.POSTGRESQL.ensure() / "bin"
+    folder = Path(tempfile.mkdtemp(prefix="postgres-", dir=SHORT))
+    atexit.register(shutil.rmtree, folder)
+    os.chown(folder, user, -1)
     conda.POSTGRESQL.install(folder / "programs")
     return folder / "programs/bin"
 

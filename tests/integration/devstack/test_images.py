@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from freehold_devstack import images
+from freehold_devstack import images, prerequisites
 from freehold_devstack.errors import BuildError
 
 DOCKERFILE = "ARG BASE=registry.invalid/python:3\nFROM ${BASE}\n"
@@ -54,6 +54,7 @@ def test_a_base_image_that_cannot_be_pulled_is_an_error_with_the_ways_out(
         return ""
 
     monkeypatch.setattr(images, "_run", unreachable)
+    monkeypatch.setattr(prerequisites, "overlays", lambda _folder: False)  # it would try a mount
     monkeypatch.setenv("FREEHOLD_CACHE", str(tmp_path))
     with pytest.raises(BuildError, match=r"could not be pulled.*\n.*no such host(?s:.*)registry can be reached"):
         images._ensure("registry.invalid/python:3", images.Recipe((), "python3"))

@@ -121,7 +121,7 @@ def unavailable(cause: Exception, *, unsent: bool = False) -> Unavailable:
         cause: what happened to the connection.
         unsent: whether the request certainly never reached the server.
     """
-    error = Unavailable(0, "", f"the API server could not be reached: {cause or type(cause).__name__}")
+    error = Unavailable(0, "", f"the API server could not be reached: {str(cause) or type(cause).__name__}")
     error.unsent = unsent
     return error
 

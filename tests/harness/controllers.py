@@ -17,7 +17,7 @@ from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 
 BIN = Path(sys.executable).parent
-START_SECONDS = 30.0
+START_SECONDS = 120.0
 
 
 class Controller:

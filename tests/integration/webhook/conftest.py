@@ -15,7 +15,7 @@ from freehold.kube.errors import Unavailable
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from tests.harness.chart import install_without_pods
-from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, eventually, manifest
+from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, client, eventually, manifest
 
 INSTALLED = {
     *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
@@ -78,8 +78,8 @@ async def site(started: Site, kube: Kube) -> Site:
 @pytest.fixture
 async def kube(control_plane: ControlPlane) -> AsyncIterator[Kube]:
     """The API server, as an administrator."""
-    async with Kube.from_kubeconfig(control_plane.kubeconfig) as client:
-        yield client
+    async with client(control_plane.kubeconfig) as administrator:
+        yield administrator
 
 
 @pytest.fixture

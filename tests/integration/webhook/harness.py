@@ -16,6 +16,8 @@ from pathlib import Path
 from typing import Any
 
 import aiohttp
+from kubernetes_asyncio.client import Configuration
+from kubernetes_asyncio.config import load_kube_config
 
 from freehold.claim_store import ClaimStore
 from freehold.claims import Claim
@@ -43,6 +45,15 @@ async def eventually(condition: Callable[[], Awaitable[bool]], what: str) -> Non
     while not await condition():
         assert time.monotonic() < deadline, f"waited {DEADLINE:g} s in vain for {what}"
         await asyncio.sleep(0.05)
+
+
+def client(kubeconfig: Path) -> Kube:
+    """Return a client with a long timeout: on a busy machine, the last of hundreds of requests waits over 30 s."""
+
+    async def load(configuration: Configuration) -> None:
+        await load_kube_config(str(kubeconfig), client_configuration=configuration)
+
+    return Kube(load, timeout=2 * DEADLINE)
 
 
 @dataclass

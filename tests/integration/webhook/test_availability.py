@@ -7,17 +7,14 @@ from collections.abc import AsyncIterator, Iterator
 from functools import partial
 
 import pytest
-from kubernetes_asyncio.client import Configuration
-from kubernetes_asyncio.config import load_kube_config
 
 from freehold.claims import CLAIM
-from freehold.kube.client import Kube
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from tests.harness.chart import NAMESPACE
-from tests.integration.webhook.harness import DATABASE, Account, Site, WebhookProcess, eventually
+from tests.integration.webhook.harness import DATABASE, Account, Site, WebhookProcess, client, eventually
 from tests.integration.webhook.service import Service
 
 LOAD = 8
@@ -61,10 +58,10 @@ async def test_a_rolling_update_under_load_fails_no_admission(service: Service, 
     here = account.site.namespaces[0]
     stop = asyncio.Event()
 
-    async def traffic(client: int) -> list[Object]:
+    async def traffic(number: int) -> list[Object]:
         created: list[Object] = []
         while not stop.is_set():
-            name = f"rolling-{client}-{len(created)}"
+            name = f"rolling-{number}-{len(created)}"
             created.append(await account.kube.create(DATABASE, account.database(here, name, name.upper()), here))
         return created
 
@@ -72,7 +69,7 @@ async def test_a_rolling_update_under_load_fails_no_admission(service: Service, 
     successors = [pod(account.site) for _ in service.pods]
     for new in successors:
         await eventually(new.ready, "a new replica to have started")
-    running = [asyncio.create_task(traffic(client)) for client in range(LOAD)]
+    running = [asyncio.create_task(traffic(number)) for number in range(LOAD)]
     for old, new in zip(tuple(service.pods), successors, strict=True):
         service.pods.append(new)
         await eventually(partial(service.connects_to, new), "the new replica to be ready")
@@ -80,7 +77,7 @@ async def test_a_rolling_update_under_load_fails_no_admission(service: Service, 
         assert await old.ended() == 0
         service.pods.remove(old)
     stop.set()
-    created = [each for client in await asyncio.gather(*running) for each in client]
+    created = [each for some in await asyncio.gather(*running) for each in some]
     assert len(created) > LOAD
     assert await holders(account) == {each.name for each in created}
 
@@ -110,13 +107,8 @@ async def test_a_crowd_with_few_seats_leaves_nothing_unclaimed(account: Account)
     """All service accounts share three seats, but for what the chart gives the webhook for itself."""
     here = account.site.namespaces[0]
     account.site.apply(*few_seats(), *tenant(here))
-
-    async def load(configuration: Configuration) -> None:
-        await load_kube_config(str(account.site.instance.kubeconfig_for(here, "tenant")), None, configuration)
-
     try:
-        # On a busy machine, the last requests wait for their seats longer than the default timeout.
-        async with Kube(load, timeout=120) as kube:
+        async with client(account.site.instance.kubeconfig_for(here, "tenant")) as kube:
             bodies = (account.database(here, f"crowd-{i}", f"CROWD_{i}") for i in range(CROWD))
             created = await asyncio.gather(*(kube.create(DATABASE, body, here) for body in bodies))
         assert await holders(account) == {each.name for each in created}

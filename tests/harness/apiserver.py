@@ -22,7 +22,7 @@ def requests(control_plane: ControlPlane, resources: Collection[str]) -> Counter
         resources: plural names of the resource types that count.
     """
     counted: Counter[str] = Counter()
-    for found in _REQUEST.finditer(control_plane.kubectl("get", "--raw", "/metrics").stdout):
+    for found in _REQUEST.finditer(control_plane.api.request("GET", "/metrics").data.decode()):
         labels = dict(re.findall(r'(\w+)="([^"]*)"', found["labels"]))
         if labels["resource"] in resources:
             counted[labels["verb"]] += int(float(found["count"]))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Iterator
-from pathlib import Path
+from dataclasses import replace
 
 import pytest
 
@@ -134,10 +134,20 @@ def controllers(
 
 
 @pytest.fixture
-def newcomer(control_plane: ControlPlane, endpoint: Endpoint, namespace: str) -> Iterator[Tenant]:
+def newcomer(control_plane: ControlPlane, endpoint: Endpoint) -> Iterator[Tenant]:
     """A team that has nothing yet."""
-    yield Tenant(control_plane, endpoint, namespace)
+    team = Tenant(control_plane, endpoint, f"test-{secrets.token_hex(4)}").create_namespace()
+    yield team
+    team.clear()
     endpoint.clear_faults()
+
+
+@pytest.fixture
+def neighbour(newcomer: Tenant) -> Iterator[Tenant]:
+    """Another team that has nothing yet."""
+    team = replace(newcomer, namespace=f"{newcomer.namespace}-other").create_namespace()
+    yield team
+    team.clear()
 
 
 @pytest.fixture
@@ -154,6 +164,5 @@ def name() -> str:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """This folder first, which takes longest; and of it the test that counts what the whole API server is asked to
-    write, for others leave namespaces behind that end by and by."""
-    items.sort(key=lambda item: (item.path.parent != Path(__file__).parent, item.path.name != "test_idle.py"))
+    """Run the test that counts all writes of the API server first: claims that others leave are removed later."""
+    items.sort(key=lambda item: not item.nodeid.startswith("tests/integration/controllers/test_idle.py"))

@@ -1,16 +1,17 @@
-"""A namespace of a team: its ProviderConfig and Secret, and what its people do with kubectl."""
+"""A namespace of a team: its ProviderConfig and Secret, and the requests that its people send."""
 
 from __future__ import annotations
 
 import base64
-import json
 import subprocess
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from http import HTTPStatus
+from typing import Any, Self
 
 from freehold.kinds.resources import RESOURCES
 from freehold.kube.transport import url_of
+from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
 from tests.harness.endpoint import Endpoint
@@ -19,13 +20,19 @@ DEADLINE = 30.0
 AMPLE = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
 """A budget that holds no test up."""
 API = "snowflake.freehold.dev/v1alpha1"
+RBAC = "rbac.authorization.k8s.io"
 
-_OURS = {word: each.path for each in RESOURCES for word in (each.kind, each.kind.lower())}
-
-
-def _resource(kind: str) -> str:
-    """A kind as kubectl can't take it for another group's: Kubernetes has a NetworkPolicy of its own."""
-    return _OURS[kind].definition if kind in _OURS else kind
+_TYPES = {
+    word: (api_version, kind)
+    for api_version, kind in (
+        *(("v1", each) for each in ("ConfigMap", "Namespace", "ResourceQuota", "Secret")),
+        (f"{RBAC}/v1", "RoleBinding"),
+        ("events.k8s.io/v1", "Event"),
+        *((each.path.api_version, each.kind) for each in RESOURCES),
+    )
+    for word in (kind, kind.lower())
+}
+"""API version and kind, by the kind as it is or in lower case."""
 
 
 @dataclass(frozen=True)
@@ -41,6 +48,32 @@ class Tenant:
     control_plane: ControlPlane
     endpoint: Endpoint
     namespace: str
+
+    def create_namespace(self) -> Self:
+        """Create its namespace, and return the tenant."""
+        self.control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}})
+        return self
+
+    def delete_namespace(self) -> None:
+        """Request the deletion of its namespace, without waiting."""
+        self.control_plane.api.delete(self.path("Namespace", self.namespace))
+
+    def clear(self) -> None:
+        """Remove its resources regardless of finalizers, so that controllers spend no more time on them.
+
+        Deleting the namespace costs ten times as much, and leaves every resource whose deletion is blocked.
+        """
+        api = self.control_plane.api
+        for resource in reversed(RESOURCES):  # ProviderConfigs last
+            path = url_of(resource.path, self.namespace)
+            # Version 0 is served from the API server's cache.
+            for each in api.items(path, resourceVersion="0") if resource.path.namespaced else ():
+                try:
+                    api.delete(f"{path}/{each['metadata']['name']}")
+                    api.patch(f"{path}/{each['metadata']['name']}", {"metadata": {"finalizers": None}})
+                except ApiError as error:
+                    if error.status != HTTPStatus.NOT_FOUND:
+                        raise
 
     def provide(self, user: str, password: str, name: str = "default", **spec: Any) -> None:
         """Apply a ProviderConfig and its Secret, and let Freehold read the latter."""
@@ -59,9 +92,8 @@ class Tenant:
         subjects = [
             {"kind": "ServiceAccount", "name": f"freehold-{domain}", "namespace": "freehold"} for domain in domains
         ]
-        group = "rbac.authorization.k8s.io"
-        bound = {"apiGroup": group, "kind": "ClusterRole", "name": role}
-        self.apply("RoleBinding", role, api=f"{group}/v1", roleRef=bound, subjects=subjects)
+        bound = {"apiGroup": RBAC, "kind": "ClusterRole", "name": role}
+        self.apply("RoleBinding", role, api=f"{RBAC}/v1", roleRef=bound, subjects=subjects)
 
     def secret(self, name: str, password: str) -> None:
         self.apply("Secret", name, api="v1", data={"password": base64.b64encode(password.encode()).decode()})
@@ -84,17 +116,23 @@ class Tenant:
     def apply(
         self, kind: str, name: str, *, api: str = API, annotations: Mapping[str, str] | None = None, **parts: Any
     ) -> None:
-        """kubectl apply --server-side."""
+        """Apply a resource like `kubectl apply --server-side --force-conflicts`."""
         metadata = {"name": name, "namespace": self.namespace, "annotations": dict(annotations or {})}
-        self.kubectl(
-            # The server refuses unknown fields by itself; kubectl would read all schemas of the group for it.
-            *("apply", "--server-side", "--force-conflicts", "--validate=false", "-f", "-"),
-            input=json.dumps({"apiVersion": api, "kind": kind, "metadata": metadata, **parts}),
-        )
+        self.control_plane.api.apply({"apiVersion": api, "kind": kind, "metadata": metadata, **parts})
+
+    def patch(self, kind: str, name: str, **changes: Any) -> dict[str, Any]:
+        """Change a resource by a JSON merge patch, and return it as stored."""
+        return self.control_plane.api.patch(self.path(kind, name), changes)
+
+    def annotate(self, kind: str, name: str, **annotations: str) -> None:
+        """Set annotations of Freehold: `force_destroy` stands for `freehold.dev/force-destroy`."""
+        ours = {f"freehold.dev/{key.replace('_', '-')}": value for key, value in annotations.items()}
+        self.patch(kind, name, metadata={"annotations": ours})
 
     def delete(self, kind: str, *names: str) -> None:
         """Ask for deletion, without waiting."""
-        self.kubectl("delete", _resource(kind), *names, "--wait=false")
+        for name in names:
+            self.control_plane.api.delete(self.path(kind, name))
 
     def gone(self, kind: str, *names: str) -> None:
         """Wait until resources are gone."""
@@ -102,10 +140,15 @@ class Tenant:
             until(lambda name=name: self.get(kind, name) is None, DEADLINE, f"{kind} {name} to be gone", self.describe)  # type: ignore[misc]
 
     def get(self, kind: str, name: str) -> dict[str, Any] | None:
-        if kind in _OURS:
-            return self.control_plane.api.get(url_of(_OURS[kind], self.namespace, name))
-        found = self.kubectl("get", kind, name, "--output=json", "--ignore-not-found").stdout
-        return json.loads(found) if found else None
+        return self.control_plane.api.get(self.path(kind, name))
+
+    def items(self, kind: str) -> list[dict[str, Any]]:
+        """Return the resources of a kind: those of the namespace, or all if the kind is cluster-scoped."""
+        return self.control_plane.api.items(self.path(kind))
+
+    def path(self, kind: str, name: str = "") -> str:
+        """Return the URL path of a resource, or without `name` of its list."""
+        return self.control_plane.api.path(*_TYPES[kind], self.namespace, name)
 
     def conditions(self, kind: str, name: str) -> dict[str, dict[str, Any]]:
         """Conditions that speak of the present generation, by type."""
@@ -139,13 +182,11 @@ class Tenant:
 
     def claims(self, name: str) -> list[dict[str, Any]]:
         """Specs of the claims to all objects of a name, whoever holds them."""
-        listed = json.loads(self.kubectl("get", "claims", "--output=json").stdout)["items"]
-        return [each["spec"] for each in listed if each["spec"]["identity"]["fqn"] == f'"{name}"']
+        return [each["spec"] for each in self.items("Claim") if each["spec"]["identity"]["fqn"] == f'"{name}"']
 
     def events(self, name: str) -> list[tuple[str, str]]:
         """(reason, note) of the Events about a resource."""
-        found = json.loads(self.kubectl("get", "events.events.k8s.io", "--output=json").stdout)
-        return [(each["reason"], each["note"]) for each in found["items"] if each["regarding"]["name"] == name]
+        return [(each["reason"], each["note"]) for each in self.items("Event") if each["regarding"]["name"] == name]
 
     def describe(self) -> str:
         """What there is, for the message of a failure."""

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import json
-
-from freehold.kube.objects import Object
+from freehold.kube.objects import LEASES, Object
+from freehold.kube.transport import url_of
 from freehold.placement import is_member
 from freehold.snowflake.shares import WHOLE, Announcement
 from freehold_controllers.sharing import SHARES_ANNOTATION
@@ -41,8 +40,7 @@ def test_no_more_is_sent_than_the_budget_allows_until_it_allows_more(newcomer: T
 
 def test_every_process_tells_the_others_by_its_lease_what_it_may_use(tenant: Tenant) -> None:
     def told() -> list[int]:
-        found = tenant.control_plane.kubectl("get", "leases", f"-n={NAMESPACE}", "-o=json")
-        leases = [Object(each) for each in json.loads(found.stdout)["items"]]
+        leases = [Object(each) for each in tenant.control_plane.api.items(url_of(LEASES, NAMESPACE))]
         members = [each for domain in ("account", "schema") for each in leases if is_member(each, f"freehold-{domain}")]
         return [Announcement.model_validate_json(each.annotations[SHARES_ANNOTATION]).equal for each in members]
 

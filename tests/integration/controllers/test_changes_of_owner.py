@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from freehold_devstack.processes import until
@@ -24,11 +25,8 @@ from tests.integration.webhook.harness import Site
 RUNS = 10
 """Of each race."""
 
-DRY = "--dry-run=server"
-"""Asks all of admission and stores nothing."""
-
-AS_CONTROLLER = f"--as=system:serviceaccount:{NAMESPACE}:freehold-account"
-"""Whom the policies let write claims."""
+CONTROLLER = f"system:serviceaccount:{NAMESPACE}:freehold-account"
+"""A user whom the policies allow to write claims."""
 
 Teams = tuple[Tenant, Tenant]
 
@@ -48,13 +46,15 @@ def site(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyte
 
 
 @pytest.fixture(scope="module")
-def teams(control_plane: ControlPlane, endpoint: Endpoint, site: Site) -> Teams:
+def teams(control_plane: ControlPlane, endpoint: Endpoint, site: Site) -> Iterator[Teams]:
     """Two teams with the same account."""
     first, second = (Tenant(control_plane, endpoint, each) for each in site.namespaces)
     for each in (first, second):
         each.provide("ANNA", PASSWORD)
         each.ready("providerconfig", "default")
-    return first, second
+    yield first, second
+    first.clear()
+    second.clear()
 
 
 @pytest.mark.parametrize("first", ["create", "prune"])
@@ -64,7 +64,7 @@ def test_a_manifest_moves_to_another_namespace_without_a_statement(teams: Teams,
     old.apply("Database", resource, spec={"name": name, "comment": "ours"})
     old.ready("database", resource)
     (before,), since = old.claims(name), old.endpoint.sequence
-    old.kubectl("annotate", "database", resource, f"freehold.dev/hand-over-to={new.namespace}/{resource}")
+    old.annotate("database", resource, hand_over_to=f"{new.namespace}/{resource}")
     if first == "create":
         new.apply("Database", resource, spec={"name": name, "comment": "ours"})
         (message,) = new.reaches("database", resource, "AwaitingHandOver")
@@ -97,11 +97,8 @@ def test_who_only_watches_leaves_the_object_to_another_owner(teams: Teams, name:
     assert not watcher.claims(name)
     owner.apply("Warehouse", resource, spec={"name": name, "managementPolicies": {"adoptionPolicy": "adopt"}})
     owner.ready("warehouse", resource)
-    policies = {"managementPolicies": {"observeOnly": False}}
-    refused = watcher.kubectl(
-        *("patch", "warehouse", resource, "--type=merge", "--patch", json.dumps({"spec": policies})), check=False
-    )
-    assert "is owned by a Warehouse in another namespace" in refused.stderr
+    with pytest.raises(ApiError, match="is owned by a Warehouse in another namespace"):
+        watcher.patch("warehouse", resource, spec={"managementPolicies": {"observeOnly": False}})
     since = watcher.endpoint.sequence
     watcher.delete("warehouse", resource)
     watcher.gone("warehouse", resource)
@@ -135,11 +132,11 @@ def test_while_nobody_is_asked_the_controllers_decide_and_afterwards_admission_a
     reasons = settled(team, "warehouse", names[:3])
     assert sorted(reasons.values()) == ["Available", "ConflictDetected", "ConflictDetected"]
     site.register(site.replicas[0].url)
-    until(lambda: "is owned by" in create(team, names[3], name, DRY), DEADLINE, "admission to refuse again")
+    until(lambda: "is owned by" in create(team, names[3], name, dryRun="All"), DEADLINE, "admission to refuse again")
     assert "is owned by" in create(team, names[3], name)
     # Who lost before may still change what isn't the name, and goes without a trace.
     winner, loser, other = sorted(reasons, key=lambda each: reasons[each])
-    team.kubectl("patch", "warehouse", loser, "--type=merge", '--patch={"spec": {"comment": "mine"}}')
+    team.patch("warehouse", loser, spec={"comment": "mine"})
     team.delete("warehouse", loser)
     team.gone("warehouse", loser)
     team.ready("warehouse", winner)
@@ -155,7 +152,7 @@ def test_two_that_create_one_resource_at_once_make_one_object(teams: Teams, name
             asked = [pool.submit(create, team, resource, each) for each in wanted]
         accepted, refused = sorted(range(2), key=lambda which: asked[which].result())
         assert asked[accepted].result() == ""
-        assert "AlreadyExists" in asked[refused].result()
+        assert f'"{resource}" already exists' in asked[refused].result()
         team.ready("warehouse", resource)
         assert [each["evidence"]["how"] for each in team.claims(wanted[accepted])] == ["created"]
         assert not team.endpoint.statements(f'CREATE .*"{wanted[refused]}"')
@@ -166,10 +163,10 @@ def test_a_claim_whose_resource_was_refused_in_the_end_hinders_nobody_for_long(t
     resource, kinds = name.lower(), "count/warehouses.snowflake.freehold.dev"
     team.kubectl("create", "quota", "none", f"--hard={kinds}=0")
     try:
-        until(lambda: "quota: none" in create(team, resource, name, DRY), DEADLINE, "the quota to hold")
+        until(lambda: "quota: none" in create(team, resource, name, dryRun="All"), DEADLINE, "the quota to hold")
         assert "quota: none" in create(team, resource, name)
     finally:
-        team.kubectl("delete", "quota", "none")
+        team.delete("resourcequota", "none")
     # Claimed at admission; the quota is looked at afterwards.
     (claim,) = team.claims(name)
     assert "evidence" not in claim
@@ -206,15 +203,16 @@ def test_a_restored_resource_owns_its_object_if_its_claim_was_restored(
     claim, backup = claim_of(team, name), team.get("database", resource)
     assert backup is not None
     controllers["account"].stop()
-    team.kubectl("patch", "database", resource, "--type=merge", '--patch={"metadata": {"finalizers": []}}')
-    team.kubectl("delete", "database", resource)
-    team.kubectl("delete", "claim", claim["metadata"]["name"])
+    team.patch("database", resource, metadata={"finalizers": []})
+    team.delete("database", resource)
+    team.gone("database", resource)
+    team.delete("claim", claim["metadata"]["name"])
     controllers["account"].start()
     since = team.endpoint.sequence
     if with_claims:
         # As a backup tool that the installation lets restore claims.
-        team.kubectl("create", AS_CONTROLLER, "-f", "-", input=json.dumps(portable(claim)))
-    team.kubectl("create", "-f", "-", input=json.dumps(portable(backup)))
+        team.control_plane.api.impersonating(CONTROLLER).create(portable(claim))
+    team.control_plane.api.create(portable(backup))
     if not with_claims:
         team.reaches("database", resource, "ResourceAlreadyExists")
         spec = {"name": name, "comment": "ours", "managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -232,17 +230,18 @@ def warehouse(team: Tenant, resource: str, name: str) -> dict[str, Any]:
     return {"apiVersion": API, "kind": "Warehouse", "metadata": metadata, "spec": {"name": name}}
 
 
-def create(team: Tenant, resource: str, name: str, *options: str) -> str:
-    """kubectl create of a Warehouse; answers with the error, empty when there is none."""
-    manifest = json.dumps(warehouse(team, resource, name))
-    done = team.kubectl("create", "-f", "-", *options, input=manifest, check=False)
-    return done.stderr if done.returncode else ""
+def create(team: Tenant, resource: str, name: str, **query: str) -> str:
+    """Create a Warehouse, and return the API server's refusal, or an empty string."""
+    try:
+        team.control_plane.api.create(warehouse(team, resource, name), **query)
+    except ApiError as error:
+        return error.message
+    return ""
 
 
 def claim_of(team: Tenant, name: str) -> dict[str, Any]:
     """The claim to an object, whole."""
-    listed: list[dict[str, Any]] = json.loads(team.kubectl("get", "claims", "--output=json").stdout)["items"]
-    (claim,) = [each for each in listed if each["spec"]["identity"]["fqn"] == f'"{name}"']
+    (claim,) = [each for each in team.items("claim") if each["spec"]["identity"]["fqn"] == f'"{name}"']
     return claim
 
 
@@ -269,4 +268,6 @@ def outlive_grace(team: Tenant, name: str) -> None:
     """Let the holder of the claim to an object have it for long."""
     claim = claim_of(team, name)
     claim["spec"]["holder"]["since"] = "2026-01-01T00:00:00Z"
-    team.kubectl("replace", AS_CONTROLLER, "-f", "-", input=json.dumps(claim))
+    team.control_plane.api.impersonating(CONTROLLER).request(
+        "PUT", team.path("claim", claim["metadata"]["name"]), claim
+    )

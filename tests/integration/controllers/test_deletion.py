@@ -16,12 +16,6 @@ def drops(tenant: Tenant, name: str) -> int:
     return len([each for each in tenant.endpoint.statements(f'DROP .*"{name}') if each.outcome == "ok"])
 
 
-def annotate(tenant: Tenant, kind: str, name: str, **annotations: str) -> None:
-    """With our prefix, and with hyphens for underscores."""
-    ours = [f"freehold.dev/{key.replace('_', '-')}={value}" for key, value in annotations.items()]
-    tenant.kubectl("annotate", "--overwrite", kind, name, *ours)
-
-
 def ready_databases(tenant: Tenant, name: str, count: int) -> list[str]:
     names = [f"db{number}" for number in range(count)]
     for each in names:
@@ -48,7 +42,7 @@ def test_beyond_the_cap_databases_wait_until_their_deletion_is_confirmed(tenant:
     # What holds no data doesn't count.
     tenant.delete("warehouse", "wh")
     tenant.gone("warehouse", "wh")
-    annotate(tenant, "providerconfig", "default", confirm_deletions_until="soon")
+    tenant.annotate("providerconfig", "default", confirm_deletions_until="soon")
     for each in left:
         until(
             lambda each=each: "'soon' now" in tenant.conditions("database", each)["DeleteBlocked"]["message"],  # type: ignore[misc]
@@ -57,7 +51,7 @@ def test_beyond_the_cap_databases_wait_until_their_deletion_is_confirmed(tenant:
             tenant.describe,
         )
     later = datetime.now(UTC) + timedelta(minutes=10)
-    annotate(tenant, "providerconfig", "default", confirm_deletions_until=later.isoformat(timespec="seconds"))
+    tenant.annotate("providerconfig", "default", confirm_deletions_until=later.isoformat(timespec="seconds"))
     until(lambda: drops(tenant, name) == 5, SOON, "the others to be dropped", tenant.describe)
     tenant.gone("database", *names)
 
@@ -95,7 +89,7 @@ def test_all_dependents_are_freed_at_once_although_nobody_can_log_in(tenant: Ten
     tenant.reaches("providerconfig", "default", "CredentialsError")
     tenant.delete("database", *names)
     tenant.reaches("database", names, "DependencyNotReady", "DeleteBlocked")
-    annotate(tenant, "providerconfig", "default", abandon_dependents="true")
+    tenant.annotate("providerconfig", "default", abandon_dependents="true")
     until(lambda: not any(tenant.get("database", each) for each in names), SOON, "them to be gone", tenant.describe)
     assert not tenant.endpoint.statements(f'"{name}', since=before)
     assert all(tenant.endpoint.exists("DATABASE", f"{name}{each}") for each in names)
@@ -115,7 +109,7 @@ def test_a_resource_that_may_not_be_created_any_more_is_abandoned_before_everyth
     tenant.delete("schema", "s")
     tenant.gone("schema", "s")
     tenant.delete("database", "db")
-    annotate(tenant, "database", "db", abandon_on_delete="true")
+    tenant.annotate("database", "db", abandon_on_delete="true")
     tenant.gone("database", "db")
     assert tenant.endpoint.exists("DATABASE", name)
     tenant.secret("default", PASSWORD)

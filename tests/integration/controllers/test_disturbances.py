@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-
 from freehold_devstack.processes import until
 from tests.harness.controllers import Controller
 from tests.integration.controllers.conftest import PASSWORD
@@ -80,9 +78,8 @@ def test_a_table_name_that_is_none_is_told_and_no_attempt_is_marked(
     try:
         tenant.reaches("warehouse", "wh", "ValidationFailed")
     finally:
-        listed = json.loads(tenant.kubectl("get", "claims", "--output=json").stdout)["items"]
-        marks = [each["spec"].get("mark") for each in listed if name in each["spec"]["identity"]["fqn"]]
-        tenant.kubectl("delete", "warehouse", "wh", "--wait=false")
+        marks = [each["spec"].get("mark") for each in tenant.items("claim") if name in each["spec"]["identity"]["fqn"]]
+        tenant.delete("warehouse", "wh")
     assert marks == [None]
     told = controllers["account"].log.read_text().splitlines()
     assert not [line for line in told if tenant.namespace in line and "the reconcile failed" in line]
@@ -127,7 +124,7 @@ def test_a_resource_applied_anew_is_not_told_what_was_done_for_the_one_before(te
     tenant.apply("Warehouse", "wh", spec={"name": name, "comment": "the first one's"})
     until(lambda: bool(tenant.endpoint.statements(create, since=before)), DEADLINE, "the CREATE")
     tenant.delete("warehouse", "wh")
-    tenant.kubectl("patch", "warehouse", "wh", "--type=merge", "--patch", '{"metadata": {"finalizers": null}}')
+    tenant.patch("warehouse", "wh", metadata={"finalizers": None})
     tenant.apply("Warehouse", "wh", spec={"name": name, "paused": True})
     tenant.reaches("warehouse", "wh", "ReconcilePaused")
     status = (tenant.get("warehouse", "wh") or {})["status"]

@@ -51,7 +51,7 @@ def test_a_value_is_written_follows_its_source_and_goes_with_its_export(home: Te
     assert base64.b64decode(data(home, "Secret")["k"]).decode() == "FREEHOLD.DEVSTACK"
     found = home.get("ConfigMap", "t") or {}
     assert any("FieldExport" in note for note in found["metadata"]["annotations"].values())
-    home.kubectl("patch", "warehouse", "wh", "--type=merge", '--patch={"spec":{"comment":"two"}}')
+    home.patch("warehouse", "wh", spec={"comment": "two"})
     until(lambda: data(home).get("k") == "two", DEADLINE, "the new value", home.describe)
     home.delete("FieldExport", "all")
     home.gone("FieldExport", "all")
@@ -68,7 +68,7 @@ def test_any_text_arrives_as_it_is(home: Tenant) -> None:
     export(home, "secret", ".status.showOutput.comment", to="Secret")
     for _ in range(3):
         text = "".join(hostile(rng, longest=20) for _ in range(25))
-        home.kubectl("patch", "warehouse", "wh", "--type=merge", f"--patch={json.dumps({'spec': {'comment': text}})}")
+        home.patch("warehouse", "wh", spec={"comment": text})
         holds(home, {"-a.b_": text})
         holds(home, {"k": base64.b64encode(text.encode()).decode()}, "Secret")
 
@@ -83,7 +83,7 @@ def test_what_others_have_set_is_neither_overwritten_nor_removed(home: Tenant) -
     home.gone("FieldExport", "x")
     assert data(home) == {"k": "theirs", "other": "stays"}
     # Once it is gone, the key is exported into their object, and taken out again.
-    home.kubectl("patch", "configmap", "t", "--type=merge", '--patch={"data":{"k":null}}')
+    home.patch("configmap", "t", data={"k": None})
     export(home, "x", ".status.showOutput.comment")
     home.ready("FieldExport", "x")
     assert data(home) == {"k": "one", "other": "stays"}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from typing import Any
 
 from tests.harness.health import argo, kstatus
@@ -14,15 +13,9 @@ def judged(resource: dict[str, Any], expected: str, health: str) -> None:
     assert argo(resource)[0] == health
 
 
-def kubectl(tenant: Tenant, *arguments: str, manifest: dict[str, Any] | None = None) -> dict[str, Any]:
-    """The resource as the API server answers a change, before any controller can have seen it."""
-    found = tenant.kubectl(*arguments, "--output=json", input=json.dumps(manifest) if manifest else None).stdout
-    resource: dict[str, Any] = json.loads(found)
-    return resource
-
-
 def patch(tenant: Tenant, **spec: Any) -> dict[str, Any]:
-    return kubectl(tenant, "patch", "database", "db", "--type=merge", f"--patch={json.dumps({'spec': spec})}")
+    """Return the resource as the API server answers a change, before any controller can have seen it."""
+    return tenant.patch("database", "db", spec=spec)
 
 
 def now(tenant: Tenant) -> dict[str, Any]:
@@ -32,8 +25,9 @@ def now(tenant: Tenant) -> dict[str, Any]:
 def test_each_state_of_a_resource_is_taken_for_what_it_is(tenant: Tenant, name: str) -> None:
     tenant.ready("providerconfig", "default")
     tenant.endpoint.sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
-    manifest = {"apiVersion": API, "kind": "Database", "metadata": {"name": "db"}, "spec": {"name": name}}
-    judged(kubectl(tenant, "create", "-f", "-", manifest=manifest), "InProgress", "Progressing")
+    metadata = {"name": "db", "namespace": tenant.namespace}
+    manifest = {"apiVersion": API, "kind": "Database", "metadata": metadata, "spec": {"name": name}}
+    judged(tenant.control_plane.api.create(manifest), "InProgress", "Progressing")
     tenant.reaches("database", "db", "ResourceAlreadyExists", "Stalled")
     judged(now(tenant), "Failed", "Degraded")
     adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}, "deletionPolicy": "Delete"}

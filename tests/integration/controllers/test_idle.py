@@ -44,8 +44,10 @@ def declared(name: str) -> list[tuple[str, str, dict[str, Any]]]:
 
 def writes(tenant: Tenant) -> dict[tuple[str, ...], float]:
     """The API server's count of requests that write what a controller might write, Leases apart."""
-    metrics = tenant.kubectl("get", "--raw=/metrics").stdout
-    (requests,) = [each for each in text_string_to_metric_families(metrics) if each.name == "apiserver_request"]
+    lines = tenant.control_plane.api.request("GET", "/metrics").data.decode().splitlines()
+    # Parsing all metrics takes seconds.
+    families = text_string_to_metric_families("\n".join(each for each in lines if "apiserver_request_total" in each))
+    (requests,) = [each for each in families if each.name == "apiserver_request"]
     return {
         tuple(sample.labels.values()): sample.value
         for sample in requests.samples

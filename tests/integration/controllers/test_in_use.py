@@ -2,11 +2,6 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator
-
-import pytest
-
 from freehold_devstack.processes import until
 from tests.harness.controllers import Controller
 from tests.integration.controllers.conftest import PASSWORD
@@ -16,32 +11,10 @@ IN_USE = "freehold.dev/in-use"
 HELD = (("secret", "default"), ("rolebinding", "freehold-secrets"))
 
 
-@pytest.fixture
-def doomed(tenant: Tenant, namespace: str) -> Iterator[Tenant]:
-    """A team in a namespace of its own, which the test deletes."""
-    team = Tenant(tenant.control_plane, tenant.endpoint, f"{namespace}-doomed")
-    team.control_plane.kubectl("create", "namespace", team.namespace)
-    team.provide("ANNA", PASSWORD)
-    team.ready("providerconfig", "default")
-    yield team
-    team.endpoint.clear_faults()
-
-
 def finalizers(tenant: Tenant, kind: str, name: str) -> list[str] | None:
     """Those of an object; None when it is gone."""
     found = tenant.get(kind, name)
     return None if found is None else found["metadata"].get("finalizers", [])
-
-
-def delete_namespace(tenant: Tenant) -> None:
-    tenant.control_plane.kubectl("delete", "namespace", tenant.namespace, "--wait=false")
-
-
-def namespace_gone(tenant: Tenant) -> None:
-    def gone() -> bool:
-        return not tenant.control_plane.kubectl("get", "namespace", tenant.namespace, "--ignore-not-found").stdout
-
-    until(gone, DEADLINE, "the namespace to be gone", tenant.describe)
 
 
 def deleting(tenant: Tenant, kind: str, name: str) -> bool:
@@ -58,24 +31,25 @@ def test_what_a_log_in_needs_is_held_before_it_is_tried(newcomer: Tenant) -> Non
 
 
 def test_a_namespace_goes_in_any_order_also_when_the_controllers_start_anew_meanwhile(
-    doomed: Tenant, name: str, controllers: dict[str, Controller]
+    tenant: Tenant, name: str, controllers: dict[str, Controller]
 ) -> None:
-    doomed.apply("Warehouse", "wh", spec={"name": name})
-    doomed.apply("Database", "db", spec={"name": name})
-    doomed.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    doomed.ready("warehouse", "wh")
-    doomed.ready("schema", "s")
+    tenant.ready("providerconfig", "default")
+    tenant.apply("Warehouse", "wh", spec={"name": name})
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
+    tenant.ready("warehouse", "wh")
+    tenant.ready("schema", "s")
     for controller in controllers.values():
         controller.kill()
-    delete_namespace(doomed)
+    tenant.delete_namespace()
     # Nothing is left in memory of what to log in with, and everything is on its way out.
     for each in (*HELD, ("providerconfig", "default"), ("schema", "s"), ("database", "db")):
-        until(lambda each=each: deleting(doomed, *each), DEADLINE, f"{each} to be on its way out", doomed.describe)  # type: ignore[misc]
+        until(lambda each=each: deleting(tenant, *each), DEADLINE, f"{each} to be on its way out", tenant.describe)  # type: ignore[misc]
     for controller in controllers.values():
         controller.start()
-    namespace_gone(doomed)
-    assert not doomed.endpoint.exists("DATABASE", name)
-    assert not doomed.endpoint.exists("WAREHOUSE", name)
+    tenant.gone("namespace", tenant.namespace)
+    assert not tenant.endpoint.exists("DATABASE", name)
+    assert not tenant.endpoint.exists("WAREHOUSE", name)
 
 
 def test_what_is_held_is_released_when_the_provider_config_goes(tenant: Tenant) -> None:
@@ -123,12 +97,12 @@ def test_a_provider_config_that_turns_to_another_secret_releases_the_former_one(
 
 def test_a_secret_that_cannot_be_held_is_used_and_said_to_be_loose(tenant: Tenant, name: str) -> None:
     tenant.ready("providerconfig", "default")
-    binding = json.loads(tenant.kubectl("get", "rolebinding", "freehold-secrets", "--output=json").stdout)
+    binding = tenant.get("rolebinding", "freehold-secrets") or {}
     tenant.apply(
         "RoleBinding", "other", api=binding["apiVersion"], roleRef=binding["roleRef"], subjects=binding["subjects"]
     )
     tenant.delete("rolebinding", "freehold-secrets")
-    tenant.kubectl("patch", "rolebinding", "freehold-secrets", "--type=merge", '--patch={"metadata":{"finalizers":[]}}')
+    tenant.patch("rolebinding", "freehold-secrets", metadata={"finalizers": []})
     (message,) = tenant.reaches("providerconfig", "default", "NotHeld", "CredentialsHeld")
     assert "there is no RoleBinding freehold-secrets" in message
     tenant.apply("Warehouse", "wh", spec={"name": name})

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from freehold_devstack.processes import until
-from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
@@ -109,7 +106,7 @@ def test_undeclared_content_keeps_a_database_until_it_is_forced(tenant: Tenant, 
     (message,) = tenant.reaches("database", "db", "DeleteBlocked")
     assert '"THEIRS"' in message
     assert tenant.endpoint.exists("DATABASE", name)
-    tenant.kubectl("annotate", "database", "db", "freehold.dev/force-destroy=true")
+    tenant.annotate("database", "db", force_destroy="true")
     tenant.gone("database", "db")
     assert not tenant.endpoint.exists("DATABASE", name)
 
@@ -122,7 +119,7 @@ def test_a_paused_resource_is_not_dropped(tenant: Tenant, name: str) -> None:
     tenant.delete("warehouse", "wh")
     tenant.reaches("warehouse", "wh", "DeleteBlocked")
     assert tenant.endpoint.exists("WAREHOUSE", name)
-    tenant.kubectl("patch", "warehouse", "wh", "--type=merge", "--patch", '{"spec":{"paused":false}}')
+    tenant.patch("warehouse", "wh", spec={"paused": False})
     tenant.gone("warehouse", "wh")
     assert not tenant.endpoint.exists("WAREHOUSE", name)
 
@@ -148,20 +145,11 @@ def test_a_provider_config_stays_while_it_is_in_use(tenant: Tenant, name: str) -
 
 
 def test_a_deleted_namespace_goes_with_all_that_is_in_it(tenant: Tenant, name: str) -> None:
-    doomed = replace(tenant, namespace=f"{tenant.namespace}-doomed")
-    kubectl = tenant.control_plane.kubectl
-    kubectl("create", "namespace", doomed.namespace)
-    doomed.provide("ANNA", PASSWORD)
-    doomed.apply("Database", "db", spec={"name": name})
-    doomed.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
-    doomed.ready("schema", "s")
-    kubectl("delete", "namespace", doomed.namespace, "--wait=false")
-    until(
-        lambda: not kubectl("get", "namespace", doomed.namespace, "--ignore-not-found").stdout,
-        DEADLINE,
-        "the namespace to be gone",
-        doomed.describe,
-    )
+    tenant.apply("Database", "db", spec={"name": name})
+    tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
+    tenant.ready("schema", "s")
+    tenant.delete_namespace()
+    tenant.gone("namespace", tenant.namespace)
     assert not tenant.endpoint.exists("DATABASE", name)
 
 

@@ -83,7 +83,7 @@ def test_a_password_that_one_controller_was_refused_with_is_tried_by_no_other_un
 def look(tenant: Tenant) -> None:
     """Have everything looked at again, and wait until a later resource has been."""
     for kind, name in (("ProviderConfig", "default"), ("Database", "db"), ("Schema", "schema")):
-        tenant.kubectl("annotate", kind, name, "freehold.dev/reconcile-now=again", "--overwrite")
+        tenant.annotate(kind, name, reconcile_now="again")
     tenant.apply("Warehouse", "later", spec={"name": "LATER"})
     tenant.reaches("warehouse", "later", "DependencyNotReady")
     tenant.delete("warehouse", "later")

@@ -31,7 +31,8 @@ def test_neighbours_that_a_pattern_would_match_are_not_mixed_up(tenant: Tenant, 
     assert {each: shown["name"] for each, shown in seen.items()} == names
     assert {each: shown["comment"] for each, shown in seen.items()} == {each: each for each in names}
     before = tenant.endpoint.sequence
-    tenant.kubectl("annotate", "warehouse", *names, "freehold.dev/reconcile-now=1")
+    for each in names:
+        tenant.annotate("warehouse", each, reconcile_now="1")
     for each in names:
         until(
             lambda each=each: (tenant.get("warehouse", each) or {})["status"].get("lastHandledReconcileNow") == "1",  # type: ignore[misc]

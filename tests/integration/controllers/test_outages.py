@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Mapping
 from itertools import count
 
 from prometheus_client.parser import text_string_to_metric_families
@@ -11,19 +9,10 @@ from prometheus_client.parser import text_string_to_metric_families
 from freehold_devstack.processes import until
 from tests.harness.controllers import Controller
 from tests.integration.controllers.conftest import PASSWORD, SILENT
-from tests.integration.controllers.tenant import API, DEADLINE, Tenant
+from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 SECRET = {"name": "default", "key": "password"}
 WATCH = {"managementPolicies": {"observeOnly": True}}
-
-
-def apply_all(tenant: Tenant, specs: Mapping[str, Mapping[str, object]]) -> None:
-    """Apply warehouses by name, all at once."""
-    items = [
-        {"apiVersion": API, "kind": "Warehouse", "metadata": {"name": name}, "spec": spec}
-        for name, spec in specs.items()
-    ]
-    tenant.kubectl("apply", "-f", "-", input=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
 
 
 def waiting(controller: Controller) -> float:
@@ -40,14 +29,10 @@ def test_nineteen_providers_that_hang_hold_up_no_other(
         tenant.provider("SAM", each, account=f"FREEHOLD-{SILENT}", credentials={"secretRef": SECRET})
     tenant.ready("providerconfig", *hanging)
     tenant.endpoint.control.freeze(SILENT)
-    apply_all(
-        tenant,
-        {
-            f"{each}-{number}": {"name": f"{name}{number}", "providerRef": {"name": each}, **WATCH}
-            for each in hanging
-            for number in range(10)
-        },
-    )
+    for each in hanging:
+        for number in range(10):
+            spec = {"name": f"{name}{number}", "providerRef": {"name": each}, **WATCH}
+            tenant.apply("Warehouse", f"{each}-{number}", spec=spec)
     until(lambda: waiting(controllers["account"]) > 0, DEADLINE, "what hangs to have all the workers that it may")
     for number in range(5):
         tenant.apply("Warehouse", f"well{number}", spec={"name": f"{name}{number}"})
@@ -64,8 +49,7 @@ def test_an_account_that_cannot_be_reached_is_left_alone_until_something_is_chan
 
     def is_open() -> bool:
         """Ask for another try, which forgets about delays."""
-        again = f"freehold.dev/reconcile-now={next(tries)}"
-        newcomer.kubectl("annotate", "--overwrite", "providerconfig/default", again)
+        newcomer.annotate("providerconfig", "default", reconcile_now=str(next(tries)))
         return "CircuitOpen" in newcomer.conditions("providerconfig", "default")
 
     until(is_open, DEADLINE, "the circuit to be open", newcomer.describe)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import json
+from concurrent.futures import ThreadPoolExecutor
 
 from freehold_devstack.processes import until
 from tests.harness.controllers import Controller
@@ -102,25 +102,17 @@ def test_what_the_role_no_longer_sees_is_not_taken_for_gone(tenant: Tenant, name
     assert "GRANT RESOLVE ALL ON ACCOUNT TO ROLE" in message
     assert "freehold.dev/abandon-on-delete" in message
     assert tenant.endpoint.exists("WAREHOUSE", name)
-    tenant.kubectl("annotate", "warehouse", "wh", "freehold.dev/abandon-on-delete=true")
+    tenant.annotate("warehouse", "wh", abandon_on_delete="true")
     tenant.gone("warehouse", "wh")
 
 
 def test_without_admission_one_of_ten_gets_the_database(tenant: Tenant, name: str) -> None:
     names = [f"db{number}" for number in range(10)]
-    manifests = [
-        {
-            "apiVersion": "snowflake.freehold.dev/v1alpha1",
-            "kind": "Database",
-            "metadata": {"name": each, "namespace": tenant.namespace},
-            "spec": {"name": name},
-        }
-        for each in names
-    ]
-    tenant.kubectl("apply", "-f", "-", input=json.dumps({"apiVersion": "v1", "kind": "List", "items": manifests}))
+    with ThreadPoolExecutor(len(names)) as pool:
+        list(pool.map(lambda each: tenant.apply("Database", each, spec={"name": name}), names))
 
     def reasons() -> dict[str, str]:
-        listed = json.loads(tenant.kubectl("get", "databases", "--output=json").stdout)["items"]
+        listed = tenant.items("database")
         told = {each["metadata"]["name"]: each.get("status", {}).get("conditions", ()) for each in listed}
         return {name: next((c["reason"] for c in told[name] if c["type"] == "Ready"), "") for name in names}
 
@@ -140,20 +132,16 @@ def test_without_admission_one_of_ten_gets_the_database(tenant: Tenant, name: st
 
 
 def test_a_conflict_over_namespaces_does_not_tell_who_owns_the_object(
-    tenant: Tenant, namespace: str, name: str
+    tenant: Tenant, neighbour: Tenant, name: str
 ) -> None:
-    other = f"{namespace}-other"
-    tenant.control_plane.kubectl("create", "namespace", other)
-    stranger = Tenant(tenant.control_plane, tenant.endpoint, other)
-    stranger.provide("ANNA", PASSWORD)
+    neighbour.provide("ANNA", PASSWORD)
     tenant.apply("Warehouse", "secretive", spec={"name": name})
     tenant.ready("warehouse", "secretive")
-    stranger.apply("Warehouse", "wh", spec={"name": name})
-    (message,) = stranger.reaches("warehouse", "wh", "ConflictDetected")
+    neighbour.apply("Warehouse", "wh", spec={"name": name})
+    (message,) = neighbour.reaches("warehouse", "wh", "ConflictDetected")
     assert name in message
     assert "secretive" not in message
-    assert tenant.namespace not in message.replace(other, "")
-    tenant.control_plane.kubectl("delete", "namespace", other, "--wait=false")
+    assert tenant.namespace not in message.replace(neighbour.namespace, "")
 
 
 def test_an_identity_that_changes_stops_everything(tenant: Tenant, name: str) -> None:
@@ -161,7 +149,7 @@ def test_an_identity_that_changes_stops_everything(tenant: Tenant, name: str) ->
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.apply("Database", "db", spec={"name": f"{name}_A"})
     tenant.ready("schema", "s")
-    tenant.kubectl("annotate", "database", "db", "freehold.dev/abandon-on-delete=true")
+    tenant.annotate("database", "db", abandon_on_delete="true")
     tenant.delete("database", "db")
     tenant.gone("database", "db")
     before = tenant.endpoint.sequence

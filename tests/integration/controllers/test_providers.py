@@ -125,14 +125,13 @@ def test_a_namespace_that_is_not_listed_can_not_log_in_as_the_workload(newcomer:
 
 
 def test_a_listed_namespace_logs_in_as_the_workload_without_a_secret(newcomer: Tenant, name: str) -> None:
-    newcomer.control_plane.kubectl("create", "namespace", WORKLOADS)
-    listed = Tenant(newcomer.control_plane, newcomer.endpoint, WORKLOADS)
+    listed = Tenant(newcomer.control_plane, newcomer.endpoint, WORKLOADS).create_namespace()
     listed.provider(None, authenticationType="WorkloadIdentity", credentials=None)
     (message,) = listed.reaches("providerconfig", "default", "Available")
     assert "user WALTER in role FREEHOLD" in message
     listed.apply("Warehouse", "wh", spec={"name": name})
     listed.ready("warehouse", "wh")
-    listed.control_plane.kubectl("delete", "namespace", WORKLOADS, "--wait=false")
+    listed.delete_namespace()
     listed.gone("warehouse", "wh")
     listed.gone("providerconfig", "default")
     assert not listed.endpoint.exists("WAREHOUSE", name)
@@ -167,17 +166,14 @@ def test_a_host_that_cannot_be_reached_is_said_to_be(newcomer: Tenant) -> None:
     assert "127.0.0.2" in message
 
 
-def test_a_namespace_that_is_not_allowed_is_told_so(tenant: Tenant, namespace: str, name: str) -> None:
-    other = f"{namespace}-other"
-    tenant.control_plane.kubectl("create", "namespace", other)
-    stranger = Tenant(tenant.control_plane, tenant.endpoint, other)
-    stranger.apply("Warehouse", "wh", spec={"name": name, "providerRef": {"name": "default", "namespace": namespace}})
-    stranger.reaches("warehouse", "wh", "NamespaceNotAllowed")
-    tenant.provider("ANNA", allowedNamespaces=[other])
-    stranger.ready("warehouse", "wh")
-    stranger.delete("warehouse", "wh")
-    stranger.gone("warehouse", "wh")
-    tenant.control_plane.kubectl("delete", "namespace", other, "--wait=false")
+def test_a_namespace_that_is_not_allowed_is_told_so(tenant: Tenant, neighbour: Tenant, name: str) -> None:
+    provider = {"name": "default", "namespace": tenant.namespace}
+    neighbour.apply("Warehouse", "wh", spec={"name": name, "providerRef": provider})
+    neighbour.reaches("warehouse", "wh", "NamespaceNotAllowed")
+    tenant.provider("ANNA", allowedNamespaces=[neighbour.namespace])
+    neighbour.ready("warehouse", "wh")
+    neighbour.delete("warehouse", "wh")
+    neighbour.gone("warehouse", "wh")
 
 
 def test_a_provider_that_is_down_keeps_the_finalizer_and_says_why(tenant: Tenant, name: str) -> None:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import json
+import re
 from typing import Any
 
 import pytest
 
+from freehold_devstack.api import ApiError
 from freehold_devstack.processes import until
 from freehold_devstack.snowflake.control_client import RefusedError
 from tests.integration.controllers.tenant import API, DEADLINE, Tenant
@@ -117,7 +118,7 @@ def test_a_table_that_is_as_declared_is_only_read(orders: Orders) -> None:
         changeTracking=True,
     )
     since = orders.tenant.endpoint.sequence
-    orders.tenant.kubectl("annotate", "table", "t", "freehold.dev/reconcile-now=1")
+    orders.tenant.annotate("table", "t", reconcile_now="1")
 
     def looked() -> bool:
         status = (orders.tenant.get("table", "t") or {})["status"]
@@ -149,7 +150,7 @@ def test_policies_are_put_on_kept_on_and_taken_off_as_the_manifest_says(orders: 
     with pytest.raises(RefusedError):
         sql(f'DROP ROW ACCESS POLICY {schema}."ROWS"')
     sql(f'ALTER TABLE {orders.name} MODIFY COLUMN "NOTE" UNSET MASKING POLICY')
-    orders.tenant.kubectl("annotate", "table", "t", "freehold.dev/reconcile-now=1")
+    orders.tenant.annotate("table", "t", reconcile_now="1")
     until(lambda: "MASK" in mask(), DEADLINE, "the mask to be put on again", orders.tenant.describe)
     orders.ready(ID, NOTE)
     assert "MASK" not in mask()
@@ -183,12 +184,11 @@ def test_the_api_server_refuses_what_no_table_can_be(newcomer: Tenant, change: d
     manifest = {
         "apiVersion": API,
         "kind": "Table",
-        "metadata": {"name": "t"},
+        "metadata": {"name": "t", "namespace": newcomer.namespace},
         "spec": {field: value for field, value in spec.items() if value is not None},
     }
-    answer = newcomer.kubectl("apply", "--dry-run=server", "-f", "-", input=json.dumps(manifest), check=False)
-    assert answer.returncode
-    assert message in answer.stderr
+    with pytest.raises(ApiError, match=re.escape(message)):
+        newcomer.control_plane.api.create(manifest, dryRun="All")
 
 
 def test_a_table_that_others_refer_to_is_not_dropped_unless_forced(orders: Orders) -> None:
@@ -201,7 +201,7 @@ def test_a_table_that_others_refer_to_is_not_dropped_unless_forced(orders: Order
     (message,) = orders.tenant.reaches("table", "t", "DeleteBlocked")
     assert "of table LINES" in message
     assert not orders.changes(since)
-    orders.tenant.kubectl("annotate", "table", "t", "freehold.dev/force-destroy=true")
+    orders.tenant.annotate("table", "t", force_destroy="true")
     orders.tenant.gone("table", "t")
     assert orders.changes(since) == [f"DROP TABLE {orders.name}"]
 

@@ -3,7 +3,6 @@ endpoint's journal is the judge."""
 
 from __future__ import annotations
 
-import json
 import signal
 import time
 from collections.abc import Iterator
@@ -12,7 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from freehold.kube.objects import Object
+from freehold.kube.objects import LEASES, Object
+from freehold.kube.transport import url_of
 from freehold.placement import PARTITIONS, is_member
 from freehold.snowflake.shares import WHOLE, Announcement, Part
 from freehold_controllers.reconciler.attempts import ARRIVAL
@@ -101,8 +101,7 @@ def team(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
     with ControlPlane() as plane:
         install_without_pods(plane)
         endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), {"accounts": [{"users": {"ANNA": ANNA}}]})
-        plane.kubectl("create", "namespace", "team")
-        tenant = Tenant(plane, endpoint, "team")
+        tenant = Tenant(plane, endpoint, "team").create_namespace()
         tenant.provide("ANNA", PASSWORD)
         yield tenant
         endpoint.stop()
@@ -136,12 +135,16 @@ def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is
     lease = {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
-        "metadata": {"name": "short", "annotations": {SHARES_ANNOTATION: short.model_dump_json()}},
+        "metadata": {
+            "name": "short",
+            "namespace": NAMESPACE,
+            "annotations": {SHARES_ANNOTATION: short.model_dump_json()},
+        },
         "spec": {"holderIdentity": "short", "leaseDurationSeconds": 60},
     }
 
     def answered() -> bool:
-        leases = map(Object, json.loads(plane.kubectl("get", "leases", f"-n={NAMESPACE}", "-o=json").stdout)["items"])
+        leases = map(Object, plane.api.items(url_of(LEASES, NAMESPACE)))
         return any(
             "WANTED" in each.annotations[SHARES_ANNOTATION] for each in leases if is_member(each, "freehold-schema")
         )
@@ -151,7 +154,7 @@ def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is
     try:
         member.ready()
         until(lambda: f"freehold_partitions {PARTITIONS}" in member.metrics(), DEADLINE, "it to hold all")
-        plane.kubectl("create", f"-n={NAMESPACE}", "-f", "-", input=json.dumps(lease))
+        plane.api.create(lease)
         until(answered, DEADLINE, "its answer")
     finally:
         member.stop()
@@ -231,7 +234,7 @@ def test_members_outlive_a_restart_of_the_api_server_and_miss_nothing_that_was_d
     plane.start_apiserver()
     site.declare("edited", "meanwhile")
     site.declare("new", "meanwhile")
-    plane.kubectl("delete", "databaserole", "deleted", f"-n={site.team.namespace}", "--wait=false")
+    site.team.delete("DatabaseRole", "deleted")
     site.crew.whole()
     site.crew.until(lambda: site.statements("DROP", "deleted"), "the deletion")
     for name in ("edited", "new"):

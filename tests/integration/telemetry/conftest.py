@@ -93,7 +93,7 @@ def world(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyt
     collector = type("Collecting", (Collector,), {"received": traces})
     tokens = type("Giving", (TokenEndpoint,), {"token": access_token})
     namespace = "telemetry"
-    control_plane.kubectl("create", "namespace", namespace)
+    tenant = Tenant(control_plane, endpoint, namespace).create_namespace()
     with (
         serving(collector) as collector_port,
         serving(tokens, certificate.server_context()) as token_port,
@@ -126,7 +126,6 @@ def world(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyt
         for each in controllers:
             each.ready()
         until(lambda: asyncio.run(webhook.ready()), START_SECONDS, "the webhook to be ready", webhook.log.read_text)
-        tenant = Tenant(control_plane, endpoint, namespace)
         tenant.provide("ANNA", PASSWORD)
         tenant.ready("providerconfig", "default")
         yield World(

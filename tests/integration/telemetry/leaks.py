@@ -7,8 +7,12 @@ import json
 import secrets
 from collections.abc import Iterator, Mapping
 
+from freehold.claims import CLAIM
 from freehold.kinds.model import Model, model_in
+from freehold.kinds.resources import RESOURCES
 from freehold.kinds.secret_inputs import SecretKeyReference
+from freehold.kube.objects import LEASES
+from freehold.kube.transport import url_of
 from tests.integration.telemetry.conftest import World
 
 
@@ -42,12 +46,15 @@ def left(world: World) -> Iterator[tuple[str, bytes]]:
         yield controller.log.name, controller.log.read_bytes()
         yield f"metrics of {controller.log.name}", controller.metrics().encode()
     yield "the webhook's log", world.webhook.log.read_bytes()
-    for kind in ("events.events.k8s.io", "leases", "claims", "freehold"):
-        listed = json.loads(tenant.control_plane.kubectl("get", kind, "--all-namespaces", "--output=json").stdout)
-        for each in listed["items"] if kind == "freehold" else ():
+    api = tenant.control_plane.api
+    yield "events", api.request("GET", "/apis/events.k8s.io/v1/events").data
+    yield "leases", api.request("GET", url_of(LEASES, None)).data
+    for resource in RESOURCES:
+        listed = api.items(url_of(resource.path, None))
+        for each in () if resource is CLAIM else listed:
             # People have written that themselves.
             each["spec"] = {}
-        yield kind, json.dumps(listed).encode()
+        yield resource.path.plural, json.dumps(listed).encode()
     yield "traces", b"".join(world.traces)
     yield "query tags", "".join(entry.query_tag for entry in tenant.endpoint.since()).encode()
 

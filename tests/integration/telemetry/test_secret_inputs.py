@@ -200,7 +200,7 @@ def test_a_new_value_is_sent_at_once_in_one_statement(world: World, kind: Kind, 
     assert change.time / 1000 - written < AT_ONCE
     tenant.ready(kind.name, name)
     # Labelled, the Secret holds what it held.
-    tenant.kubectl("label", "secret", name, "team=data")
+    tenant.patch("secret", name, metadata={"labels": {"team": "data"}})
     write(world, manifest(world, kind, name, name.upper(), comment="after", **taken))
     until(lambda: len(changes()) > 1, DEADLINE, "the comment to be sent", tenant.describe)
     assert sum(f"{input_.facts.sql} =" in each for each in changes()) == 1

@@ -9,10 +9,9 @@ import pytest
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint
-from tests.integration.controllers.conftest import control_plane, endpoint, name, newcomer, tenant
-from tests.integration.controllers.tenant import Tenant
+from tests.integration.controllers.conftest import control_plane, endpoint, name, neighbour, newcomer, tenant
 
-__all__ = ["control_plane", "endpoint", "name", "newcomer", "tenant"]
+__all__ = ["control_plane", "endpoint", "name", "neighbour", "newcomer", "tenant"]
 
 
 @pytest.fixture(scope="package", autouse=True)
@@ -24,16 +23,9 @@ def controllers(
     options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", "--resync-interval=3600", "--log-level=debug")
     started = {domain: Controller(control_plane, domain, folder, *options) for domain in ("account", "schema")}
     for controller in started.values():
-        controller.start()
+        controller.begin()
+    for controller in started.values():
+        controller.ready()
     yield started
     for controller in started.values():
         controller.kill()
-
-
-@pytest.fixture
-def neighbour(control_plane: ControlPlane, endpoint: Endpoint, namespace: str) -> Iterator[Tenant]:
-    """Another team's namespace."""
-    other = f"{namespace}-other"
-    control_plane.kubectl("create", "namespace", other)
-    yield Tenant(control_plane, endpoint, other)
-    control_plane.kubectl("delete", "namespace", other, "--wait=false")

@@ -51,7 +51,7 @@ def test_a_label_of_a_namespace_wakes_who_was_refused(tenant: Tenant, neighbour:
     provider = {"name": "default", "namespace": tenant.namespace}
     neighbour.apply("Warehouse", "wh", spec={"name": name, "providerRef": provider})
     neighbour.reaches("warehouse", "wh", "NamespaceNotAllowed")
-    neighbour.kubectl("label", "namespace", neighbour.namespace, "tenant=yes")
+    neighbour.patch("namespace", neighbour.namespace, metadata={"labels": {"tenant": "yes"}})
     soon(neighbour, "warehouse", "wh")
 
 
@@ -105,7 +105,7 @@ def test_reconcile_now_has_all_of_an_object_looked_at_once(tenant: Tenant, name:
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'ALTER DATABASE "{name}" SET DATA_RETENTION_TIME_IN_DAYS = 0')
     before = tenant.endpoint.sequence
-    tenant.kubectl("annotate", "database", "db", "freehold.dev/reconcile-now=1")
+    tenant.annotate("database", "db", reconcile_now="1")
 
     def answered() -> bool:
         found = tenant.get("database", "db") or {}

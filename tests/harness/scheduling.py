@@ -1,0 +1,57 @@
+"""Distribution of tests to pytest-xdist workers: in groups that share servers, the longest groups first."""
+
+from __future__ import annotations
+
+from pathlib import PurePosixPath
+
+from xdist.scheduler import LoadScopeScheduling
+from xdist.workermanage import WorkerController
+
+CONTROLLERS = "tests/integration/controllers"
+
+SECOND_HALF = (
+    *("budgets", "deletion", "disabled_kinds", "disturbances", "health", "in_use", "log_ins", "names", "ownership"),
+    *("read_only", "refusals", "replication", "samples", "sql_statements", "uninstall", "upkeep"),
+)
+"""Test files of `CONTROLLERS` that form a group with its own control plane, because the folder takes too long for one
+worker. The split is fixed, so that a failure that depends on earlier tests can be repeated."""
+
+FIRST = (
+    CONTROLLERS,
+    "tests/integration/chart",
+    "tests/integration/runtime",
+    "tests/integration",
+    "tests/model/test_model.py",
+    "tests/endpoint/test_statements.py",
+    "tests/properties",
+)
+"""Prefixes of the groups that take long, in the order in which they start. All other groups fill the remaining time."""
+
+
+def group_of(nodeid: str) -> str:
+    """Return the group of a test: its folder for an integration test, whose servers are costly, and else its file."""
+    file = PurePosixPath(nodeid.partition("::")[0])
+    if not file.is_relative_to("tests/integration"):
+        return str(file)
+    if str(file.parent) == CONTROLLERS and file.stem.removeprefix("test_") in SECOND_HALF:
+        return f"{CONTROLLERS}, second half"
+    return str(file.parent)
+
+
+def rank(group: str) -> int:
+    """Return the position of a group in the order of starting."""
+    return next((position for position, prefix in enumerate(FIRST) if group.startswith(prefix)), len(FIRST))
+
+
+class LongestFirst(LoadScopeScheduling):
+    """Runs each group on one worker, and gives a free worker the waiting group of the lowest `rank`.
+
+    It replaces `--dist loadgroup`, whose marks pytest-xdist 3.8 silently loses under pytest 9.2.
+    """
+
+    def _split_scope(self, nodeid: str) -> str:
+        return group_of(nodeid)
+
+    def _assign_work_unit(self, node: WorkerController) -> None:
+        self.workqueue.move_to_end(min(self.workqueue, key=rank), last=False)
+        super()._assign_work_unit(node)

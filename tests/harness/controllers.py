@@ -7,6 +7,8 @@ import subprocess
 import sys
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 from prometheus_client.parser import text_string_to_metric_families
@@ -135,3 +137,15 @@ class Controller:
 
     def _logged(self) -> str:
         return self.log.read_text()
+
+
+@contextmanager
+def running(*controllers: Controller) -> Iterator[None]:
+    """Start controllers side by side, wait until all are ready, and kill them at the end."""
+    with ExitStack() as stack:
+        for each in controllers:
+            each.begin()
+            stack.callback(each.kill)
+        for each in controllers:
+            each.ready()
+        yield

@@ -13,7 +13,7 @@ from freehold.role_script import Absence, grants
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.snowflake.issuer import Issuer
 from tests.harness.chart import install_without_pods
-from tests.harness.controllers import Controller
+from tests.harness.controllers import Controller, running
 from tests.harness.endpoint import Endpoint
 from tests.integration.controllers.tenant import Tenant
 
@@ -124,13 +124,8 @@ def controllers(
     with pytest.MonkeyPatch.context() as environment:
         # Otherwise the driver gives the token to hosts of Snowflake's own domains alone. Tests start controllers anew.
         environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", endpoint.host)
-        for controller in started.values():
-            controller.begin()
-        for controller in started.values():
-            controller.ready()
-        yield started
-        for controller in started.values():
-            controller.kill()
+        with running(*started.values()):
+            yield started
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from freehold_devstack.controlplane import ControlPlane
-from tests.harness.controllers import Controller
+from tests.harness.controllers import Controller, running
 from tests.harness.endpoint import Endpoint
 from tests.integration.controllers.conftest import control_plane, endpoint, name, neighbour, newcomer, tenant
 
@@ -22,10 +22,5 @@ def controllers(
     folder = tmp_path_factory.mktemp("controllers")
     options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", "--resync-interval=3600", "--log-level=debug")
     started = {domain: Controller(control_plane, domain, folder, *options) for domain in ("account", "schema")}
-    for controller in started.values():
-        controller.begin()
-    for controller in started.values():
-        controller.ready()
-    yield started
-    for controller in started.values():
-        controller.kill()
+    with running(*started.values()):
+        yield started

@@ -16,7 +16,7 @@ from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
-from tests.harness.controllers import Controller
+from tests.harness.controllers import START_SECONDS, Controller
 from tests.harness.endpoint import Endpoint
 from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import API, DEADLINE, Tenant
@@ -39,7 +39,7 @@ def site(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyte
     try:
         replica = started.replica("--budget=25", f"--allowed-hosts={endpoint.host}:{endpoint.port}")
         started.register(replica.url)
-        until(lambda: asyncio.run(replica.ready()), DEADLINE, "the webhook to be ready")
+        until(lambda: asyncio.run(replica.ready()), START_SECONDS, "the webhook to be ready")
         yield started
     finally:
         started.close()

@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from freehold.kinds.resources import RESOURCES
+from freehold.kinds.switches import SWITCHABLE
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.transport import url_of
 from freehold.placement import PARTITIONS, is_member
@@ -36,6 +38,10 @@ STATEMENT_LIMIT = 8
 ABORTED = "000604"
 WINDOW = 2.0
 """Seconds that a busy machine may put between the fence and the endpoint; a freeze ends later than that."""
+
+UNUSED = frozenset(SWITCHABLE) - {"Database", "DatabaseRole"}
+"""Kinds that are neither installed nor watched, which makes restarts of members and of the API server cheap."""
+DISABLED = f"--disabled-kinds={','.join(sorted(UNUSED))}"
 
 
 class Site:
@@ -99,7 +105,7 @@ class Site:
 @pytest.fixture(scope="module")
 def team(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
     with ControlPlane() as plane:
-        install_without_pods(plane)
+        install_without_pods(plane, {each.kind for each in RESOURCES} - UNUSED)
         endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), {"accounts": [{"users": {"ANNA": ANNA}}]})
         tenant = Tenant(plane, endpoint, "team").create_namespace()
         tenant.provide("ANNA", PASSWORD)
@@ -114,6 +120,7 @@ def crew(team: Tenant, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cre
         f"--allowed-hosts={team.endpoint.host}:{team.endpoint.port}",
         f"--lease-duration={LEASE}",
         f"--statement-timeout={STATEMENT_LIMIT}",
+        DISABLED,
     )
     members = (Member(plane, folder, name, skew, *options) for name, skew in (("a", 3600), ("b", -3600)))
     with closing(Crew(plane, *members)) as started:
@@ -149,7 +156,7 @@ def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is
             "WANTED" in each.annotations[SHARES_ANNOTATION] for each in leases if is_member(each, "freehold-schema")
         )
 
-    member = Controller(plane, "schema", tmp_path, "--lease-duration=3600")
+    member = Controller(plane, "schema", tmp_path, "--lease-duration=3600", DISABLED)
     member.begin()
     try:
         member.ready()

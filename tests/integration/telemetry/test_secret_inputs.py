@@ -8,6 +8,7 @@ from __future__ import annotations
 import copy
 import json
 import os
+import re
 import subprocess
 import sys
 import time
@@ -82,9 +83,10 @@ BESIDE: Mapping[str, dict[str, Any]] = {
 }
 """What a spec needs beside some of them, by their places."""
 
+SENT = [(kind, each) for kind, each in INPUTS if each.facts.secret]
+
 sent = pytest.mark.parametrize(
-    ("kind", "input_"),
-    [pytest.param(kind, each, id=f"{kind.name}-{each.name}") for kind, each in INPUTS if each.facts.secret],
+    ("kind", "input_"), [pytest.param(kind, each, id=f"{kind.name}-{each.name}") for kind, each in SENT]
 )
 """For those that are sent as they are."""
 
@@ -108,10 +110,34 @@ def write(world: World, text: str) -> str:
     return applied.stdout + applied.stderr
 
 
-def plan(world: World, folder: Path, text: str) -> str:
-    """What `freehold plan` says of a manifest, without an account and with one."""
-    tenant, file = world.tenant, folder / "manifest.json"
-    file.write_text(text)
+@dataclass(frozen=True)
+class Plans:
+    """Results of `freehold plan`.
+
+    Attributes:
+        outputs: the output of each run.
+        secrets: the value in the Secret of each resource, by `told_name`.
+    """
+
+    outputs: list[str]
+    secrets: Mapping[str, str]
+
+
+def told_name(kind: Kind, input_: Input) -> str:
+    """Return the name of the resource and the Secret that `plans` uses for an input."""
+    return f"told-{kind.name}-{input_.name}".lower()
+
+
+@pytest.fixture(scope="module")
+def plans(world: World, tmp_path_factory: pytest.TempPathFactory) -> Plans:
+    """One run of `freehold plan` without an account and one with it, each for all inputs that are sent as they are."""
+    tenant, file = world.tenant, tmp_path_factory.mktemp("plan") / "manifests.yaml"
+    planted, manifests = {}, []
+    for kind, input_ in SENT:
+        name = told_name(kind, input_)
+        planted[name] = canary()
+        manifests.append(manifest(world, kind, name, name.upper(), **plant(world, input_, name, planted[name])))
+    file.write_text("\n---\n".join(manifests))
     hosts = f"--allowed-hosts={tenant.endpoint.host}:{tenant.endpoint.port}"
     environment = {**os.environ, "KUBECONFIG": str(tenant.control_plane.kubeconfig)}
     runs = [
@@ -126,8 +152,7 @@ def plan(world: World, folder: Path, text: str) -> str:
         for option in ("--offline", hosts)
     ]
     assert [each.returncode for each in runs] == [0, CHANGES], runs
-    assert all("'***'" in each.stdout for each in runs)
-    return "".join(each.stdout for each in runs)
+    return Plans([each.stdout for each in runs], planted)
 
 
 def plant(world: World, input_: Input, name: str, value: str) -> dict[str, Any]:
@@ -144,11 +169,14 @@ def test_every_reference_to_a_secret_is_tried() -> None:
 
 
 @sent
-def test_nothing_tells_the_value_of_a_secret(world: World, tmp_path: Path, kind: Kind, input_: Input) -> None:
-    tenant, secret, name = world.tenant, canary(), f"told-{input_.name.lower()}"
+def test_nothing_tells_the_value_of_a_secret(world: World, plans: Plans, kind: Kind, input_: Input) -> None:
+    tenant, name = world.tenant, told_name(kind, input_)
+    secret = plans.secrets[name]
     taken = plant(world, input_, name, secret)
     text = manifest(world, kind, name, name.upper(), **taken)
-    answers = plan(world, tmp_path, text)
+    for output in plans.outputs:
+        assert re.search(rf"CREATE [^;]*\"{re.escape(name.upper())}\"[^;]*'\*\*\*'", output), output
+    answers = "".join(plans.outputs)
     quoted = f"unexpected '{secret}' near '{secret[:10]}'"
     tenant.endpoint.fault(
         f"^CREATE {kind.object_type}", "error", number=1003, sqlstate="42000", message=quoted, times=None

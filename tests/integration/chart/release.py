@@ -132,7 +132,8 @@ def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
     """Yield the path of each value of a manifest that the stored object lacks or has changed."""
     if isinstance(sent, dict) and isinstance(stored, dict):
         for key, value in sent.items():
-            yield from dropped(value, stored[key], f"{path}.{key}") if key in stored else (f"{path}.{key}",)
+            if key != "stringData":  # a write-only field of a Secret
+                yield from dropped(value, stored[key], f"{path}.{key}") if key in stored else (f"{path}.{key}",)
     elif isinstance(sent, list) and isinstance(stored, list) and len(sent) == len(stored):
         for index, (one, other) in enumerate(zip(sent, stored, strict=True)):
             yield from dropped(one, other, f"{path}[{index}]")

@@ -13,7 +13,7 @@ from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint
-from tests.integration.chart.release import Release
+from tests.integration.chart.release import WITH_CRDS, Release
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 PASSWORD = "correct horse battery staple"
@@ -54,7 +54,8 @@ def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
 def releases(release: Release) -> Iterator[Release]:
     """The release `freehold`, which works in team-1 alone, and the release `second`, which works in team-2."""
     second = replace(release, name="second", namespace="second")
-    release.install("watchNamespaces={team-1}", f"otherReleases={{second/{FULLNAME}}}")
+    # The release with the CRDs also has the ClusterRoles that both use.
+    release.install(WITH_CRDS, "watchNamespaces={team-1}", f"otherReleases={{second/{FULLNAME}}}")
     second.install("watchNamespaces={team-2}", f"otherReleases={{{NAMESPACE}/freehold}}")
     yield release
     second.uninstall()

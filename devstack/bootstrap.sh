@@ -6,6 +6,9 @@ cd "$(dirname "$0")/.."
 
 fail() { printf '%s\n' "bootstrap: $1" >&2; exit 1; }
 
+network='Check the connection to PyPI, then run this again. Behind a proxy, set HTTPS_PROXY and SSL_CERT_FILE; to use a
+mirror, set PIP_INDEX_URL and UV_DEFAULT_INDEX.'
+
 install_debian() { # PACKAGE...: by apt where that is possible, else say how
     if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
         apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
@@ -35,6 +38,9 @@ new_enough() { # UV
 [ -n "${FREEHOLD_CACHE:-${XDG_CACHE_HOME:-${HOME:-}}}" ] ||
     fail "there is no home folder to keep builds in. Set FREEHOLD_CACHE to a folder, then run this again."
 cache=${FREEHOLD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/freehold}
+mkdir -p "$cache" 2>/dev/null && [ -w "$cache" ] ||
+    fail "the cache folder $cache is not writable. Set FREEHOLD_CACHE to another folder, then run this again."
+[ -w . ] || fail "the clone $PWD is not writable. Run this in a clone of your own."
 # The user's own cache of packages, where there can be one.
 [ -w "${HOME:-/nonexistent}" ] || export UV_CACHE_DIR="${UV_CACHE_DIR:-$cache/uv-cache}"
 uv=$(command -v uv || true)
@@ -42,10 +48,17 @@ if ! new_enough "$uv"; then
     uv=$cache/uv/bin/uv
     if ! new_enough "$uv"; then
         echo "bootstrap: installing uv into $cache/uv"
-        "$python" -c 'import ensurepip' 2>/dev/null || install_debian python3-venv
-        "$python" -m venv --clear "$cache/uv"
-        "$cache/uv/bin/pip" install --quiet --disable-pip-version-check 'uv>=0.9' ||
-            fail "uv could not be installed. Install it (pip install uv), put it on PATH, then run this again."
+        rm -rf "$cache/uv"
+        if ! "$python" -c 'import ensurepip' 2>/dev/null && "$python" -c 'import pip' 2>/dev/null; then
+            set -- "$python" -m pip install --target "$cache/uv" # Debian without python3-venv
+        else
+            "$python" -c 'import ensurepip' 2>/dev/null || install_debian python3-venv
+            "$python" -m venv "$cache/uv"
+            set -- "$cache/uv/bin/pip" install
+        fi
+        output=$("$@" --quiet --disable-pip-version-check --only-binary :all: 'uv>=0.9' 2>&1) ||
+            fail "uv could not be downloaded: $(printf '%s\n' "$output" | head -n 1)
+$network Or put uv 0.9 or later on PATH."
     fi
 fi
 
@@ -53,6 +66,14 @@ fi
 VIRTUAL_ENV=$PWD/.venv
 export VIRTUAL_ENV
 echo "bootstrap: installing Python packages"
-"$uv" pip sync --quiet --require-hashes --compile-bytecode requirements.lock
+output=$("$uv" pip sync --quiet --require-hashes --no-build --compile-bytecode requirements.lock 2>&1) || case $output in
+    *"usable wheel"* | *"binary distribution"* | *"compatible wheel"*)
+        fail "a Python package has no build for $("$python" --version) on $(uname -sm):
+$output
+Use Python 3.11 to 3.13 on Linux x86-64 with glibc 2.28 or later, for example in a Debian container." ;;
+    *) fail "Python packages could not be installed:
+$output
+$network" ;;
+esac
 "$uv" pip install --quiet --no-deps --no-build-isolation -e shared -e webhook -e controllers -e devstack
 touch .venv/.ready

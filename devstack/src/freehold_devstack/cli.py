@@ -5,7 +5,8 @@ import os
 import shlex
 import shutil
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Annotated, NoReturn
 
@@ -151,17 +152,25 @@ def sql(
     name: Name = None,
 ) -> None:
     """Run a statement in the demo's Snowflake account, outside of Freehold, and print its rows as JSON."""
-    instance = choose(name)
-    ready = account.ready_file(instance.state.directory)
-    if not ready.exists():
-        raise DevstackError(f"{instance.name} has no Snowflake account", "`KEEP=1 make demo` leaves one running")
-    with instance.joined():
+    with _emulator(name) as emulator:
         try:
-            rows = ControlClient.read(ready).sql(statement, role=role)
+            rows = emulator.sql(statement, role=role)
         except RefusedError as error:
             raise DevstackError(str(error), f"it was run as {role}; choose another role with --role") from error
     for row in rows:
         sys.stdout.write(f"{json.dumps(row)}\n")
+
+
+@app.command()
+def statements(
+    reads: Annotated[bool, typer.Option("--reads", help="Also list the statements that only read.")] = False,
+    name: Name = None,
+) -> None:
+    """List the statements that the demo's Snowflake account has received to change something."""
+    with _emulator(name) as emulator:
+        for each in account.received(emulator):
+            if reads or each.changes:
+                sys.stdout.write(f"{each}\n")
 
 
 @app.command()
@@ -177,6 +186,16 @@ def main() -> None:
     """Run the command; what goes wrong is printed as a message, not as a trace."""
     with reported():
         app()
+
+
+@contextmanager
+def _emulator(name: str | None) -> Iterator[ControlClient]:
+    instance = choose(name)
+    ready = account.ready_file(instance.state.directory)
+    if not ready.exists():
+        raise DevstackError(f"{instance.name} has no Snowflake account", "`KEEP=1 make demo` leaves one running")
+    with instance.joined():
+        yield ControlClient.read(ready)
 
 
 def _show_process(name: str, process: ProcessId | None) -> None:

@@ -63,6 +63,14 @@ class Statement:
         words = self.text.upper().split()
         return words[0] in CHANGES and words[:2] != ["ALTER", "SESSION"]
 
+    def __str__(self) -> str:
+        return self.text if self.outcome == "ok" else f"{self.text} -- refused: {self.outcome}"
+
+
+def received(emulator: ControlClient) -> list[Statement]:
+    """Return the statements in the emulator's journal."""
+    return [Statement(entry.user, entry.text, str(entry.outcome)) for entry in emulator.statements()]
+
 
 @dataclass(frozen=True)
 class Account:
@@ -116,8 +124,7 @@ class Account:
     def statements(self, since: int = 0) -> list[Statement]:
         """What it was asked to do so far, without the first so many."""
         with self.cluster.joined():
-            entries = self.control.statements()
-        return [Statement(entry.user, entry.text, str(entry.outcome)) for entry in entries[since:]]
+            return received(self.control)[since:]
 
     def execute(self, role: str, sql: str) -> list[Mapping[str, str]]:
         """Do something as somebody else; its rows by column names."""

@@ -27,7 +27,7 @@ class Stage(BaseStage[Tier_co]):
     def collect(self) -> Path:
         """Save the statements that the account has received, too."""
         folder = super().collect()
-        (folder / "statements.txt").write_text("\n".join(map(str, self.account.statements())))
+        (folder / "statements.txt").write_text("\n".join(map(repr, self.account.statements())))
         return folder
 
 

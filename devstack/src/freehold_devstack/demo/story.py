@@ -169,7 +169,7 @@ def _show_changes(stage: AnyStage, since: int) -> list[str]:
     sent = [each for each in stage.account.statements(since) if each.user == USER]
     changes = [each for each in sent if each.changes]
     for each in changes:
-        stage.screen.output(each.text if each.outcome == "ok" else f"{each.text} -- refused: {each.outcome}")
+        stage.screen.output(str(each))
     stage.screen.say(f"and {len(sent) - len(changes)} statements that only read or set up a session")
     return [each.text for each in changes]
 

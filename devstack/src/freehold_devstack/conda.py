@@ -86,7 +86,7 @@ class Environment:
                     cache_dir=cache.folder() / "conda/packages",
                     client=rattler.Client.default_client(),
                     execute_link_scripts=False,
-                    reporter=_Progress(len(records), show),
+                    reporter=_Progress(len(records), show),  # type: ignore[abstract]  # rattler's defaults are empty
                 )
             )
         except InstallerError as error:

@@ -70,7 +70,7 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
         UnsupportedPodError: it is not one of Freehold's programs, or needs what only a container has.
     """
     container, *others = pod["spec"]["containers"]
-    program, *arguments = *container.get("command", [""]), *container.get("args", ())
+    program, *arguments = container.get("command", [""]) + container.get("args", [])
     if others or pod["spec"].get("initContainers"):
         raise UnsupportedPodError("the pod has several containers")
     if not re.fullmatch(r"freehold-[a-z]+", program) or not (PROGRAMS / program).exists():
@@ -84,13 +84,14 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
         moved = (to / Path(value).relative_to(path) for path, to in mounts.items() if Path(value).is_relative_to(path))
         return str(next(moved, value))
 
+    variables = {each["name"]: local_path(_value(each, pod)) for each in container.get("env", ())}
+
     def local_argument(argument: str) -> str:
         expanded = re.sub(r"\$\((\w+)\)", lambda found: variables.get(found[1], found[0]), argument)
         option, equals, value = expanded.partition("=")
         is_port = option.endswith("port") and value.isdecimal()
         return f"{option}{equals}{ports.get(int(value), value) if is_port else local_path(value)}"
 
-    variables = {each["name"]: local_path(_value(each, pod)) for each in container.get("env", ())}
     return [str(PROGRAMS / program), *map(local_argument, arguments), f"--bind-address={LOOPBACK}"], variables
 
 

@@ -6,6 +6,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from string import Template
+from typing import TypeVar
 
 from freehold_devstack import build, images, prerequisites
 from freehold_devstack.cluster import Cluster
@@ -14,6 +15,8 @@ from freehold_devstack.demo.account import Account
 from freehold_devstack.demo.base import REPOSITORY, BaseStage, Tier_co, started
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.prerequisites import Tier
+
+T = TypeVar("T", bound=ControlPlane)
 
 MANIFESTS = Path(__file__).parent / "manifests"
 
@@ -72,7 +75,7 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes
 
 
 @contextmanager
-def _opened(screen: Screen, cluster: Tier_co, *, keep: bool) -> Iterator[Stage[Tier_co]]:
+def _opened(screen: Screen, cluster: T, *, keep: bool) -> Iterator[Stage[T]]:
     with ExitStack() as stack:
         with screen.step("Start Kubernetes and the Snowflake emulator"):
             folder = stack.enter_context(started(cluster, keep=keep))

@@ -126,6 +126,18 @@ def test_a_new_pod_keeps_the_key_and_replaces_the_certificate(release: Release, 
         assert release.get("providerconfig/renewed", "--namespace", TEAM)["spec"]["caBundle"] == ca
 
 
+def test_a_ready_condition_counts_only_for_the_certificate_that_it_was_set_for(release: Release, pod: Pod) -> None:
+    with suppress(PendingError):
+        pod.config("verified").apply(CA)
+    ready = {"type": "Ready", "status": "True", "reason": "Available", "message": "verified", "observedGeneration": 1}
+    status = {"status": {"conditions": [ready | {"lastTransitionTime": "2000-01-01T00:00:00Z"}]}}
+    target = ("providerconfig/verified", "--namespace", TEAM, "--subresource=status")
+    release.kubectl("patch", *target, "--type=merge", "--patch", json.dumps(status))
+    pod.config("verified").apply(CA)
+    with pytest.raises(PendingError, match="is not Ready: waiting for the account controller"):
+        pod.config("verified").apply(Authority().pair.certificate.decode())
+
+
 def test_the_provider_config_of_another_account_is_neither_changed_nor_deleted(release: Release, pod: Pod) -> None:
     pod.create("ProviderConfig", "real", pod.manifest["spec"] | {"host": "acme-demo.snowflakecomputing.com"})
     pod.create("Database", "real", {"name": "REAL", "providerRef": {"name": "real"}})

@@ -156,7 +156,7 @@ class ProviderConfig:
         if "deletionTimestamp" in found["metadata"]:
             raise PendingError(f"{self._title} is being deleted: {_condition(found, 'InUse')['message']}")
         ready = _condition(found, "Ready")
-        if ready["status"] != "True" or ready.get("observedGeneration") != found["metadata"]["generation"]:
+        if ready["status"] != "True":
             raise PendingError(f"{self._title} is not Ready: {ready['message']}")
 
     def delete(self) -> None:
@@ -189,8 +189,11 @@ class ProviderConfig:
 
 
 def _condition(found: Mapping[str, Any], name: str) -> Mapping[str, Any]:
-    conditions = {each["type"]: each for each in found.get("status", {}).get("conditions", ())}
-    return dict(conditions.get(name, {"status": "Unknown", "message": "waiting for the account controller"}))
+    """Return a condition of the current generation, or one with the status Unknown."""
+    for each in found.get("status", {}).get("conditions", ()):
+        if (each["type"], each.get("observedGeneration")) == (name, found["metadata"]["generation"]):
+            return dict(each)
+    return {"status": "Unknown", "message": "waiting for the account controller"}
 
 
 @app.command()

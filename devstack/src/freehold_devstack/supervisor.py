@@ -42,7 +42,7 @@ READY = "ready"
 FAILED = "failed"
 """The line that a supervisor prints before an error message."""
 
-START_SECONDS = 60.0
+START_SECONDS = 120.0
 """How long each part may take to become ready."""
 
 

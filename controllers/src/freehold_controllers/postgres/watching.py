@@ -115,9 +115,14 @@ class Watching:
                 self._lived = time.monotonic()
                 asyncio.get_running_loop().call_later(_LASTED, beat)
 
+        def end() -> None:
+            # Whose loop is closed doesn't wait any more.
+            with suppress(RuntimeError):
+                loop.call_soon_threadsafe(ended.set)
+
         async def operate() -> None:
             asyncio.get_running_loop().call_later(_LASTED, beat)
-            await _operate(deliver, self._namespaces, stop, insights)
+            await _operate(_registry(deliver, self._namespaces, end), self._namespaces, stop, insights)
 
         def run() -> None:
             try:
@@ -126,9 +131,7 @@ class Watching:
                 self._doubted_until = time.monotonic() + _LASTED
                 _log.exception("kopf has ended; it is started anew")
             finally:
-                # Whose loop is closed doesn't wait any more.
-                with suppress(RuntimeError):
-                    loop.call_soon_threadsafe(ended.set)
+                end()
 
         # A daemon: nobody waits for kopf to end, which takes it seconds.
         threading.Thread(target=run, name="kopf", daemon=True).start()
@@ -156,10 +159,12 @@ class Watching:
                 return
 
 
-async def _operate(deliver: Deliver, namespaces: Collection[str], stop: threading.Event, insights: Insights) -> None:
+async def _operate(
+    registry: kopf.OperatorRegistry, namespaces: Collection[str], stop: threading.Event, insights: Insights
+) -> None:
     try:
         await kopf.operator(
-            registry=_registry(deliver, namespaces),
+            registry=registry,
             settings=_settings(),
             insights=insights,
             standalone=True,
@@ -174,13 +179,18 @@ async def _operate(deliver: Deliver, namespaces: Collection[str], stop: threadin
         stop.set()
 
 
-def _registry(deliver: Deliver, namespaces: Collection[str]) -> kopf.OperatorRegistry:
+def _registry(deliver: Deliver, namespaces: Collection[str], end: Callable[[], None]) -> kopf.OperatorRegistry:
     """Handlers of events alone: kopf then writes nothing."""
     registry = kopf.OperatorRegistry()
 
     @kopf.on.login(registry=registry)
     async def log_in(**arguments: Any) -> kopf.AiohttpSession | None:
         return await login(lambda *found: deliver(lambda router: router.listed(*found)), namespaces, **arguments)
+
+    @kopf.on.cleanup(registry=registry)
+    async def clean_up(**_: Any) -> None:
+        # After a failed watch, kopf may never return: it waits for other watches that have ignored their cancellation.
+        end()
 
     for path in WATCHED:
         handler: Callable[..., Awaitable[None]] = partial(_heard, deliver, path)

@@ -1,6 +1,8 @@
-"""The crash test in short, as a part of all tests: the deaths around what changes the account."""
+"""The crash test in short, as a part of `make test-all`: the deaths around what changes the account."""
 
 from __future__ import annotations
+
+import pytest
 
 from tests.chaos.course import Death
 from tests.chaos.shard import Shard
@@ -27,6 +29,7 @@ def _changes_the_account(_story: Story, death: Death) -> bool:
     return death.request.statement and death.request.writes
 
 
+@pytest.mark.crash
 async def test_who_follows_a_process_that_died_around_a_change_of_the_account_ends_as_if_it_had_lived() -> None:
     shard = Shard([each for each in stories() if str(each) in _TOLD], _changes_the_account, lambda *_: None)
     await shard.run(lanes=2)

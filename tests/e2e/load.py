@@ -6,7 +6,21 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from typing import TypeVar
 
+from freehold_devstack.api import Api, ApiError, Manifest
+
 T = TypeVar("T")
+
+PAUSE = 0.1
+"""Seconds between two requests. Without a pause, the requests alone would use a whole core."""
+
+
+def refusal(api: Api, manifest: Manifest, **query: str) -> str:
+    """Try to create an object, and return the API server's reason to refuse it, or "" if it did not refuse."""
+    try:
+        api.create(manifest, **query)
+    except ApiError as error:
+        return str(error)
+    return ""
 
 
 @contextmanager
@@ -18,6 +32,7 @@ def meanwhile(request: Callable[[int], T]) -> Iterator[list[T]]:
     def repeat() -> None:
         while not stop.is_set():
             answers.append(request(len(answers)))
+            stop.wait(PAUSE)
 
     with ThreadPoolExecutor(1) as pool:
         running = pool.submit(repeat)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import random
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -14,8 +14,8 @@ from freehold_devstack.cluster import Cluster
 from freehold_devstack.processes import until
 
 FOLDER = Path(__file__).parents[2] / "docs/scenarios/analytics-platform"
-EXAMPLES = ("snowflake", "fieldexports")
-"""Categories and kinds of all that the scenario declares."""
+SNOWFLAKE, COMMON = "snowflake.freehold.dev/v1alpha1", "freehold.dev/v1alpha1"
+"""API versions of the Snowflake kinds, and of FieldExport and Claim."""
 
 Manifest = dict[str, Any]
 
@@ -60,17 +60,15 @@ class Scene:
 
     def ready(self, seconds: float) -> None:
         """Wait until every resource is Ready."""
-        until(
-            lambda: not list(self._unready()), seconds, "the scenario to be Ready", lambda: "\n".join(self._unready())
-        )
+        until(lambda: not any(self._unready()), seconds, "the scenario to be Ready", lambda: "\n".join(self._unready()))
 
     def gone(self, seconds: float) -> None:
         """Wait until no resource is left, and no claim."""
 
         def left() -> str:
-            return "\n".join([*self._unready(), *(each["metadata"]["name"] for each in self._get("claims"))])
+            return "\n".join([*self._unready(), *(each["metadata"]["name"] for each in self._claims())])
 
-        until(lambda: not self._resources() and not self._get("claims"), seconds, "the scenario to be gone", left)
+        until(lambda: not self._claims() and not any(self._resources()), seconds, "the scenario to be gone", left)
 
     def _unready(self) -> Iterable[str]:
         for each in self._resources():
@@ -80,10 +78,13 @@ class Scene:
                 name = f"{each['kind']} {each['metadata']['namespace']}/{each['metadata']['name']}"
                 yield f"{name}: {ready.get('reason')}: {ready.get('message')}"
 
-    def _resources(self) -> list[Manifest]:
-        return [each for each in self._get(",".join(EXAMPLES)) if each["kind"] != "ProviderConfig"]
+    def _resources(self) -> Iterator[Manifest]:
+        """Yield all resources but ProviderConfigs. Kinds are listed one by one, so that a caller can stop early."""
+        api = self._cluster.api
+        for each in api.request("GET", f"/apis/{SNOWFLAKE}").json()["resources"]:
+            if "/" not in each["name"] and each["kind"] != "ProviderConfig":
+                yield from api.items(f"/apis/{SNOWFLAKE}/{each['name']}")
+        yield from api.items(f"/apis/{COMMON}/fieldexports")
 
-    def _get(self, what: str) -> list[Manifest]:
-        found = self._cluster.kubectl("get", what, "--all-namespaces", "--output=json").stdout
-        items: list[Manifest] = json.loads(found)["items"]
-        return items
+    def _claims(self) -> list[Manifest]:
+        return self._cluster.api.items(f"/apis/{COMMON}/claims")

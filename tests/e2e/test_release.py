@@ -24,15 +24,15 @@ import yaml
 from freehold.kube.objects import Object
 from freehold.placement import PARTITIONS, Assignment
 from freehold_devstack import images
+from freehold_devstack.api import Manifest
 from freehold_devstack.demo.account import USER
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM
-from freehold_devstack.demo.stage import Stage
+from freehold_devstack.demo.screen import Screen
+from freehold_devstack.demo.stage import Stage, opened
 from release import version
-from tests.e2e.load import meanwhile
+from tests.e2e.load import meanwhile, refusal
+from tests.e2e.prepare import EARLY
 from tests.harness.controllers import BIN
-
-EARLY = "0.0.1"
-"""Version of the early release's chart and images."""
 
 TEAM = "team-b"
 DOMAINS = ("account", "schema", "postgres")
@@ -102,10 +102,11 @@ class Life:
 
     def rolled_out(self) -> list[Any]:
         """The pods, once those that were replaced are gone."""
-        wanted = sum(each["spec"]["replicas"] for each in self.listed(f"deployments --namespace={SYSTEM}"))
-        pods = f"pods --namespace={SYSTEM}"
-        self.stage.wait_for(lambda: len(self.listed(pods)) == wanted, SECONDS, "replaced pods to be gone")
-        return self.listed(pods)
+        api = self.stage.cluster.api
+        wanted = sum(each["spec"]["replicas"] for each in api.items(api.path("apps/v1", "Deployment", SYSTEM)))
+        pods = api.path("v1", "Pod", SYSTEM)
+        self.stage.wait_for(lambda: len(api.items(pods)) == wanted, SECONDS, "replaced pods to be gone")
+        return api.items(pods)
 
     def all_is_as_it_was(self, *, early: bool = False) -> None:
         """Have the controllers that run now look at each object, and find it theirs and in order."""
@@ -122,18 +123,13 @@ class Life:
 
     def admit(self, name: str) -> str:
         """What is said against another resource for the database of this name; nothing is stored."""
-        path = f"/apis/snowflake.freehold.dev/v1alpha1/namespaces/{TEAM}/databases?dryRun=All"
-        body = manifest("Database", "another", {"name": name})
-        result = self.stage.cluster.kubectl("create", f"--raw={path}", "-f", "-", input=body, check=False)
-        return result.stderr if result.returncode else ""
+        return refusal(self.stage.cluster.api, manifest("Database", "another", {"name": name}), dryRun="All")
 
 
-def manifest(kind: str, name: str, spec: dict[str, object]) -> str:
+def manifest(kind: str, name: str, spec: dict[str, object]) -> Manifest:
     spec = spec | {"providerRef": {"name": "default", "namespace": SYSTEM}}
     metadata = {"name": name, "namespace": TEAM}
-    return json.dumps(
-        {"apiVersion": "snowflake.freehold.dev/v1alpha1", "kind": kind, "metadata": metadata, "spec": spec}
-    )
+    return {"apiVersion": "snowflake.freehold.dev/v1alpha1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
 def an_early_release_makes_objects(life: Life) -> None:
@@ -152,7 +148,7 @@ def an_early_release_makes_objects(life: Life) -> None:
     stage.run(f"kubectl wait -f providerconfig.yaml --for=condition=Ready {WAIT}")
     stage.wait_for(lambda: not life.admit("FREE"), SECONDS, "the webhook to know the account")
     for kind, spec in SPECS.items():
-        stage.cluster.kubectl("create", "-f", "-", input=manifest(kind, "lasting", spec | {"name": "LASTING"}))
+        stage.cluster.api.create(manifest(kind, "lasting", spec | {"name": "LASTING"}))
     stage.run(f"kubectl wait {RESOURCES} --for=condition=Ready {WAIT}")
     assert [each["spec"]["evidence"]["how"] for each in life.listed("claims")] == ["created"] * len(SPECS)
     life.statements, life.owned = len(stage.account.statements()), life.ownership()
@@ -272,7 +268,9 @@ def leaving_in_the_documented_order_keeps_the_objects_and_sticks_nowhere(life: L
 
 def _shares(life: Life, domain: str) -> list[int]:
     """How many partitions each member holds."""
-    assignment = Assignment.of(Object(life.stage.read("get", f"lease/freehold-{domain}", f"--namespace={SYSTEM}")))
+    api = life.stage.cluster.api
+    path = api.path("coordination.k8s.io/v1", "Lease", SYSTEM, f"freehold-{domain}")
+    assignment = Assignment.of(Object(api.request("GET", path).json()))
     return [len(assignment.held_by(member)) for member in assignment.members]
 
 
@@ -317,14 +315,13 @@ STEPS = (
 
 
 @pytest.fixture(scope="module")
-def life(stage: Stage) -> Iterator[Life]:
-    """The stage with the early chart and images, and without what other tests' releases have left."""
-    stage.cluster.add_images(images.project(REPOSITORY, tag=EARLY))
-    _write_early_chart(stage.folder / "early-chart")
-    stage.run(f"kubectl delete namespace {SYSTEM} {TEAM} --ignore-not-found {WAIT}")
-    stage.run(f"kubectl delete crd {OURS} {WAIT}")
-    yield Life(stage)
-    stage.run(f"kubectl delete namespace {TEAM} --ignore-not-found --timeout=60s")
+def life() -> Iterator[Life]:
+    """A cluster with the early chart and images. It is not shared, so that these tests can run beside the others."""
+    early = images.project(REPOSITORY, tag=EARLY)
+    with opened(Screen()) as stage:
+        stage.cluster.add_images(early)
+        _write_early_chart(stage.folder / "early-chart")
+        yield Life(stage)
 
 
 @pytest.mark.parametrize("step", STEPS, ids=lambda step: step.__name__)

@@ -8,7 +8,6 @@ import secrets
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
-from functools import partial
 
 import pytest
 import yaml
@@ -70,17 +69,17 @@ def installed(stage: Stage) -> Iterator[Stage]:
     yield stage
     stage.run("kubectl uncordon node1")
     stage.run("kubectl cordon node2")
-    stage.cluster.kubectl("delete", "sequences", "--all", f"--namespace={SYSTEM}", "--wait=false")
-    gone(stage, "sequences")
+    sequences = stage.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM)
+    stage.cluster.api.delete(sequences)
+    gone(stage, sequences)
     stage.run(f"kubectl delete providerconfig/default secret/replicas {WAIT}")
     stage.run(f"helm uninstall freehold {WAIT} --wait --cascade foreground")
-    gone(stage, "pods")
+    gone(stage, stage.cluster.api.path("v1", "Pod", SYSTEM))
     stage.account.execute("FREEHOLD", f"DROP DATABASE {DATABASE}")
 
 
-def gone(stage: Stage, what: str) -> None:
-    left = partial(stage.cluster.kubectl, "get", what, f"--namespace={SYSTEM}")
-    stage.wait_for(lambda: not left().stdout, SECONDS, f"the {what} to be gone")
+def gone(stage: Stage, path: str) -> None:
+    stage.wait_for(lambda: not stage.cluster.api.items(path, limit="1"), SECONDS, f"{path} to be empty")
 
 
 @dataclass

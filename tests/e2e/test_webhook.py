@@ -3,16 +3,23 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 import pytest
 
+from freehold_devstack.api import Manifest
 from freehold_devstack.demo.stage import Stage
-from tests.e2e.load import meanwhile
+from tests.e2e.load import meanwhile, refusal
 
 SYSTEM = "freehold-system"
 TEAM = "team-a"
 """One of the namespaces that the account is handed out to."""
+
+API_VERSION = "snowflake.freehold.dev/v1alpha1"
+SECONDS = 300
+"""Deadline of every wait, for a busy machine."""
+
+WAIT = f"--timeout={SECONDS}s"
 
 
 @pytest.fixture
@@ -31,33 +38,34 @@ def strict(stage: Stage) -> Iterator[Stage]:
     patch = {"spec": {"budget": {"perController": ample, "perAccount": ample}}}
     target = ("providerconfig/default", f"--namespace={SYSTEM}", "--type=merge")
     stage.cluster.kubectl("patch", *target, f"--patch={json.dumps(patch)}")
-    stage.run(f"kubectl wait providerconfig/default --namespace {SYSTEM} --for=condition=Ready --timeout=60s")
+    stage.run(f"kubectl wait providerconfig/default --namespace {SYSTEM} --for=condition=Ready {WAIT}")
     stage.cluster.kubectl("create", "namespace", TEAM, check=False)
     yield stage
-    stage.run(f"kubectl delete databases --all --namespace {TEAM} --timeout=60s")
-    stage.run("kubectl delete -f providerconfig.yaml --timeout=60s")
+    api = stage.cluster.api
+    databases = api.path(API_VERSION, "Database", TEAM)
+    api.delete(databases)
+    stage.wait_for(lambda: not api.items(databases, limit="1"), SECONDS, "the databases to be gone")
+    stage.run(f"kubectl delete -f providerconfig.yaml {WAIT}")
     stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait --cascade foreground")
 
 
-def database(number: int) -> str:
+def database(number: int) -> Manifest:
     spec = {"name": f"ROLLING_{number}", "providerRef": {"name": "default", "namespace": SYSTEM}}
     metadata = {"name": f"rolling-{number}", "namespace": TEAM}
-    body = {"apiVersion": "snowflake.freehold.dev/v1alpha1", "kind": "Database", "metadata": metadata, "spec": spec}
-    return json.dumps(body)
+    return {"apiVersion": API_VERSION, "kind": "Database", "metadata": metadata, "spec": spec}
 
 
 def test_a_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
-    kubectl = strict.cluster.kubectl
-    with meanwhile(lambda number: kubectl("create", "-f", "-", input=database(number), check=False)) as results:
+    with meanwhile(lambda number: refusal(strict.cluster.api, database(number))) as refusals:
         strict.run(f"kubectl rollout restart deployment/freehold-webhook --namespace {SYSTEM}")
-        strict.run(f"kubectl rollout status deployment/freehold-webhook --namespace {SYSTEM} --timeout=120s")
-        strict.wait_for(lambda: len(pods(strict)) == 2, 60, "the replaced pods to be gone")
-    assert not [each.stderr for each in results if each.returncode]
+        strict.run(f"kubectl rollout status deployment/freehold-webhook --namespace {SYSTEM} {WAIT}")
+        strict.wait_for(lambda: len(pods(strict)) == 2, SECONDS, "the replaced pods to be gone")
+    assert not [each for each in refusals if each]
     created = strict.read("get", "databases", f"--namespace={TEAM}")["items"]
     claims = strict.read("get", "claims")["items"]
     assert {each["metadata"]["name"] for each in created} == {each["spec"]["holder"]["name"] for each in claims}
 
 
-def pods(stage: Stage) -> list[object]:
-    selector = "--selector=app.kubernetes.io/component=webhook"
-    return list(stage.read("get", "pods", f"--namespace={SYSTEM}", selector)["items"])
+def pods(stage: Stage) -> Sequence[Manifest]:
+    selector = "app.kubernetes.io/component=webhook"
+    return stage.cluster.api.items(f"/api/v1/namespaces/{SYSTEM}/pods", labelSelector=selector)

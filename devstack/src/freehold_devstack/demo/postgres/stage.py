@@ -98,8 +98,10 @@ class PostgresStage(BaseStage):
         return folder
 
     def _login(self, namespace: str, config_map: str, secret: str, endpoint: str) -> Login:
-        found = self.read("get", f"configmap/{config_map}", f"secret/{secret}", f"--namespace={namespace}")
-        settings, credentials = (each["data"] for each in found["items"])
+        settings, credentials = (
+            self.cluster.api.request("GET", f"/api/v1/namespaces/{namespace}/{each}").json()["data"]
+            for each in (f"configmaps/{config_map}", f"secrets/{secret}")
+        )
         user, password = (base64.b64decode(credentials[key]).decode() for key in ("username", "password"))
         return Login(settings[endpoint], settings.get("DATABASE_NAME", "postgres"), user, password)
 

@@ -147,7 +147,8 @@ def _as_application(stage: PostgresStage, command: str, exit_code: int = 0) -> s
 
 
 def _primary(stage: PostgresStage) -> str:
-    return str(stage.read("get", "postgrescluster/orders", "--namespace=data")["status"]["currentPrimary"])
+    path = stage.cluster.api.path("postgres.freehold.dev/v1alpha1", "PostgresCluster", "data", "orders")
+    return str(stage.cluster.api.request("GET", path).json()["status"]["currentPrimary"])
 
 
 def _expect_standbys(stage: PostgresStage) -> None:

@@ -1,0 +1,28 @@
+"""The first step of `make test-all`: check for root and Go, then install and build everything that its tests need.
+
+Each test would also build what it needs, but beside other tests that would take the processor from their clusters.
+"""
+
+from freehold_devstack import addons, build, cnpg_images, images, prerequisites
+from freehold_devstack.errors import reported
+from freehold_devstack.prerequisites import Tier
+from release import REPOSITORY
+
+EARLY = "0.0.1"
+"""Version of the chart and images that test_release.py upgrades from."""
+
+
+def main() -> None:
+    """Build everything that is not in the cache."""
+    with reported():
+        prerequisites.ensure(Tier.CLUSTER)
+        images.pause(build.ensure())
+        prerequisites.promtool()
+        addons.coredns()
+        cnpg_images.ensure()
+        images.project(REPOSITORY)
+        images.project(REPOSITORY, tag=EARLY)
+
+
+if __name__ == "__main__":
+    main()

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 import pytest
 
 from freehold_devstack import prerequisites
-from freehold_devstack.cluster import Cluster
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.demo.stage import Stage, opened
 from freehold_devstack.errors import MissingPrerequisiteError
@@ -30,15 +29,8 @@ def cluster_tier() -> None:
 
 
 @pytest.fixture(scope="session")
-def cluster() -> Iterator[Cluster]:
-    """A cluster of one node, for all tests of the run that don't change it."""
-    with Cluster() as shared:
-        yield shared
-
-
-@pytest.fixture(scope="session")
 def stage() -> Iterator[Stage]:
-    """Another cluster with the project's images, and an account; each test leaves it without Freehold.
+    """A cluster with the project's images, and an account; each test leaves it without Freehold.
 
     Its second node is cordoned, and so has no images to pull, but for tests that need two.
     """

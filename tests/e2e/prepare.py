@@ -20,7 +20,7 @@ def main() -> None:
         prerequisites.promtool()
         addons.coredns()
         cnpg_images.ensure()
-        images.project(REPOSITORY)
+        images.project(REPOSITORY, (*images.TARGETS, images.EMULATOR))
         images.project(REPOSITORY, tag=EARLY)
 
 

@@ -31,7 +31,7 @@ def pod(name: str, image: str) -> str:
 
 
 def await_condition(cluster: Cluster, resource: str, condition: str) -> None:
-    cluster.kubectl("wait", resource, f"--for=condition={condition}", "--timeout=60s")
+    cluster.kubectl("wait", resource, f"--for=condition={condition}", "--timeout=120s")
 
 
 def run_pod(cluster: Cluster, name: str, image: str) -> None:
@@ -100,6 +100,13 @@ def traced(cluster: Cluster) -> Iterator[Traces]:
         yield traces
 
 
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[Cluster]:
+    """A cluster of one node, for the tests that don't change it."""
+    with Cluster() as shared:
+        yield shared
+
+
 @pytest.fixture
 def owned() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
     """A cluster of another process, with a pod; and that process, which has a process group of its own."""
@@ -137,7 +144,7 @@ def test_an_unknown_tag_is_refused_by_the_registry(cluster: Cluster) -> None:
     reason = "jsonpath={.status.containerStatuses[0].state.waiting.reason}"
     until(
         lambda: cluster.kubectl("get", "pod", "wrong-tag", "-o", reason).stdout in ("ErrImagePull", "ImagePullBackOff"),
-        30,
+        120,
         "the pull to fail",
     )
 

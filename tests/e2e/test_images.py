@@ -12,6 +12,7 @@ from packaging.utils import canonicalize_name
 
 from freehold_devstack import images
 from release import REPOSITORY, version
+from tests.e2e.prepare import EARLY
 
 MEGABYTES = {"webhook": 125, "controllers": 200, "emulator": 100}
 """What the dependencies may add to the base image, uncompressed."""
@@ -91,7 +92,7 @@ def test_its_bill_of_materials_lists_what_is_in_it(built: Built) -> None:
 def test_another_tag_gives_another_image() -> None:
     """The upgrade test depends on this. The tag is the one that it builds anyway."""
     configurations = set()
-    for tag in None, "0.0.1":
+    for tag in None, EARLY:
         (image,) = images.project(REPOSITORY, ["webhook"], tag=tag)
         with tarfile.open(image.archive) as archive:
             (manifest,) = json.load(opened(archive, "manifest.json"))

@@ -30,10 +30,6 @@ def cluster_tier() -> None:
 
 @pytest.fixture(scope="session")
 def stage() -> Iterator[Stage]:
-    """A cluster with the project's images, and an account; each test leaves it without Freehold.
-
-    Its second node is cordoned, and so has no images to pull, but for tests that need two.
-    """
-    with opened(Screen(), nodes=2) as stage:
-        stage.run("kubectl cordon node2")
+    """A cluster of one node with the project's images, and an account; each test leaves it without Freehold."""
+    with opened(Screen()) as stage:
         yield stage

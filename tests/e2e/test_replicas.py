@@ -18,7 +18,8 @@ from freehold.kube.client import Kube
 from freehold.placement import PARTITIONS
 from freehold_devstack.demo import account
 from freehold_devstack.demo.base import SYSTEM
-from freehold_devstack.demo.stage import Stage
+from freehold_devstack.demo.screen import Screen
+from freehold_devstack.demo.stage import Stage, opened
 from freehold_devstack.snowflake.control_client import ControlClient
 from freehold_devstack.snowflake.journal import OK
 from tests.chaos.waiting import eventually, until
@@ -41,6 +42,14 @@ SCHEMAS = 64
 
 PACE = 0.5
 """Seconds between two resources."""
+
+
+@pytest.fixture(scope="module")
+def stage() -> Iterator[Stage]:
+    """A cluster of two nodes, the second one cordoned. It is not shared, so these tests can run beside the others."""
+    with opened(Screen(), nodes=2) as stage:
+        stage.run("kubectl cordon node2")
+        yield stage
 
 
 @pytest.fixture(scope="module")
@@ -67,19 +76,10 @@ def installed(stage: Stage) -> Iterator[Stage]:
     stage.run("kubectl cordon node1")
     stage.run("kubectl uncordon node2")
     yield stage
-    stage.run("kubectl uncordon node1")
-    stage.run("kubectl cordon node2")
     sequences = stage.cluster.api.path(SEQUENCES.api_version, SEQUENCES.kind, SYSTEM)
     stage.cluster.api.delete(sequences)
-    gone(stage, sequences)
+    stage.wait_for(lambda: not stage.cluster.api.items(sequences, limit="1"), SECONDS, "the sequences to be gone")
     stage.run(f"kubectl delete providerconfig/default secret/replicas {WAIT}")
-    stage.run(f"helm uninstall freehold {WAIT} --wait --cascade foreground")
-    gone(stage, stage.cluster.api.path("v1", "Pod", SYSTEM))
-    stage.account.execute("FREEHOLD", f"DROP DATABASE {DATABASE}")
-
-
-def gone(stage: Stage, path: str) -> None:
-    stage.wait_for(lambda: not stage.cluster.api.items(path, limit="1"), SECONDS, f"{path} to be empty")
 
 
 @dataclass

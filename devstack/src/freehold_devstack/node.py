@@ -292,6 +292,7 @@ def kubelet_configuration(node: Node) -> Mapping[str, object]:
         },
         "imageGCHighThresholdPercent": 100,
         "nodeStatusUpdateFrequency": "2s",
+        "nodeStatusReportFrequency": "20s",  # of a status that has not changed; by default as often as it is computed
         "nodeLeaseDurationSeconds": 10,
         "maxPods": 60,
     }

@@ -9,8 +9,10 @@ from typing import NoReturn
 
 import hypothesis
 import pytest
+from xdist.remote import Producer
 
 from freehold_devstack.gomodule import GoModule
+from tests.harness.scheduling import LongestFirst
 
 # The machines that run the tests are shared: how long an example takes tells of their other users.
 hypothesis.settings.register_profile("freehold", deadline=None)
@@ -25,8 +27,13 @@ def pytest_collection_finish() -> None:
     gc.freeze()
 
 
-WITH_GO = tuple(Path(__file__).with_name(name) for name in ("e2e", "chaos", "chaos_postgres"))
-"""Folders that `make test` does not run. Their tests may use Go without the marker."""
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LongestFirst:
+    """Keep tests that share servers on one worker."""
+    return LongestFirst(config, log)
+
+
+WITH_GO = Path(__file__).with_name("chaos_postgres")
+"""A folder that only `make chaos-postgres` runs. Its tests may use Go without the marker."""
 
 
 @pytest.hookimpl(wrapper=True)
@@ -40,6 +47,6 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
         )
 
     with pytest.MonkeyPatch.context() as patch:
-        if not item.get_closest_marker("go") and not any(map(item.path.is_relative_to, WITH_GO)):
+        if not item.get_closest_marker("go") and not item.path.is_relative_to(WITH_GO):
             patch.setattr(GoModule, "_go", property(refuse))
         return (yield)

@@ -40,8 +40,9 @@ def strict(stage: Stage) -> Iterator[Stage]:
     stage.cluster.kubectl("patch", *target, f"--patch={json.dumps(patch)}")
     stage.run(f"kubectl wait providerconfig/default --namespace {SYSTEM} --for=condition=Ready {WAIT}")
     stage.cluster.kubectl("create", "namespace", TEAM, check=False)
-    yield stage
     api = stage.cluster.api
+    stage.wait_for(lambda: not refusal(api, database(0), dryRun="All"), SECONDS, "the webhook to know the account")
+    yield stage
     databases = api.path(API_VERSION, "Database", TEAM)
     api.delete(databases)
     stage.wait_for(lambda: not api.items(databases, limit="1"), SECONDS, "the databases to be gone")

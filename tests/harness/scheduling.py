@@ -16,7 +16,16 @@ SECOND_HALF = (
 """Test files of `CONTROLLERS` that form a group with its own control plane, because the folder takes too long for one
 worker. The split is fixed, so that a failure that depends on earlier tests can be repeated."""
 
+SHARED_CLUSTER = ("emulator", "story", "webhook", "whole_platform")
+"""Test files of tests/e2e that use the session's cluster. Each other file starts its own clusters."""
+
 FIRST = (
+    "tests/e2e/test_postgres.py",
+    "tests/e2e, shared cluster",
+    "tests/e2e/test_release.py",
+    "tests/e2e/test_replicas.py",
+    "tests/e2e/test_devstack.py",
+    "tests/chaos",
     CONTROLLERS,
     "tests/integration/chart",
     "tests/integration/runtime",
@@ -31,6 +40,8 @@ FIRST = (
 def group_of(nodeid: str) -> str:
     """Return the group of a test: its folder for an integration test, whose servers are costly, and else its file."""
     file = PurePosixPath(nodeid.partition("::")[0])
+    if str(file.parent) == "tests/e2e" and file.stem.removeprefix("test_") in SHARED_CLUSTER:
+        return "tests/e2e, shared cluster"
     if not file.is_relative_to("tests/integration"):
         return str(file)
     if str(file.parent) == CONTROLLERS and file.stem.removeprefix("test_") in SECOND_HALF:

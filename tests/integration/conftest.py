@@ -9,18 +9,11 @@ from pathlib import Path
 
 import pytest
 import yaml
-from xdist.remote import Producer
 
 from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
-from tests.harness.scheduling import LongestFirst
 
 CRDS = (Path(__file__).parents[2] / "crds").resolve()  # kubectl follows no links
-
-
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LongestFirst:
-    """Schedule the whole run, including the tests of other folders."""
-    return LongestFirst(config, log)
 
 
 @pytest.fixture(scope="session")

@@ -11,7 +11,7 @@ import aiohttp
 from freehold.kinds.kind import Domain
 from freehold.kube.client import Kube
 from freehold.kube.objects import LEASES
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 from tests.chaos.gate import Gate
 from tests.chaos.process import Process
 from tests.chaos.waiting import SECONDS, eventually

@@ -19,7 +19,7 @@ from freehold.kube.objects import NAMESPACES, ROLE_BINDINGS, Object
 from freehold.kube.reflector import Reflector
 from freehold.role_script import Absence, grants
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 from tests.chaos.account import BLIND_ROLE, BLIND_USER, STRANGER, USER
 from tests.chaos.gate import Gate, Upstream
 from tests.chaos.lane import PROVIDERS, Lane

@@ -13,6 +13,7 @@ import urllib3
 from freehold_devstack import addons, images
 from freehold_devstack.demo.base import REPOSITORY, SYSTEM
 from freehold_devstack.demo.stage import Stage
+from tests.e2e.helm import UNINSTALL
 from tests.harness.controllers import BIN
 
 SECONDS = 300
@@ -114,7 +115,7 @@ def the_account_survives_an_upgrade_and_a_container_restart(stage: Stage) -> Non
 
 
 def an_uninstall_leaves_no_finalizer(stage: Stage) -> None:
-    stage.run(f"helm uninstall freehold {HELM} --cascade=foreground")
+    stage.run(UNINSTALL)
     assert not stage.read("get", "snowflake,claims", "--all-namespaces")["items"]
     assert not stage.read("get", "secrets,roles,rolebindings", "--namespace=data")["items"]
     stage.run("kubectl delete namespace data --wait=false")
@@ -123,7 +124,7 @@ def an_uninstall_leaves_no_finalizer(stage: Stage) -> None:
 def a_reinstall_works_with_cert_manager(stage: Stage) -> None:
     stage.run(INSTALL)
     _assert_ready(stage, SYSTEM)
-    stage.run(f"helm uninstall freehold {HELM} --cascade=foreground")
+    stage.run(UNINSTALL)
 
 
 def _assert_ready(stage: Stage, namespace: str) -> None:

@@ -30,6 +30,7 @@ from freehold_devstack.demo.base import REPOSITORY, SYSTEM
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.demo.stage import Stage, opened
 from release import version
+from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import meanwhile, refusal
 from tests.e2e.prepare import EARLY
 from tests.harness.controllers import BIN
@@ -213,7 +214,7 @@ def each_domain_scales(life: Life) -> None:
 
 
 def an_uninstall_leaves_resources_claims_and_objects(life: Life) -> None:
-    life.stage.run(f"helm uninstall freehold {HELM} --cascade foreground")
+    life.stage.run(UNINSTALL)
     left = f"pods,rolebindings,validatingwebhookconfigurations --namespace={SYSTEM} {OURS}"
     life.stage.wait_for(lambda: not life.listed(left), SECONDS, "the release to be gone")
     assert life.ownership() == life.owned

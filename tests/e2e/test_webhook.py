@@ -9,6 +9,7 @@ import pytest
 
 from freehold_devstack.api import Manifest
 from freehold_devstack.demo.stage import Stage
+from tests.e2e.helm import UNINSTALL
 from tests.e2e.load import meanwhile, refusal
 
 SYSTEM = "freehold-system"
@@ -47,7 +48,7 @@ def strict(stage: Stage) -> Iterator[Stage]:
     api.delete(databases)
     stage.wait_for(lambda: not api.items(databases, limit="1"), SECONDS, "the databases to be gone")
     stage.run(f"kubectl delete -f providerconfig.yaml {WAIT}")
-    stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait --cascade foreground")
+    stage.run(UNINSTALL)
 
 
 def database(number: int) -> Manifest:

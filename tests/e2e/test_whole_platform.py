@@ -11,6 +11,7 @@ from freehold.role_script import Absence, grants
 from freehold_devstack.demo.account import Account
 from freehold_devstack.demo.stage import Stage
 from freehold_devstack.processes import until
+from tests.e2e.helm import UNINSTALL
 from tests.e2e.scenario import Scene, declared, prepared, shuffled
 from tests.integration.controllers.tenant import AMPLE
 
@@ -81,7 +82,7 @@ def scene(stage: Stage) -> Iterator[Scene]:
     stage.run(f"kubectl wait providerconfig/default --namespace {PLATFORM} --for=condition=Ready --timeout=150s")
     yield scene
     stage.run(f"kubectl delete providerconfig/default --namespace {PLATFORM} --timeout=60s")
-    stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait --cascade foreground")
+    stage.run(UNINSTALL)
 
 
 def _inventory(account: Account) -> dict[str, list[str]]:

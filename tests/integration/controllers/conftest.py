@@ -113,7 +113,6 @@ def controllers(
     workload = (f"--workload-identity-token={token}", f"--workload-identity-namespaces={WORKLOADS}")
     options = (
         f"--allowed-hosts={hosts}",
-        "--lease-duration=6",
         "--resync-interval=2",
         "--field-exports",
         "--sql-statements",

@@ -126,7 +126,11 @@ def test_while_nobody_is_asked_the_controllers_decide_and_afterwards_admission_a
 ) -> None:
     team, _ = teams
     names = [f"{name.lower()}-{number}" for number in range(4)]
+    owned, probe = f"{name}_OWNED", f"{name.lower()}-probe"
+    team.apply("Warehouse", f"{name.lower()}-owner", spec={"name": owned})
+    team.ready("warehouse", f"{name.lower()}-owner")
     team.control_plane.kubectl("delete", "validatingwebhookconfiguration", site.name)
+    until(lambda: not create(team, probe, owned, dryRun="All"), DEADLINE, "the API server to stop calling the webhook")
     for each in names[:3]:
         team.apply("Warehouse", each, spec={"name": name})
     reasons = settled(team, "warehouse", names[:3])

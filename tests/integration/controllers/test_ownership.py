@@ -108,6 +108,7 @@ def test_what_the_role_no_longer_sees_is_not_taken_for_gone(tenant: Tenant, name
 
 def test_without_admission_one_of_ten_gets_the_database(tenant: Tenant, name: str) -> None:
     names = [f"db{number}" for number in range(10)]
+    tenant.ready("providerconfig", "default")
     with ThreadPoolExecutor(len(names)) as pool:
         list(pool.map(lambda each: tenant.apply("Database", each, spec={"name": name}), names))
 

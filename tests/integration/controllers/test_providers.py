@@ -38,8 +38,9 @@ def test_a_wrong_password_is_tried_once_and_mended_by_the_secret(newcomer: Tenan
 def test_a_missing_secret_is_named_and_waited_for(newcomer: Tenant) -> None:
     newcomer.let_secrets_be_read()
     newcomer.provider("ANNA")
-    (message,) = newcomer.reaches("providerconfig", "default", "SecretNotFound")
-    assert f"Secret {newcomer.namespace}/default doesn't exist" in message
+    newcomer.reaches(
+        "providerconfig", "default", "SecretNotFound", saying=f"Secret {newcomer.namespace}/default doesn't exist"
+    )
     newcomer.secret("default", PASSWORD)
     newcomer.ready("providerconfig", "default")
 
@@ -49,7 +50,7 @@ def test_a_missing_key_and_an_empty_value_are_named_and_mended_by_the_secret(new
     put(newcomer, pass_word=PASSWORD.encode())
     newcomer.provider("ANNA")
     before = newcomer.endpoint.logins("ANNA")
-    (message,) = newcomer.reaches("providerconfig", "default", "SecretNotFound")
+    (message,) = newcomer.reaches("providerconfig", "default", "SecretNotFound", saying="has no key")
     assert message == f"Secret {newcomer.namespace}/default has no key password: it has pass_word"
     put(newcomer, password=b"")
     until(lambda: "the value of key password is empty" in told(newcomer), DEADLINE, "the empty value to be told")

@@ -22,6 +22,8 @@ def _sample(kind: str) -> dict[str, Any]:
 
 
 def test_the_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
+    tenant.let_exports_be_written()
+    tenant.ready("providerconfig", "default")
     samples = {kind: _sample(kind) for kind in KINDS}
     since = tenant.endpoint.sequence
     for kind, sample in samples.items():
@@ -52,7 +54,6 @@ def test_the_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None
 
 def _utilities_do_their_work(tenant: Tenant) -> None:
     """They work on what the other samples declare, and go before it."""
-    tenant.let_exports_be_written()
     samples = {kind: _sample(kind) for kind, each in UTILITIES.items() if each.domain is not Domain.POSTGRES}
     since = tenant.endpoint.sequence
     for kind, sample in samples.items():

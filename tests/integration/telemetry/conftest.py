@@ -106,7 +106,7 @@ def world(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyt
             "--log-level=debug",
             "--log-format=json",
         )
-        own = ("--lease-duration=6", "--sql-statements", f"--workload-identity-token={folder / 'token'}")
+        own = ("--sql-statements", f"--workload-identity-token={folder / 'token'}")
         controllers = tuple(
             Controller(control_plane, domain, folder, *options, *own) for domain in ("account", "schema")
         )

@@ -97,12 +97,12 @@ version: ## Print the version, which is the images' tag
 REGISTRY = registry.example.com
 
 .PHONY: dist
-dist: $(READY) ## Write wheels, chart and a manifest for `kubectl apply -f` (with images in REGISTRY) to dist/
+dist: $(READY) ## Write wheels, charts and a manifest for `kubectl apply -f` (with images in REGISTRY) to dist/
 	@rm -rf dist
 	@$(BIN)/python -m release.dist dist --registry $(REGISTRY)
 
 .PHONY: reproducible
-reproducible: $(READY) ## Build the images again, from a copy of the last commit and without a cache: they must be the same bytes
+reproducible: $(READY) ## Build the images again, from a copy of the source and without a cache: they must be the same bytes
 	@$(BIN)/python -m release.reproducible
 
 .PHONY: docs

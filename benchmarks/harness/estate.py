@@ -196,7 +196,7 @@ class Estate:
         last = [
             f"{url_of(each.kind.resource.path, NAMESPACE, each.name)}?resourceVersion=0" for each in items[-len(MIX) :]
         ]
-        wait(lambda: all(map(self._control_plane.get, last)), "the API server to catch up")
+        wait(lambda: all(map(self._control_plane.api.get, last)), "the API server to catch up")
 
 
 def require_untouched(controller: Controller) -> None:

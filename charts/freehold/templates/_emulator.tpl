@@ -24,8 +24,8 @@ spec:
 
 {{/* The part of a pod spec that the emulator and its uninstall hook share. It ends inside the container. */}}
 {{- define "freehold.emulator.pod" -}}
-securityContext: {{ toJson .Values.account.podSecurityContext }}
-{{- include "freehold.nonEmpty" (set (pick .Values.account "nodeSelector" "tolerations") "imagePullSecrets" .Values.image.pullSecrets) }}
+{{- $pod := dict "imagePullSecrets" .Values.image.pullSecrets "securityContext" .Values.account.podSecurityContext }}
+{{- include "freehold.nonEmpty" (merge $pod (pick .Values.account "nodeSelector" "tolerations")) | trim }}
 containers:
   - name: emulator
     image: {{ include "freehold.image" (dict "root" . "image" "emulator") }}
@@ -33,8 +33,7 @@ containers:
     env:
       - name: PROVIDER_CONFIG
         value: {{ include "freehold.emulator.providerConfig" . | fromYaml | toJson | quote }}
-    resources: {{ toJson .Values.emulator.resources }}
-    securityContext: {{ toJson .Values.account.securityContext }}
+    {{- include "freehold.nonEmpty" (dict "resources" .Values.emulator.resources "securityContext" .Values.account.securityContext) | trim | nindent 4 }}
 {{- end -}}
 
 {{/* A ServiceAccount with permissions in one namespace. Arguments: metadata, namespace, rules. */}}

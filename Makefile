@@ -1,6 +1,7 @@
 # Two commands on a bare machine do everything: `make demo` and `make test`. Each installs what it needs.
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
+.NOTPARALLEL:
 
 BIN := .venv/bin
 READY := .venv/.ready
@@ -16,8 +17,8 @@ $(READY): requirements.lock pyproject.toml $(MEMBERS:%=%/pyproject.toml) devstac
 	@sh devstack/bootstrap.sh
 
 .PHONY: help
-help: ## Say what can be made
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+help: ## List the targets
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: demo
 demo: $(READY) ## Start Kubernetes and a Snowflake emulator, install Freehold and run a tour (KEEP=1 leaves it running)
@@ -28,19 +29,31 @@ demo-cluster: $(READY) ## The same with real nodes, images and cert-manager; nee
 	@$(BIN)/python -m freehold_devstack.demo --tier cluster
 
 .PHONY: demo-postgres
-demo-postgres: $(READY) ## The same for PostgreSQL: CloudNativePG, real servers, an application, a node that is killed
+demo-postgres: $(READY) ## A tour of PostgreSQL on CloudNativePG, with a failover; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo.postgres
 
 .PHONY: demo-down
-demo-down: $(READY) ## End what `KEEP=1 make demo`, or a run that was killed, has left
+demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
 	@$(BIN)/devstack down --name demo
 
+# Tests also wait for servers, so there are more workers than the two cores that the times are stated for.
+WORKERS = 4
+
 .PHONY: test
-test: $(READY) ## Unit, endpoint, integration and end-to-end tests
-	$(BIN)/pytest tests/unit tests/endpoint tests/properties tests/model -n 2 -q
-	$(BIN)/pytest tests/integration -n 2 --no-loadscope-reorder -q
-	$(BIN)/pytest tests/chaos -q
-	$(BIN)/pytest tests/e2e -q
+test: $(READY) ## Unit, emulator, property, model and integration tests; needs neither root nor Go
+	@$(BIN)/python -m freehold_devstack.conda install
+	$(BIN)/pytest tests/unit tests/endpoint tests/properties tests/model tests/integration -m 'not go and not root' -n $(WORKERS) -q
+
+.PHONY: test-all
+test-all: test-prerequisites test test-cluster ## All tests; needs root and Go
+
+.PHONY: test-cluster
+test-cluster: test-prerequisites ## The tests that `make test` leaves out: end-to-end, cert-manager, CloudNativePG, alerts, crashes
+	$(BIN)/pytest tests/e2e tests/chaos tests/integration -m 'go or root' -n 3 -q
+
+.PHONY: test-prerequisites
+test-prerequisites: $(READY)
+	@$(BIN)/python -m tests.e2e.prepare
 
 SHARD = 1/1
 
@@ -118,7 +131,7 @@ UPGRADE := --upgrade
 
 .PHONY: lock-programs
 lock-programs: $(READY) ## Resolve the programs from conda-forge for this platform into devstack/conda.lock
-	$(BIN)/python -m freehold_devstack.conda
+	$(BIN)/python -m freehold_devstack.conda lock
 
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies anew into requirements.lock

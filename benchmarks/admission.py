@@ -36,7 +36,7 @@ from benchmarks.harness import go, results
 from benchmarks.harness.place import Handler, Place
 from benchmarks.harness.usage import Usage
 from freehold_devstack.controlplane import ControlPlane
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 from tests.integration.webhook.harness import WebhookProcess, eventually
 
 APPLIES = 8

@@ -26,7 +26,7 @@ from freehold.kinds.account.providerconfig import PER_ACCOUNT
 from freehold.kinds.registry import KINDS
 from freehold.kinds.resource import SNOWFLAKE_GROUP, VERSION
 from freehold.kinds.schema.table import TABLE
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 from tests.integration.controllers.conftest import PASSWORD
 
 LABELS = {

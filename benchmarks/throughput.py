@@ -34,8 +34,8 @@ from freehold.kube.client import Kube
 from freehold.kube.conditions import conditions_of
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE, install_without_pods
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint

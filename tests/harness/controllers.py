@@ -14,8 +14,8 @@ from pathlib import Path
 from prometheus_client.parser import text_string_to_metric_families
 
 from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 
 BIN = Path(sys.executable).parent

@@ -18,9 +18,10 @@ from freehold_devstack.errors import tail
 from freehold_devstack.gomodule import FOLDER, GoModule
 from freehold_devstack.instance import Instance
 from freehold_devstack.pki import Authority
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
 from freehold_devstack.state import Component
-from freehold_devstack.supervisor import START_SECONDS, free_ports
+from freehold_devstack.supervisor import START_SECONDS
 
 MODULE = GoModule(FOLDER / "cnpg", "CloudNativePG", "github.com/cloudnative-pg/cloudnative-pg", ("tool",))
 

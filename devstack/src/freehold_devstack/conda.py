@@ -1,6 +1,6 @@
 """Prebuilt programs from conda-forge, pinned by version and checksum in `devstack/conda.lock`.
 
-py-rattler installs them, so the user needs no conda. `python -m freehold_devstack.conda` updates the lock file.
+py-rattler installs them, so the user needs no conda. Run this module to install all of them or to update the lock file.
 """
 
 import asyncio
@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import rattler
+import typer
 import yaml
 from rattler.exceptions import GatewayError, InstallerError, SolverError
 
@@ -195,12 +196,19 @@ def _download_error(cause: str, error: Exception) -> DownloadError:
     )
 
 
-def update_lock() -> None:
-    """Resolve all environments for this platform, and keep the packages of other platforms.
+app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 
-    Raises:
-        DownloadError: the channel could not be read, or has no such packages.
-    """
+
+@app.command()
+def install() -> None:
+    """Install all environments into the cache."""
+    for environment in ENVIRONMENTS:
+        environment.ensure()
+
+
+@app.command()
+def lock() -> None:
+    """Resolve all environments for this platform, and keep the packages of other platforms."""
     locked = _read_lock()
     for environment in ENVIRONMENTS:
         locked.setdefault(environment.name, {})[_platform()] = asyncio.run(environment.resolve())
@@ -209,4 +217,4 @@ def update_lock() -> None:
 
 if __name__ == "__main__":
     with reported():
-        update_lock()
+        app()

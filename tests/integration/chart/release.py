@@ -17,8 +17,8 @@ import yaml
 from freehold_devstack.api import Api, ApiError
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY
 
 ROOT = Path(__file__).parents[3]

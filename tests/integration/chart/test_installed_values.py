@@ -17,8 +17,8 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from freehold_controllers.reconciler.finalizer import IN_USE
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint

@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 import pytest
 
 from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import BIN, Controller
 from tests.harness.endpoint import Endpoint

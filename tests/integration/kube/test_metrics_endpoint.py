@@ -11,7 +11,7 @@ from freehold.health import Endpoints, serve_health
 from freehold.kube.client import Kube
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 
 
 async def test_metrics_are_for_those_who_may_get_them_and_probes_for_all(

@@ -26,7 +26,7 @@ from freehold_controllers.postgres.sql import Login, Psycopg, SqlError
 from freehold_controllers.runtime.partitions import NotActive
 from freehold_controllers.runtime.process import Process
 from freehold_devstack.pki import Authority
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 from tests.harness.postgres import server
 from tests.unit.kube.script import Script, client_of
 from tests.unit.postgres.scenarios.world import World

@@ -17,8 +17,8 @@ from urllib.parse import urlsplit
 from freehold.kube.client import Kube
 from freehold.placement import PARTITIONS, Assignment
 from freehold_devstack.controlplane import ControlPlane
+from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from freehold_devstack.supervisor import free_ports
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
 from tests.harness.leases import latest, recorded

@@ -30,7 +30,7 @@ from freehold.kube.objects import Object
 from freehold.postgres.common import POSTGRES_GROUP
 from freehold_devstack.instance import Instance
 from freehold_devstack.pki import Authority, Key, Pair
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 from tests.harness.chart import NAMESPACE
 
 DEADLINE = 60.0

@@ -11,7 +11,7 @@ import pytest
 from freehold import logs
 from freehold.health import Endpoints, serve_health
 from freehold.kube.client import Kube
-from freehold_devstack.supervisor import free_ports
+from freehold_devstack.ports import free_ports
 
 
 @pytest.fixture

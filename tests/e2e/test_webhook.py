@@ -58,7 +58,12 @@ def database(number: int) -> Manifest:
 
 
 def test_a_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
-    with meanwhile(lambda number: refusal(strict.cluster.api, database(number))) as refusals:
+    def create(number: int) -> str:
+        # Two in three are dry runs: the webhook sees them too, but there is no database to create and drop.
+        query = {"dryRun": "All"} if number % 3 else {}
+        return refusal(strict.cluster.api, database(number), **query)
+
+    with meanwhile(create) as refusals:
         strict.run(f"kubectl rollout restart deployment/freehold-webhook --namespace {SYSTEM}")
         strict.run(f"kubectl rollout status deployment/freehold-webhook --namespace {SYSTEM} {WAIT}")
         strict.wait_for(lambda: len(pods(strict)) == 2, SECONDS, "the replaced pods to be gone")

@@ -49,7 +49,7 @@ test-all: test-prerequisites test test-cluster ## All tests; needs root and Go
 
 .PHONY: test-cluster
 test-cluster: test-prerequisites ## The tests that `make test` leaves out: end-to-end, cert-manager, CloudNativePG, alerts, crashes
-	$(BIN)/pytest tests/e2e tests/chaos tests/integration -m 'go or root' -n 3 -q
+	$(BIN)/pytest tests/e2e tests/chaos tests/integration -m 'go or root or crash' -n 3 -q
 
 .PHONY: test-prerequisites
 test-prerequisites: $(READY)

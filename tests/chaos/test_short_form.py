@@ -1,4 +1,4 @@
-"""The crash test in short, as a part of `make test-all`: the deaths around what changes the account."""
+"""The short crash test of `make test-all`: crashes before and after statements that change the account."""
 
 from __future__ import annotations
 

@@ -10,8 +10,8 @@ from freehold_devstack.api import Api, ApiError, Manifest
 
 T = TypeVar("T")
 
-PAUSE = 0.1
-"""Seconds between two requests. Without a pause, the requests alone would use a whole core."""
+PAUSE = 0.2
+"""Seconds between two requests, about as long as one run of kubectl takes beside a busy cluster."""
 
 
 def refusal(api: Api, manifest: Manifest, **query: str) -> str:

@@ -59,9 +59,7 @@ def database(number: int) -> Manifest:
 
 def test_a_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
     def create(number: int) -> str:
-        # Two in three are dry runs: the webhook sees them too, but there is no database to create and drop.
-        query = {"dryRun": "All"} if number % 3 else {}
-        return refusal(strict.cluster.api, database(number), **query)
+        return refusal(strict.cluster.api, database(number))
 
     with meanwhile(create) as refusals:
         strict.run(f"kubectl rollout restart deployment/freehold-webhook --namespace {SYSTEM}")
@@ -69,6 +67,7 @@ def test_a_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
         strict.wait_for(lambda: len(pods(strict)) == 2, SECONDS, "the replaced pods to be gone")
     assert not [each for each in refusals if each]
     created = strict.read("get", "databases", f"--namespace={TEAM}")["items"]
+    assert len(created) == len(refusals)
     claims = strict.read("get", "claims")["items"]
     assert {each["metadata"]["name"] for each in created} == {each["spec"]["holder"]["name"] for each in claims}
 

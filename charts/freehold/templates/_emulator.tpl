@@ -38,7 +38,7 @@ containers:
 
 {{/* A ServiceAccount with permissions in one namespace. Arguments: metadata, namespace, rules. */}}
 {{- define "freehold.emulator.rbac" -}}
-{{- $there := merge (dict "namespace" .namespace) .metadata | toJson -}}
+{{- $namespaced := merge (dict "namespace" .namespace) .metadata | toJson -}}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -46,12 +46,12 @@ metadata: {{ toJson .metadata }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {{ $there }}
+metadata: {{ $namespaced }}
 rules: {{ toJson .rules }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {{ $there }}
+metadata: {{ $namespaced }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ .metadata.name }}}
 subjects:
   - {kind: ServiceAccount, name: {{ .metadata.name }}, namespace: {{ .metadata.namespace }}}

@@ -12,7 +12,9 @@
 {{- $existing := lookup "v1" "Namespace" "" $namespace }}
 {{- $owner := dig "metadata" "annotations" dict $existing }}
 {{- $ours := and (eq (get $owner "meta.helm.sh/release-name") .Release.Name) (eq (get $owner "meta.helm.sh/release-namespace") .Release.Namespace) }}
-{{- if and (ne $namespace .Release.Namespace) (or (not $existing) $ours) }}
+{{- /* Without a cluster, as in `helm template`, lookup finds nothing: the namespace may be someone else's. */}}
+{{- $missing := and (not $existing) (lookup "v1" "Namespace" "" "kube-system") }}
+{{- if and (ne $namespace .Release.Namespace) (or $missing $ours) }}
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -20,7 +22,6 @@ metadata:
   labels: {{ toJson $metadata.labels }}
   annotations:
     helm.sh/resource-policy: keep
-    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 {{- end }}
 ---
 # Filled in by the emulator. It is created here because the permission to create Secrets cannot be limited to one name.

@@ -3,6 +3,7 @@
 import os
 import re
 import socket
+from collections.abc import Iterable
 from secrets import randbelow
 
 from freehold_devstack.errors import StartError
@@ -13,7 +14,10 @@ VARIABLE = "DEVSTACK_PORTS"
 DEFAULT_RANGE = "20000-31999"
 """Below the ports that the kernel gives to outgoing connections."""
 
-_RESERVED: list[socket.socket] = []
+FEWEST = 50
+"""Ports in the smallest range. The demo takes about 20."""
+
+_RESERVED: dict[int, socket.socket] = {}
 """Sockets that are bound to the allocated ports."""
 
 
@@ -37,14 +41,21 @@ def free_ports(count: int) -> list[int]:
             candidate.close()
             continue
         candidate.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        _RESERVED.append(candidate)
         found.append(candidate.getsockname()[1])
+        _RESERVED[found[-1]] = candidate
     if len(found) < count:
+        release(found)
         raise StartError(
             f"{count} free ports are needed from {ports[0]} to {ports[-1]}, and all but {len(found)} are in use",
-            f"stop the programs that use them, or set {VARIABLE} to another range of at least 50 ports",
+            f"stop the programs that use them, or set {VARIABLE} to another range",
         )
     return found
+
+
+def release(ports: Iterable[int]) -> None:
+    """Let other callers have ports that `free_ports` has returned."""
+    for port in ports:
+        _RESERVED.pop(port).close()
 
 
 def _range() -> range:
@@ -52,4 +63,7 @@ def _range() -> range:
     bounds = re.fullmatch(r"(\d+)-(\d+)", text)
     if bounds is None or not 0 < int(bounds[1]) <= int(bounds[2]) < 2**16:
         raise StartError(f"{VARIABLE}={text} is not a range of ports", f"write it as in {VARIABLE}={DEFAULT_RANGE}")
-    return range(int(bounds[1]), int(bounds[2]) + 1)
+    ports = range(int(bounds[1]), int(bounds[2]) + 1)
+    if len(ports) < FEWEST:
+        raise StartError(f"{VARIABLE}={text} has too few ports", f"choose a range of at least {FEWEST}")
+    return ports

@@ -31,10 +31,10 @@ from aiohttp import web
 
 from freehold_devstack import tunnel
 from freehold_devstack.api import ApiError, Manifest
-from freehold_devstack.errors import DevstackError
+from freehold_devstack.errors import DevstackError, StartError
 from freehold_devstack.instance import Instance
 from freehold_devstack.kubernetes import EGRESS_SOCKET, LOOPBACK
-from freehold_devstack.ports import free_ports
+from freehold_devstack.ports import free_ports, release
 from freehold_devstack.processes import WITH_PARENT
 
 NAME = "process-node"
@@ -118,8 +118,7 @@ class PodProcess:
         self._container = pod["spec"]["containers"][0]
         self._folder = instance.state.directory / "pods" / pod["metadata"]["uid"]
         self.address = address
-        declared = [each["containerPort"] for each in self._container.get("ports", ())]
-        self.ports = dict(zip(declared, free_ports(len(declared)), strict=True))
+        self.ports: dict[int, int] = {}
         self._process: subprocess.Popen[bytes] | None = None
         self._state: Manifest = {}
         self._starts = 0
@@ -137,6 +136,8 @@ class PodProcess:
             except UnsupportedPodError as error:
                 remedy = "`make demo-cluster` starts a cluster with containers"
                 self._back_off("CreateContainerError", f"this node runs processes, and {error}; {remedy}")
+            except StartError as error:
+                self._back_off("CreateContainerError", "; ".join(str(error).splitlines()))
         if self._process and time.monotonic() >= self._probe_at:
             self._probe()
         return self._status()
@@ -155,9 +156,12 @@ class PodProcess:
         if self._process:
             self._process.kill()
             self._process.wait()
+        release(self.ports.values())
         shutil.rmtree(self._folder, ignore_errors=True)
 
     def _start(self) -> None:
+        declared = {each["containerPort"] for each in self._container.get("ports", ())}
+        self.ports = self.ports or dict(zip(declared, free_ports(len(declared)), strict=True))
         command, variables = local_command(self._pod, self._folder / "volumes", self.ports)
         namespace, spec = self._pod["metadata"]["namespace"], self._pod["spec"]
         for volume in spec.get("volumes", ()):

@@ -62,6 +62,10 @@ def test_the_network_policies_let_only_the_controllers_connect(manifests: list[d
         assert {"port": 8443, "protocol": "TCP"} in each["egress"][0]["ports"]
 
 
+def test_no_namespace_is_rendered_without_a_cluster_to_ask(manifests: list[dict[str, Any]]) -> None:
+    assert not of_kind(manifests, "Namespace")
+
+
 def test_an_existing_namespace_is_not_taken_over(release: Release) -> None:
     def namespaces(name: str) -> list[str]:
         values = (REGISTRY, *ENABLED, "certificates.mode=selfManaged", f"emulator.providerConfig.namespace={name}")
@@ -103,7 +107,8 @@ class Pod:
 
 @pytest.fixture(scope="module")
 def pod(release: Release, manifests: list[dict[str, Any]], tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pod]:
-    for each in (*of_kind(manifests, "Namespace"), *of_kind(manifests, "Secret")):
+    release.kubectl("create", "namespace", TEAM)
+    for each in of_kind(manifests, "Secret"):
         release.kubectl("create", "-f", "-", manifest=each)
     release.kubectl(
         "create", "rolebinding", "pod", "-n", TEAM, "--clusterrole=cluster-admin", f"--serviceaccount={TEAM}:pod"

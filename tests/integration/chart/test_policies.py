@@ -12,7 +12,7 @@ import pytest
 from freehold.kinds.kind import Domain
 from freehold_devstack.api import Api, Manifest
 from freehold_devstack.processes import until
-from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, Release, refusal, service_account
+from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, refusal, service_account
 
 ADMINISTRATOR = "alice"
 EDITOR = "eve"
@@ -164,7 +164,7 @@ def test_an_administrator_may_release_a_claim(release: Release) -> None:
 @pytest.mark.usefixtures("clean")
 def test_releases_that_know_of_one_another_share_the_claims(release: Release) -> None:
     other = replace(release, name="other", namespace="other")
-    release.install("otherReleases={other/other-freehold}")
+    release.install(WITH_CRDS, "otherReleases={other/other-freehold}")
     other.install("watchNamespaces={team-a}", "otherReleases={freehold/freehold}")
     try:
         until(

@@ -74,9 +74,9 @@ def test_a_value_that_means_nothing_is_refused_by_name(release: Release, value: 
 STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=pull")
 
 
-@pytest.mark.parametrize("values", [(WITH_CRDS,), STRICT])
+@pytest.mark.parametrize("values", [(), STRICT])
 def test_the_api_server_takes_every_built_in_kind_as_it_is(release: Release, values: tuple[str, ...]) -> None:
-    release.dry_run(built_in(release.manifests(*values)))
+    release.dry_run(built_in(release.manifests(WITH_CRDS, *values)))
 
 
 @pytest.mark.go

@@ -132,8 +132,10 @@ def newcomer(control_plane: ControlPlane, endpoint: Endpoint) -> Iterator[Tenant
     """A team that has nothing yet."""
     team = Tenant(control_plane, endpoint, f"test-{secrets.token_hex(4)}").create_namespace()
     yield team
-    team.clear()
-    endpoint.clear_faults()
+    try:
+        team.clear()
+    finally:
+        endpoint.clear_faults()
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""A namespace of a team: its ProviderConfig and Secret, and the requests that its people send."""
+"""A namespace of a team: its ProviderConfig and Secret, and its API requests."""
 
 from __future__ import annotations
 

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 import shlex
 import subprocess
-import sys
 from pathlib import Path
 
+from freehold_devstack import conda
 from freehold_devstack.processes import until
 from tests.harness.pages import DOCS, blocks, fenced
 from tests.harness.terraform import RESOURCES, imported
@@ -20,10 +19,10 @@ WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
 
 def shell(tenant: Tenant, folder: Path, script: str) -> str:
     """Run a script with kubectl and freehold at hand, and answer with its output."""
-    path = f"{tenant.control_plane.binaries.bin}:{Path(sys.executable).parent}:{os.environ['PATH']}"
-    ours = {"PATH": path, "KUBECONFIG": str(tenant.control_plane.kubeconfig), "KUBECACHEDIR": str(folder / "cache")}
+    environment = tenant.control_plane.process_environment
+    environment["PATH"] += f":{conda.POSTGRESQL.ensure()}/bin"  # has openssl, for machines without
     done = subprocess.run(
-        ["/bin/sh", "-ec", script], cwd=folder, env=os.environ | ours, check=False, capture_output=True, text=True
+        ["/bin/sh", "-ec", script], cwd=folder, env=environment, check=False, capture_output=True, text=True
     )
     assert done.returncode == 0, f"{script}\n{done.stdout}\n{done.stderr}\n{tenant.describe()}"
     return done.stdout

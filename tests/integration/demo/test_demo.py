@@ -179,7 +179,7 @@ def test_the_remaining_steps_succeed_and_demo_down_leaves_nothing(demo: Demo, ow
     ("variables", "message"),
     [
         ({"DEVSTACK_PORTS": "many"}, "DEVSTACK_PORTS=many is not a range of ports\nwrite it as in"),
-        ({"DEVSTACK_PORTS": "20000-20001"}, "5 free ports are needed from 20000 to 20001"),
+        ({"DEVSTACK_PORTS": "20000-20001"}, "DEVSTACK_PORTS=20000-20001 has too few ports\nchoose a range"),
     ],
 )
 def test_a_failed_start_prints_one_message_and_leaves_nothing(

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from freehold_devstack import ports
 from freehold_devstack.controlplane import prebuilt
 from freehold_devstack.errors import StartError
 from freehold_devstack.ports import free_ports
@@ -26,6 +27,7 @@ def test_a_port_that_was_given_out_can_be_listened_on_while_others_find_it_taken
 def test_ports_in_use_are_skipped_and_a_full_range_names_the_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
+        monkeypatch.setattr(ports, "FEWEST", 1)
         monkeypatch.setenv("DEVSTACK_PORTS", f"{port}-{port}")
         with pytest.raises(StartError, match=f"from {port} to {port}, .* in use\nstop the programs .* DEVSTACK_PORTS"):
             free_ports(1)

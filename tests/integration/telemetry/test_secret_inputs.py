@@ -116,14 +116,14 @@ class Plans:
 
     Attributes:
         outputs: the output of each run.
-        secrets: the value in the Secret of each resource, by `told_name`.
+        secrets: the value in the Secret of each resource, by `resource_name`.
     """
 
     outputs: list[str]
     secrets: Mapping[str, str]
 
 
-def told_name(kind: Kind, input_: Input) -> str:
+def resource_name(kind: Kind, input_: Input) -> str:
     """Return the name of the resource and the Secret that `plans` uses for an input."""
     return f"told-{kind.name}-{input_.name}".lower()
 
@@ -134,7 +134,7 @@ def plans(world: World, tmp_path_factory: pytest.TempPathFactory) -> Plans:
     tenant, file = world.tenant, tmp_path_factory.mktemp("plan") / "manifests.yaml"
     planted, manifests = {}, []
     for kind, input_ in SENT:
-        name = told_name(kind, input_)
+        name = resource_name(kind, input_)
         planted[name] = canary()
         manifests.append(manifest(world, kind, name, name.upper(), **plant(world, input_, name, planted[name])))
     file.write_text("\n---\n".join(manifests))
@@ -170,7 +170,7 @@ def test_every_reference_to_a_secret_is_tried() -> None:
 
 @sent
 def test_nothing_tells_the_value_of_a_secret(world: World, plans: Plans, kind: Kind, input_: Input) -> None:
-    tenant, name = world.tenant, told_name(kind, input_)
+    tenant, name = world.tenant, resource_name(kind, input_)
     secret = plans.secrets[name]
     taken = plant(world, input_, name, secret)
     text = manifest(world, kind, name, name.upper(), **taken)

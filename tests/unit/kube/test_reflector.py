@@ -132,7 +132,7 @@ async def test_an_idle_watch_without_bookmarks_is_healthy(kube: Kube, script: Sc
 
     seen = Seen()
     script.then(listed(version="1"), refuse(500, "InternalError"), idle)
-    async with running(kube, seen, silence=2.9):
+    async with running(kube, seen, silence=5):
         await until(lambda: script.asked.count("WATCH") == 3)
     assert seen.failures == [500, None]
 

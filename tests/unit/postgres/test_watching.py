@@ -42,6 +42,28 @@ async def test_a_kopf_that_has_died_is_started_anew_and_shows_in_readiness(monke
     assert watching.unready()
 
 
+async def test_a_kopf_that_hangs_after_its_cleanup_is_restarted_and_shows_in_readiness(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    loop, starts, released = asyncio.get_running_loop(), asyncio.Semaphore(0), threading.Event()
+
+    async def hanging(*, registry: kopf.OperatorRegistry, **_: Any) -> None:
+        loop.call_soon_threadsafe(starts.release)
+        handlers: Any = registry._activities.get_all_handlers()
+        await next(each.fn for each in handlers if each.activity == "cleanup")()
+        await asyncio.to_thread(released.wait, 30)
+
+    monkeypatch.setattr(kopf, "operator", hanging)
+    watching = Watching(Router(Following()), ())
+    async with asyncio.timeout(20), asyncio.TaskGroup() as tasks:
+        running = tasks.create_task(watching.run(lambda _: None))
+        for _ in range(2):
+            await starts.acquire()
+        running.cancel()
+    released.set()
+    assert watching.unready()
+
+
 @pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
 async def test_liveness_fails_for_as_long_as_no_kopf_keeps_running(
     monkeypatch: pytest.MonkeyPatch, stuck: bool

@@ -120,9 +120,21 @@ class Watching:
             with suppress(RuntimeError):
                 loop.call_soon_threadsafe(ended.set)
 
+        def cleaning_up() -> None:
+            if not stop.is_set():
+                self._doubted_until = time.monotonic() + _LASTED
+                _log.warning("kopf is shutting down after a failure; it is restarted")
+            end()
+
+        def deliver_until_stopped(tell: Callable[[Router], Iterable[Wake]]) -> None:
+            # A watch that outlives its kopf must not deliver events out of order with those of the next one.
+            if not stop.is_set():
+                deliver(tell)
+
         async def operate() -> None:
             asyncio.get_running_loop().call_later(_LASTED, beat)
-            await _operate(_registry(deliver, self._namespaces, end), self._namespaces, stop, insights)
+            registry = _registry(deliver_until_stopped, self._namespaces, cleaning_up)
+            await _operate(registry, self._namespaces, stop, insights)
 
         def run() -> None:
             try:
@@ -179,7 +191,7 @@ async def _operate(
         stop.set()
 
 
-def _registry(deliver: Deliver, namespaces: Collection[str], end: Callable[[], None]) -> kopf.OperatorRegistry:
+def _registry(deliver: Deliver, namespaces: Collection[str], cleaning_up: Callable[[], None]) -> kopf.OperatorRegistry:
     """Handlers of events alone: kopf then writes nothing."""
     registry = kopf.OperatorRegistry()
 
@@ -190,7 +202,7 @@ def _registry(deliver: Deliver, namespaces: Collection[str], end: Callable[[], N
     @kopf.on.cleanup(registry=registry)
     async def clean_up(**_: Any) -> None:
         # After a failed watch, kopf may never return: it waits for other watches that have ignored their cancellation.
-        end()
+        cleaning_up()
 
     for path in WATCHED:
         handler: Callable[..., Awaitable[None]] = partial(_heard, deliver, path)

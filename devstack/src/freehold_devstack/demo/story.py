@@ -148,7 +148,8 @@ def delete(stage: AnyStage) -> None:
 def uninstall(stage: AnyStage) -> None:
     """Uninstall"""
     stage.run("kubectl delete -f providerconfig.yaml --timeout=60s")
-    stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait --cascade foreground")
+    # Helm 4's default way to wait sometimes fails with "still exists" on a busy machine.
+    stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait=legacy --cascade foreground")
     # helm may return while the pods still end.
     stage.wait_for(lambda: not stage.read("get", "pods", f"--namespace={SYSTEM}")["items"], 120, "no pod left")
     stage.run(f"kubectl get pods --namespace {SYSTEM}")

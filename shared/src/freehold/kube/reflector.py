@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import random
 import time
 from collections.abc import Awaitable, Callable, Iterable, Mapping, MutableMapping
 from contextlib import aclosing, suppress
@@ -217,8 +218,9 @@ class Reflector:
 
     async def _watch(self, version: str) -> None:
         # An API server sends no bookmark while its cache's resourceVersion is unchanged. So that an idle watch is not
-        # taken for a dead one, the server is asked to end it first.
-        timeout, started = max(self._silence * 2 // 3, 1), time.monotonic()
+        # taken for a dead one, the server is asked to end it first; at random, so that watches reconnect apart.
+        timeout = max(int(self._silence * random.uniform(0.6, 0.85)), 1)  # noqa: S311 - jitter
+        started = time.monotonic()
         events = self._kube.watch(
             self.path,
             self._namespace,

@@ -28,11 +28,11 @@ class Etcd:
     """The etcd of a control plane. Every method raises RuntimeError when that refuses."""
 
     def __init__(self, control_plane: ControlPlane) -> None:
-        _, *arguments = control_plane.state.component("kube-apiserver").command
+        _, *arguments = control_plane.state.component("etcd").command
         flags = dict(each.split("=", 1) for each in arguments)
-        self._url = flags["--etcd-servers"]
+        self._url = flags["--advertise-client-urls"]
         self._http = urllib3.PoolManager(
-            ca_certs=flags["--etcd-cafile"], cert_file=flags["--etcd-certfile"], key_file=flags["--etcd-keyfile"]
+            ca_certs=flags["--trusted-ca-file"], cert_file=flags["--cert-file"], key_file=flags["--key-file"]
         )
 
     def get(self, key: str) -> str:

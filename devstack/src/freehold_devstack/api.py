@@ -16,6 +16,11 @@ Manifest = Mapping[str, Any]
 
 FIELD_MANAGER = "devstack"
 
+_RETRY = urllib3.Retry(
+    total=30, connect=0, read=0, other=0, allowed_methods=None, status_forcelist=[429], raise_on_status=False
+)
+"""Repeats a request after 429 Too Many Requests, as kubectl does. The API server sends that while a cache starts."""
+
 
 class ApiError(DevstackError):
     """The API server has refused a request.
@@ -48,7 +53,7 @@ class Api:
         """Return a client of the server at that URL; `pki` is the folder of ca.crt, admin.crt and admin.key."""
         files = {"ca_certs": pki / "ca.crt", "cert_file": pki / "admin.crt", "key_file": pki / "admin.key"}
         tls = {name: str(path) for name, path in files.items()}
-        return cls(urllib3.connection_from_url(server, timeout=60, retries=False, maxsize=16, **tls), {})
+        return cls(urllib3.connection_from_url(server, timeout=60, retries=_RETRY, maxsize=16, **tls), {})
 
     def close(self) -> None:
         """Close all connections."""

@@ -18,6 +18,9 @@ LOOPBACK = "127.0.0.1"
 EGRESS_SOCKET, EGRESS_FILE = "egress.socket", "egress.json"
 """Relative to the instance's folder, in which all components run: the path of a socket must be short."""
 
+ETCD_SOCKET = "unix://etcd:0"
+"""The API server's way to etcd, which costs less CPU time than TLS. Only the owner can enter the instance's folder."""
+
 EGRESS_CONFIGURATION = {
     "apiVersion": "apiserver.k8s.io/v1beta1",
     "kind": "EgressSelectorConfiguration",
@@ -81,7 +84,7 @@ class Layout:
         client, peer = (f"https://{LOOPBACK}:{port}" for port in (self.ports.etcd, self.ports.etcd_peer))
         flags = {
             "data-dir": self.directory / "etcd",
-            "listen-client-urls": client,
+            "listen-client-urls": f"{client},{ETCD_SOCKET}",
             "advertise-client-urls": client,
             "listen-peer-urls": peer,
             "initial-advertise-peer-urls": peer,
@@ -103,10 +106,7 @@ class Layout:
         """The API server: RBAC on, service-account tokens signed by our key, webhooks reached at their endpoints."""
         alone = self.address == LOOPBACK
         flags = {
-            "etcd-servers": f"https://{LOOPBACK}:{self.ports.etcd}",
-            "etcd-cafile": self.pki / "ca.crt",
-            "etcd-certfile": self.pki / "etcd.crt",
-            "etcd-keyfile": self.pki / "etcd.key",
+            "etcd-servers": ETCD_SOCKET,
             "secure-port": self.ports.api_server,
             "bind-address": LOOPBACK if alone else ALL_INTERFACES,
             # A loopback address is refused as an endpoint, and an unset one is looked for on the machine's interfaces.

@@ -1,5 +1,6 @@
 """Allocation of free TCP ports."""
 
+import atexit
 import os
 import re
 import socket
@@ -56,6 +57,9 @@ def release(ports: Iterable[int]) -> None:
     """Let other callers have ports that `free_ports` has returned."""
     for port in ports:
         _RESERVED.pop(port).close()
+
+
+atexit.register(lambda: release(list(_RESERVED)))
 
 
 def _range() -> range:

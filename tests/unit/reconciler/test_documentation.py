@@ -15,6 +15,7 @@ REASONS = (ROOT / "docs/reference/reasons.md").read_text()
 OURS = {
     "assignment",
     "controller",
+    "emulator",
     "follows",
     "leaving",
     "budget-shares",

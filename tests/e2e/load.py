@@ -6,21 +6,10 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from typing import TypeVar
 
-from freehold_devstack.api import Api, ApiError, Manifest
-
 T = TypeVar("T")
 
 PAUSE = 0.2
 """Seconds between two requests, about as long as one run of kubectl takes beside a busy cluster."""
-
-
-def refusal(api: Api, manifest: Manifest, **query: str) -> str:
-    """Try to create an object, and return the API server's reason to refuse it, or "" if it did not refuse."""
-    try:
-        api.create(manifest, **query)
-    except ApiError as error:
-        return str(error)
-    return ""
 
 
 @contextmanager

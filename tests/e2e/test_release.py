@@ -31,8 +31,9 @@ from freehold_devstack.demo.screen import Screen
 from freehold_devstack.demo.stage import Stage, opened
 from release import version
 from tests.e2e.helm import UNINSTALL
-from tests.e2e.load import meanwhile, refusal
+from tests.e2e.load import meanwhile
 from tests.e2e.prepare import EARLY
+from tests.harness.apiserver import refusal
 from tests.harness.controllers import BIN
 
 TEAM = "team-b"
@@ -124,7 +125,9 @@ class Life:
 
     def admit(self, name: str) -> str:
         """What is said against another resource for the database of this name; nothing is stored."""
-        return refusal(self.stage.cluster.api, manifest("Database", "another", {"name": name}), dryRun="All")
+        return refusal(
+            lambda: self.stage.cluster.api.create(manifest("Database", "another", {"name": name}), dryRun="All")
+        )
 
 
 def manifest(kind: str, name: str, spec: dict[str, object]) -> Manifest:

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 import pytest
 
 from freehold_devstack.api import Manifest
 from freehold_devstack.demo.stage import Stage
 from tests.e2e.helm import UNINSTALL
-from tests.e2e.load import meanwhile, refusal
+from tests.e2e.load import meanwhile
+from tests.harness.apiserver import refusal
 
 SYSTEM = "freehold-system"
 TEAM = "team-a"
@@ -42,7 +44,8 @@ def strict(stage: Stage) -> Iterator[Stage]:
     stage.run(f"kubectl wait providerconfig/default --namespace {SYSTEM} --for=condition=Ready {WAIT}")
     stage.cluster.kubectl("create", "namespace", TEAM, check=False)
     api = stage.cluster.api
-    stage.wait_for(lambda: not refusal(api, database(0), dryRun="All"), SECONDS, "the webhook to know the account")
+    dry_run = partial(api.create, database(0), dryRun="All")
+    stage.wait_for(lambda: not refusal(dry_run), SECONDS, "the webhook to know the account")
     yield stage
     databases = api.path(API_VERSION, "Database", TEAM)
     api.delete(databases)
@@ -59,7 +62,7 @@ def database(number: int) -> Manifest:
 
 def test_a_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
     def create(number: int) -> str:
-        return refusal(strict.cluster.api, database(number))
+        return refusal(lambda: strict.cluster.api.create(database(number)))
 
     with meanwhile(create) as refusals:
         strict.run(f"kubectl rollout restart deployment/freehold-webhook --namespace {SYSTEM}")

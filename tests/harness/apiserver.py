@@ -1,17 +1,27 @@
-"""What an API server has been asked, by its own count."""
+"""An API server's refusals, and its own count of requests."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 
+from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 
 WRITES = ("POST", "PUT", "PATCH", "APPLY", "DELETE")
 """The verbs that write."""
 
 _REQUEST = re.compile(r"apiserver_request_total{(?P<labels>[^}]*)} (?P<count>\S+)")
+
+
+def refusal(request: Callable[[], object]) -> str:
+    """Send a request, and return the API server's reason for refusing it; empty if it was accepted."""
+    try:
+        request()
+    except ApiError as error:
+        return error.message
+    return ""
 
 
 def requests(control_plane: ControlPlane, resources: Collection[str]) -> Counter[str]:

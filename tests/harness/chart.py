@@ -49,10 +49,15 @@ def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:
     control_plane.api.apply(found)
 
 
+def parsed(text: str) -> list[dict[str, Any]]:
+    """Return the manifests in a YAML stream."""
+    return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]
+
+
 def _render(control_plane: ControlPlane, *templates: str) -> list[dict[str, Any]]:
     rendered = control_plane.helm(
         *("template", "freehold", str(CHART), f"--namespace={NAMESPACE}"),
         *("--set", f"{REGISTRY},certificates.mode=selfManaged,fieldExports.enabled=true,postgres.enabled=true"),
         *(f"--show-only={'charts/crds/' if name == 'crds' else ''}templates/{name}.yaml" for name in templates),
     )
-    return [each for each in yaml.load_all(rendered.stdout, yaml.CSafeLoader) if each]
+    return parsed(rendered.stdout)

@@ -12,14 +12,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-import yaml
-
-from freehold_devstack.api import Api, ApiError
+from freehold_devstack.api import Api
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
 
 ROOT = Path(__file__).parents[3]
 COMPONENTS = ("webhook", "account", "schema", "postgres")
@@ -141,23 +139,9 @@ def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
         yield path
 
 
-def parsed(text: str) -> list[dict[str, Any]]:
-    """Return the manifests in a YAML stream."""
-    return [each for each in yaml.load_all(text, yaml.CSafeLoader) if each]
-
-
 def built_in(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the manifests that need neither cert-manager nor the Prometheus operator."""
     return [each for each in manifests if not each["apiVersion"].startswith(("cert-manager.", "monitoring.coreos."))]
-
-
-def refusal(request: Callable[[], object]) -> str:
-    """Send a request, and return the API server's reason for refusing it; empty if it was accepted."""
-    try:
-        request()
-    except ApiError as error:
-        return error.message
-    return ""
 
 
 def service_account(component: str) -> str:

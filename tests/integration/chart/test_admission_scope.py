@@ -10,8 +10,9 @@ import pytest
 
 from freehold_devstack.api import Manifest
 from freehold_devstack.processes import until
+from tests.harness.apiserver import refusal
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import READY_SECONDS, Release, refusal, service_account, webhook_process
+from tests.integration.chart.release import READY_SECONDS, Release, service_account, webhook_process
 
 DATABASE = "/apis/snowflake.freehold.dev/v1alpha1/namespaces/default/databases/scope"
 COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector"

@@ -6,9 +6,8 @@
 from __future__ import annotations
 
 import pytest
-import yaml
 
-from tests.harness.chart import CHART, REGISTRY
+from tests.harness.chart import CHART, REGISTRY, parsed
 from tests.integration.chart.release import Release
 
 UNSET = ",".join(f"webhook.{each}=null" for each in ("resources", "securityContext", "podSecurityContext"))
@@ -18,7 +17,7 @@ UNSET = ",".join(f"webhook.{each}=null" for each in ("resources", "securityConte
 def test_no_value_is_dropped_from_the_test_hooks_or_where_a_value_is_unset(release: Release, values: str) -> None:
     # In `default`, which has no Pod Security level. A pod needs a service account that exists.
     template = ("template", "empty", str(CHART), "--namespace=default", f"--set={REGISTRY},crds.enabled=false,{values}")
-    manifests = list(filter(None, yaml.load_all(release.control_plane.helm(*template).stdout, yaml.CSafeLoader)))
+    manifests = parsed(release.control_plane.helm(*template).stdout)
     [pod] = (each for each in manifests if each["kind"] == "Pod")
     account = ("serviceaccount", pod["spec"]["serviceAccountName"], "--namespace=default")
     release.kubectl("create", *account)

@@ -14,7 +14,7 @@ import yaml
 
 from freehold_devstack.pki import Authority
 from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfig
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
 from tests.integration.chart.release import Release
 from tests.integration.chart.test_rendering import containers, of_kind
 
@@ -71,7 +71,7 @@ def test_an_existing_namespace_is_not_taken_over(release: Release) -> None:
         values = (REGISTRY, *ENABLED, "certificates.mode=selfManaged", f"emulator.providerConfig.namespace={name}")
         template = ("template", release.name, str(CHART), f"--namespace={NAMESPACE}", "--dry-run=server")
         rendered = release.control_plane.helm(*template, "--set", ",".join(values)).stdout
-        found = of_kind(list(filter(None, yaml.load_all(rendered, yaml.CSafeLoader))), "Namespace")
+        found = of_kind(parsed(rendered), "Namespace")
         return [each["metadata"]["name"] for each in found]
 
     assert (namespaces("default"), namespaces("missing")) == ([], ["missing"])

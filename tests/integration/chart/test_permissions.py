@@ -11,8 +11,9 @@ from freehold.kinds.kind import Domain
 from freehold.kinds.resources import DECLARED, RESOURCES
 from freehold.postgres.common import POSTGRES_GROUP
 from freehold_devstack.processes import until
+from tests.harness.apiserver import refusal
 from tests.harness.chart import NAMESPACE
-from tests.integration.chart.release import CLAIMS, GROUPS, Release, refusal, service_account
+from tests.integration.chart.release import CLAIMS, GROUPS, Release, service_account
 
 READ = {"get", "list", "watch"}
 EDIT = {"create", "update", "patch", "delete", "deletecollection"}

@@ -12,7 +12,8 @@ import pytest
 from freehold.kinds.kind import Domain
 from freehold_devstack.api import Api, Manifest
 from freehold_devstack.processes import until
-from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, refusal, service_account
+from tests.harness.apiserver import refusal
+from tests.integration.chart.release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, service_account
 
 ADMINISTRATOR = "alice"
 EDITOR = "eve"

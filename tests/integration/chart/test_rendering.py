@@ -11,8 +11,9 @@ import yaml
 
 from freehold.claim_contest import ROLLBACK
 from freehold_webhook.admission import BUDGET
-from tests.harness.chart import CHART, NAMESPACE
-from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, built_in, parsed, refusal
+from tests.harness.apiserver import refusal
+from tests.harness.chart import CHART, NAMESPACE, parsed
+from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, built_in
 
 
 def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from freehold_devstack.processes import until
+from tests.harness.apiserver import refusal
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY
-from tests.integration.chart.release import WITH_CRDS, Release, refusal
+from tests.integration.chart.release import WITH_CRDS, Release
 
 API = "snowflake.freehold.dev/v1alpha1"
 

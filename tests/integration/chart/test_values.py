@@ -16,8 +16,8 @@ from freehold.generate.chart import walk
 from freehold.generate.values import Values
 from freehold_devstack.controlplane import prebuilt
 from freehold_devstack.gomodule import FOLDER, GoModule
-from tests.harness.chart import CHART, NAMESPACE, REGISTRY
-from tests.integration.chart.release import COMPONENTS, WITHOUT_CRDS, Release, built_in, parsed
+from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
+from tests.integration.chart.release import COMPONENTS, WITHOUT_CRDS, Release, built_in
 from tests.integration.chart.test_rendering import containers, of_kind
 
 OPERATOR = GoModule(

@@ -15,6 +15,7 @@ from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from freehold_devstack.processes import until
+from tests.harness.apiserver import refusal
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import START_SECONDS, Controller
 from tests.harness.endpoint import Endpoint
@@ -236,11 +237,7 @@ def warehouse(team: Tenant, resource: str, name: str) -> dict[str, Any]:
 
 def create(team: Tenant, resource: str, name: str, **query: str) -> str:
     """Create a Warehouse, and return the API server's refusal, or an empty string."""
-    try:
-        team.control_plane.api.create(warehouse(team, resource, name), **query)
-    except ApiError as error:
-        return error.message
-    return ""
+    return refusal(lambda: team.control_plane.api.create(warehouse(team, resource, name), **query))
 
 
 def claim_of(team: Tenant, name: str) -> dict[str, Any]:

@@ -124,7 +124,7 @@ class Life:
         assert self.ownership() == self.owned
 
     def admit(self, name: str) -> str:
-        """What is said against another resource for the database of this name; nothing is stored."""
+        """Return the denial of a second resource for the database of this name, by a dry run."""
         return refusal(
             lambda: self.stage.cluster.api.create(manifest("Database", "another", {"name": name}), dryRun="All")
         )

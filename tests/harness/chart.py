@@ -9,6 +9,8 @@ from typing import Any
 
 import yaml
 
+from freehold.kinds.resources import RESOURCES
+from freehold.kinds.switches import SWITCHABLE
 from freehold_devstack.controlplane import ControlPlane
 
 CHART = Path(__file__).parents[2] / "charts/freehold"
@@ -31,6 +33,12 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
         if kinds is None or each["kind"] != "CustomResourceDefinition" or each["spec"]["names"]["kind"] in kinds:
             control_plane.api.create(each)
     control_plane.await_definitions()
+
+
+def only(*kinds: str) -> tuple[set[str], str]:
+    """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables others."""
+    unused = set(SWITCHABLE) - set(kinds)
+    return {each.kind for each in RESOURCES} - unused, f"--disabled-kinds={','.join(sorted(unused))}"
 
 
 def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:

@@ -67,7 +67,8 @@ class Tenant:
         for resource in reversed(RESOURCES):  # ProviderConfigs last
             path = url_of(resource.path, self.namespace)
             # Version 0 is served from the API server's cache.
-            for each in api.items(path, resourceVersion="0") if resource.path.namespaced else ():
+            listed = api.get(path, resourceVersion="0") if resource.path.namespaced else None
+            for each in listed["items"] if listed else ():
                 try:
                     api.delete(f"{path}/{each['metadata']['name']}")
                     api.patch(f"{path}/{each['metadata']['name']}", {"metadata": {"finalizers": None}})

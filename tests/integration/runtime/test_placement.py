@@ -11,8 +11,6 @@ from pathlib import Path
 
 import pytest
 
-from freehold.kinds.resources import RESOURCES
-from freehold.kinds.switches import SWITCHABLE
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.transport import url_of
 from freehold.placement import PARTITIONS, is_member
@@ -23,7 +21,7 @@ from freehold_controllers.sharing import SHARES_ANNOTATION
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
 from freehold_devstack.snowflake.journal import Entry
-from tests.harness.chart import NAMESPACE, install_without_pods
+from tests.harness.chart import NAMESPACE, install_without_pods, only
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint
 from tests.harness.placement import sent, terms, violations
@@ -39,9 +37,8 @@ ABORTED = "000604"
 WINDOW = 2.0
 """Seconds that a busy machine may put between the fence and the endpoint; a freeze ends later than that."""
 
-UNUSED = frozenset(SWITCHABLE) - {"Database", "DatabaseRole"}
-"""Kinds that are neither installed nor watched, which makes restarts of members and of the API server cheap."""
-DISABLED = f"--disabled-kinds={','.join(sorted(UNUSED))}"
+INSTALLED, DISABLED = only("Database", "DatabaseRole")
+"""Few kinds make restarts of members and of the API server cheap."""
 
 
 class Site:
@@ -105,7 +102,7 @@ class Site:
 @pytest.fixture(scope="module")
 def team(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
     with ControlPlane() as plane:
-        install_without_pods(plane, {each.kind for each in RESOURCES} - UNUSED)
+        install_without_pods(plane, INSTALLED)
         endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), {"accounts": [{"users": {"ANNA": ANNA}}]})
         tenant = Tenant(plane, endpoint, "team").create_namespace()
         tenant.provide("ANNA", PASSWORD)

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from freehold_devstack.errors import MissingPrerequisiteError
+
 
 def folder() -> Path:
     """`$FREEHOLD_CACHE`, or `freehold` in the user's cache folder by the XDG base directory specification."""
@@ -25,10 +27,19 @@ def of_go() -> dict[str, str]:
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
-    """Hold the lock of that name; one process of this user at a time, released by the kernel when it dies."""
+    """Hold the lock of that name; one process of this user at a time, released by the kernel when it dies.
+
+    Raises:
+        MissingPrerequisiteError: the cache folder is not writable.
+    """
     path = folder() / f"{name}.lock"
-    path.parent.mkdir(parents=True, exist_ok=True)
-    with path.open("w") as file:
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        file = path.open("w")
+    except OSError as error:
+        remedy = "set FREEHOLD_CACHE to another folder, then run this again"
+        raise MissingPrerequisiteError(f"the cache folder is not writable: {error}", remedy) from error
+    with file:
         fcntl.flock(file, fcntl.LOCK_EX)
         yield
 

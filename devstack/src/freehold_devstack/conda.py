@@ -6,7 +6,9 @@ py-rattler installs them, so the user needs no conda. Run this module to install
 import asyncio
 import os
 import platform
+import re
 import shutil
+import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,7 +16,7 @@ from pathlib import Path
 import rattler
 import typer
 import yaml
-from rattler.exceptions import GatewayError, InstallerError, SolverError
+from rattler.exceptions import GatewayError, InstallerError, InvalidChannelError, SolverError
 
 from freehold_devstack import cache, progress
 from freehold_devstack.errors import DownloadError, MissingPrerequisiteError, reported
@@ -29,6 +31,9 @@ CHANNEL_VARIABLE = "FREEHOLD_CONDA_CHANNEL"
 OLDEST_GLIBC = "2.28"
 """Packages for Linux are resolved for this version of the C library, not for the machine that updates the lock file."""
 
+STALL_SECONDS = 60.0
+"""An installation fails after this long without progress."""
+
 Pins = dict[str, str]
 """SHA-256 in hexadecimal, by a package's path in the channel, such as `linux-64/etcd-3.4.16-ha8f183a_0.tar.bz2`."""
 
@@ -41,12 +46,14 @@ class Environment:
         name: key in the lock file, and name of the folder in the cache.
         title: name in messages.
         specs: conda match specifications of the packages.
+        programs: the files in `bin` that are used. If one is missing, the environment is installed again.
         unused: declared dependencies that are not installed, because nothing runs them.
     """
 
     name: str
     title: str
     specs: tuple[str, ...]
+    programs: tuple[str, ...]
     unused: tuple[str, ...] = ()
 
     def ensure(self) -> Path:
@@ -58,12 +65,13 @@ class Environment:
         """
         prefix = cache.folder() / "conda" / f"{self.name}-{cache.key(*self.pins().values())}"
         # Packages embed their folder's path, so it cannot be filled elsewhere and then renamed.
-        complete = prefix / ".complete"
-        if not complete.exists():
+        marker = prefix / ".complete"
+        expected = (marker, *(prefix / "bin" / each for each in self.programs))
+        if not all(map(Path.exists, expected)):
             with progress.task(f"Download {self.title} from conda-forge") as show, cache.locked(f"conda-{self.name}"):
-                if not complete.exists():
+                if not all(map(Path.exists, expected)):
                     self.install(prefix, show)
-                    complete.touch()
+                    marker.touch()
         return prefix
 
     def install(self, prefix: Path, show: Callable[[str], None] = lambda _detail: None) -> None:
@@ -80,17 +88,8 @@ class Environment:
         records = [_record(path, checksum) for path, checksum in self.pins().items()]
         shutil.rmtree(prefix, ignore_errors=True)
         try:
-            asyncio.run(
-                rattler.install(
-                    records,
-                    prefix,
-                    cache_dir=cache.folder() / "conda/packages",
-                    client=rattler.Client.default_client(),
-                    execute_link_scripts=False,
-                    reporter=_Progress(len(records), show),  # type: ignore[abstract]  # rattler's defaults are empty
-                )
-            )
-        except InstallerError as error:
+            asyncio.run(_install(records, prefix, show))
+        except (InstallerError, TimeoutError) as error:
             shutil.rmtree(prefix, ignore_errors=True)
             raise _download_error(f"{self.title} could not be installed", error) from error
 
@@ -145,25 +144,59 @@ KUBERNETES = Environment(
     "kubernetes",
     "Kubernetes, etcd and Helm",
     ("kubernetes-server 1.34.3.*", "kubernetes-client 1.34.3.*", "etcd 3.4.16.*", "kubernetes-helm 4.2.*"),
+    programs=("etcd", "helm", "kube-apiserver", "kube-controller-manager", "kubectl"),
     unused=("kubernetes-node",),
 )
 
-POSTGRESQL = Environment("postgresql", "PostgreSQL", ("postgresql 17.*",))
+POSTGRESQL = Environment(
+    "postgresql", "PostgreSQL", ("postgresql 17.*",), ("initdb", "pg_ctl", "postgres", "psql", "openssl")
+)
 
 ENVIRONMENTS = (KUBERNETES, POSTGRESQL)
 
 
 class _Progress(rattler.InstallerReporter):
-    """Reports how many packages are installed."""
+    """Counts downloaded bytes and installed packages; rattler calls it from its own threads."""
 
-    def __init__(self, total: int, show: Callable[[str], None]) -> None:
-        self._total = total
-        self._done = 0
-        self._show = show
+    def __init__(self) -> None:
+        self.downloaded: dict[int, int] = {}
+        self.installed = 0
 
-    def on_transaction_operation_complete(self, operation: int) -> None:  # noqa: ARG002 - rattler's signature
-        self._done += 1
-        self._show(f"{self._done} of {self._total} packages")
+    def on_populate_cache_start(self, operation: int, package_name: str) -> int:  # noqa: ARG002 - rattler's signature
+        return operation
+
+    def on_download_start(self, cache_entry: int) -> int:
+        return cache_entry
+
+    def on_download_progress(self, download_idx: int, progress: int, total: int | None) -> None:  # noqa: ARG002
+        self.downloaded[download_idx] = progress
+
+    def on_transaction_operation_complete(self, operation: int) -> None:  # noqa: ARG002
+        self.installed += 1
+
+
+async def _install(records: list[rattler.RepoDataRecord], prefix: Path, show: Callable[[str], None]) -> None:
+    """Install packages, and raise `TimeoutError` if that stalls. rattler's own timeout would fail slow links too."""
+    counts = _Progress()  # type: ignore[abstract]  # rattler's default methods are empty
+    installing = asyncio.create_task(
+        rattler.install(
+            records,
+            prefix,
+            cache_dir=cache.folder() / "conda/packages",
+            client=rattler.Client.default_client(),
+            execute_link_scripts=False,
+            reporter=counts,
+        )
+    )
+    last, changed_at = (0, 0), time.monotonic()
+    while not (await asyncio.wait({installing}, timeout=0.2))[0]:
+        current = sum(list(counts.downloaded.values())), counts.installed
+        show(f"{current[0] / 1e6:.0f} MB, {current[1]} of {len(records)} packages")
+        if current != last:
+            last, changed_at = current, time.monotonic()
+        elif time.monotonic() - changed_at > STALL_SECONDS:
+            raise TimeoutError(f"no data has arrived for {STALL_SECONDS:.0f} s")
+    installing.result()
 
 
 def _platform() -> str:
@@ -171,7 +204,11 @@ def _platform() -> str:
 
 
 def _channel() -> rattler.Channel:
-    return rattler.Channel(os.environ.get(CHANNEL_VARIABLE) or "conda-forge")
+    try:
+        return rattler.Channel(os.environ.get(CHANNEL_VARIABLE) or "conda-forge")
+    except InvalidChannelError as error:
+        remedy = "set it to the URL of a mirror of conda-forge, or unset it"
+        raise DownloadError(f"{CHANNEL_VARIABLE} is not a valid channel: {error}", remedy) from None
 
 
 def _read_lock() -> dict[str, dict[str, Pins]]:
@@ -189,8 +226,10 @@ def _record(path: str, checksum: str) -> rattler.RepoDataRecord:
 
 
 def _download_error(cause: str, error: Exception) -> DownloadError:
+    # A conda channel's URL may hold a token, as /t/TOKEN/.
+    detail = re.sub(r"/t/[^/\s]+", "/t/***", " ".join(str(error).split()))
     return DownloadError(
-        f"{cause}: {' '.join(str(error).split())}",
+        f"{cause}: {detail}",
         f"check the connection to conda-forge and the free space in {cache.folder()}, then run this again. Behind a "
         f"proxy, set HTTPS_PROXY and SSL_CERT_FILE; to use a mirror, set {CHANNEL_VARIABLE} to its URL",
     )

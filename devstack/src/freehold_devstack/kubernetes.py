@@ -12,6 +12,9 @@ API_SERVICE = "10.96.0.1"
 
 ISSUER = "https://kubernetes.default.svc"
 
+RELEASE_NAMESPACE = "freehold-system"
+"""The namespace that the demos install Freehold in."""
+
 ALL_INTERFACES = "0.0.0.0"
 LOOPBACK = "127.0.0.1"
 

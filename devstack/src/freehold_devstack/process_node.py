@@ -31,9 +31,9 @@ from aiohttp import web
 
 from freehold_devstack import tunnel
 from freehold_devstack.api import ApiError, Manifest
-from freehold_devstack.errors import DevstackError, StartError
+from freehold_devstack.errors import StartError
 from freehold_devstack.instance import Instance
-from freehold_devstack.kubernetes import EGRESS_SOCKET, LOOPBACK
+from freehold_devstack.kubernetes import EGRESS_SOCKET, LOOPBACK, RELEASE_NAMESPACE
 from freehold_devstack.ports import free_ports, release
 from freehold_devstack.processes import WITH_PARENT
 
@@ -67,10 +67,13 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
         ports: the local port for each container port.
 
     Raises:
-        UnsupportedPodError: it is not one of Freehold's programs, or needs what only a container has.
+        UnsupportedPodError: it is in another namespace, is not one of Freehold's programs, or needs what only a container has.
     """
     container, *others = pod["spec"]["containers"]
     program, *arguments = container.get("command", [""]) + container.get("args", [])
+    # A pod's arguments and variables can run any code on this machine, so tenants get none.
+    if pod["metadata"]["namespace"] != RELEASE_NAMESPACE:
+        raise UnsupportedPodError(f"the pod is not in the namespace {RELEASE_NAMESPACE}")
     if others or pod["spec"].get("initContainers"):
         raise UnsupportedPodError("the pod has several containers")
     if not re.fullmatch(r"freehold-[a-z]+", program) or not (PROGRAMS / program).exists():
@@ -136,7 +139,7 @@ class PodProcess:
             except UnsupportedPodError as error:
                 remedy = "`make demo-cluster` starts a cluster with containers"
                 self._back_off("CreateContainerError", f"this node runs processes, and {error}; {remedy}")
-            except StartError as error:
+            except (StartError, OSError, ValueError) as error:
                 self._back_off("CreateContainerError", "; ".join(str(error).splitlines()))
         if self._process and time.monotonic() >= self._probe_at:
             self._probe()
@@ -160,6 +163,8 @@ class PodProcess:
         shutil.rmtree(self._folder, ignore_errors=True)
 
     def _start(self) -> None:
+        # Checked first, so that a pod that is refused takes no ports.
+        local_command(self._pod, self._folder, {})
         declared = {each["containerPort"] for each in self._container.get("ports", ())}
         self.ports = self.ports or dict(zip(declared, free_ports(len(declared)), strict=True))
         command, variables = local_command(self._pod, self._folder / "volumes", self.ports)
@@ -171,7 +176,8 @@ class PodProcess:
         with log_file(self._instance, namespace, self._pod["metadata"]["name"]).open("ab") as log:
             self._process = subprocess.Popen(
                 (*WITH_PARENT, *command),
-                env={"PATH": os.environ["PATH"], "KUBECONFIG": str(kubeconfig)} | variables,
+                env={"PATH": os.environ["PATH"], "KUBECONFIG": str(kubeconfig), "TMPDIR": str(self._folder)}
+                | variables,
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=subprocess.STDOUT,
@@ -260,7 +266,7 @@ class ProcessNode:
         for pod in pods:
             try:
                 self._sync_pod(pod)
-            except DevstackError as error:
+            except Exception as error:  # one pod must not end the node, and with it all others
                 sys.stderr.write(f"{pod['metadata']['name']}: {error}\n")
 
     def _sync_pod(self, pod: Manifest) -> None:

@@ -65,7 +65,8 @@ class Plan:
     def launch(self) -> subprocess.Popen[str]:
         """Start a supervisor in a session of its own; its output is a line per step, at last `READY` or an error."""
         # Nothing in an instance leaves the machine, and the API server would send requests for webhooks to a proxy.
-        inherited = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
+        # etcd refuses to start if one of its own variables repeats a flag.
+        inherited = {name: value for name, value in os.environ.items() if not re.match(r"(?i).*_proxy$|ETCD_", name)}
         return subprocess.Popen(
             (sys.executable, "-m", "freehold_devstack.supervisor", json.dumps(asdict(self))),
             env=GO_RUNTIME | inherited | {"PATH": SYSTEM_PATH},

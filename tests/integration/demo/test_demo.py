@@ -159,6 +159,18 @@ def test_a_process_that_dies_is_restarted(demo: Demo) -> None:
     until(restarted, 120, "the webhook to be restarted and ready")
 
 
+def test_a_pod_that_cannot_start_says_why_and_ends_no_other(demo: Demo) -> None:
+    api, before = demo.stage.cluster.api, set(demo.processes())
+    container = {"name": "only", "image": "any", "command": ["freehold-webhook"], "args": ["a\0b"]}
+    metadata = {"name": "odd", "namespace": "freehold-system"}
+    api.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [container]}})
+    path = api.path("v1", "Pod", "freehold-system", "odd")
+    until(lambda: "embedded null byte" in str(api.get(path)), 60, "the reason in the pod's status")
+    api.delete(path)
+    until(lambda: api.get(path) is None, 60, "the pod to be gone")
+    assert before <= set(demo.processes())
+
+
 def test_a_second_kept_demo_is_refused_and_leaves_the_first_running(demo: Demo) -> None:
     done = make("demo", KEEP="1")
     assert done.returncode != 0

@@ -5,7 +5,9 @@ from __future__ import annotations
 import hashlib
 import io
 import json
+import os
 import platform
+import socket
 import tarfile
 import threading
 from collections.abc import Iterator
@@ -18,9 +20,9 @@ import rattler
 import yaml
 
 from freehold_devstack import conda
-from freehold_devstack.errors import DownloadError, MissingPrerequisiteError
+from freehold_devstack.errors import DevstackError, DownloadError, MissingPrerequisiteError
 
-TOOL = conda.Environment("tool", "the tool", ("tool",))
+TOOL = conda.Environment("tool", "the tool", ("tool",), ("tool",))
 PACKAGE = "noarch/tool-1.0-0.tar.bz2"
 
 
@@ -81,6 +83,40 @@ def test_a_failed_download_names_the_package_and_the_remedy(served: Path, tmp_pa
     with pytest.raises(DownloadError, match=r"tool-1\.0-0.*404.*\ncheck the connection .* FREEHOLD_CONDA_CHANNEL"):
         TOOL.ensure()
     assert not list(tmp_path.glob("cache/conda/tool-*"))
+
+
+@pytest.mark.usefixtures("served")
+def test_a_stalled_download_fails(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(conda, "STALL_SECONDS", 0.3)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        monkeypatch.setenv(conda.CHANNEL_VARIABLE, f"http://127.0.0.1:{silent.getsockname()[1]}/mirror")
+        with pytest.raises(DownloadError, match="no data has arrived"):
+            TOOL.ensure()
+
+
+@pytest.mark.usefixtures("served")
+def test_a_program_that_was_deleted_is_installed_again() -> None:
+    (TOOL.ensure() / "bin/tool").unlink()
+    assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
+
+
+@pytest.mark.usefixtures("served")
+def test_a_mirrors_credentials_are_not_printed(monkeypatch: pytest.MonkeyPatch) -> None:
+    url = os.environ[conda.CHANNEL_VARIABLE].replace("//", "//user:canary@").replace("/mirror", "/t/canary/mirror")
+    monkeypatch.setenv(conda.CHANNEL_VARIABLE, url)
+    with pytest.raises(DownloadError, match="404") as failed:
+        TOOL.ensure()
+    assert "canary" not in str(failed.value)
+
+
+@pytest.mark.usefixtures("served")
+@pytest.mark.parametrize(
+    ("variable", "value"), [(conda.CHANNEL_VARIABLE, "http://[bad"), ("FREEHOLD_CACHE", "/dev/null/a")]
+)
+def test_an_unusable_setting_is_named(monkeypatch: pytest.MonkeyPatch, variable: str, value: str) -> None:
+    monkeypatch.setenv(variable, value)
+    with pytest.raises(DevstackError, match=variable):
+        TOOL.ensure()
 
 
 def test_an_unsupported_platform_is_named_with_the_supported_ones(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -13,7 +13,10 @@ from freehold_devstack.process_node import PROGRAMS, UnsupportedPodError, local_
 def pod(volume: dict[str, Any] | None = None, **fields: object) -> dict[str, Any]:
     container = {"command": ["freehold-webhook"], "volumeMounts": [{"name": "data", "mountPath": "/data"}], **fields}
     volumes = [{"name": "data", **(volume or {"emptyDir": {}})}]
-    return {"metadata": {"name": "first", "namespace": "team"}, "spec": {"containers": [container], "volumes": volumes}}
+    return {
+        "metadata": {"name": "first", "namespace": "freehold-system"},
+        "spec": {"containers": [container], "volumes": volumes},
+    }
 
 
 def test_ports_paths_and_variables_are_replaced_and_nothing_else() -> None:
@@ -33,6 +36,7 @@ def test_ports_paths_and_variables_are_replaced_and_nothing_else() -> None:
 @pytest.mark.parametrize(
     ("refused", "reason"),
     [
+        (pod() | {"metadata": {"name": "first", "namespace": "team"}}, "not in the namespace freehold-system"),
         (pod(command=["python"]), "the command is neither"),
         (pod(command=["/bin/sh"]), "the command is neither"),
         (pod(command=["freehold-absent"]), "the command is neither"),

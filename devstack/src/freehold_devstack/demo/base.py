@@ -17,11 +17,12 @@ from freehold_devstack.cluster import Cluster
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.demo.screen import Screen
 from freehold_devstack.errors import DevstackError, StartError
+from freehold_devstack.kubernetes import RELEASE_NAMESPACE
 from freehold_devstack.processes import GO_RUNTIME, until
 
 REPOSITORY = Path(__file__).parents[4]
 
-SYSTEM = "freehold-system"
+SYSTEM = RELEASE_NAMESPACE
 """The namespace that Freehold is installed in."""
 
 COMMAND_SECONDS = 360.0

@@ -58,11 +58,11 @@ test-prerequisites: $(READY)
 SHARD = 1/1
 
 .PHONY: chaos
-chaos: $(READY) ## Kill controllers at each of their requests (SHARD=i/n does a part), see where the next ones end
+chaos: $(READY) ## Crash test: kill controllers at each request, and check that they recover (SHARD=i/n runs a part)
 	@$(BIN)/python -m tests.chaos --shard $(SHARD)
 
 .PHONY: chaos-postgres
-chaos-postgres: $(READY) ## Real PostgreSQL servers through changes, outages of CloudNativePG, and a controller killed at each write
+chaos-postgres: $(READY) ## Test real PostgreSQL servers under changes, outages and controller crashes; needs root and Go
 	$(BIN)/pytest tests/chaos_postgres -v --durations=0
 
 SEED := $(shell date +%s)
@@ -73,16 +73,16 @@ DELETED = $(RESOURCES)
 CASES = 1000000
 
 .PHONY: soak
-soak: $(READY) ## Let RESOURCES live in a cluster for MINUTES among people, strangers, faults, kills and network cuts (SEED=n repeats an earlier run)
+soak: $(READY) ## Soak test: RESOURCES for MINUTES under edits, drift, faults and network outages (SEED=n repeats a run)
 	@$(BIN)/python -m tests.soak --minutes $(MINUTES) --resources $(RESOURCES) --replicas $(REPLICAS) --deleted $(DELETED) --seed $(SEED)
 
 .PHONY: fuzz
-fuzz: $(READY) ## 100,000 mangled requests to the webhook, CASES statements with hostile texts, whole lives of every kind (SEED=n repeats those of an earlier run)
+fuzz: $(READY) ## Fuzz the webhook, CASES statements and the life cycle of every kind (SEED=n repeats a run)
 	FUZZ_CASES=100000 FUZZ_SEED=$(SEED) $(BIN)/pytest tests/unit/webhook/test_fuzz.py -q --show-capture=no
 	$(BIN)/python -m tests.properties --cases $(CASES) --seed $(SEED)
 
 .PHONY: model
-model: $(READY) ## Let users, strangers and faults loose on the reconciler 5,000 times (SEED=n repeats an earlier run)
+model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults (SEED=n repeats a run)
 	@echo SEED=$(SEED)
 	MODEL_RUNS=5000 MODEL_SEED=$(SEED) $(BIN)/pytest tests/model -q
 
@@ -98,7 +98,7 @@ lint: $(READY) ## Style, types, import rules, whether what is generated is up to
 	$(BIN)/python -m release.compatibility
 
 .PHONY: generate
-generate: $(READY) ## Write what derives from declarations: CRDs, field reference, permissions, metrics, decisions
+generate: $(READY) ## Generate the CRDs, field reference, permissions, metrics, decisions
 	@$(BIN)/python -m freehold.generate
 	@$(BIN)/python -m freehold_controllers.reconciler.table
 	@$(BIN)/python -m release.version
@@ -123,7 +123,7 @@ docs: $(READY) ## Build the documentation into site/; any warning fails (.venv/b
 	NO_MKDOCS_2_WARNING=1 $(BIN)/mkdocs build --strict
 
 .PHONY: bench
-bench: $(READY) ## Measure, by counts and by ratios within one run
+bench: $(READY) ## Run the benchmarks; needs Go
 	@for name in $$(ls benchmarks/*.py | grep -v __init__ | xargs -n1 basename -s .py); do $(BIN)/python -m benchmarks.$$name || exit 1; done
 
 LOCK := requirements.lock

@@ -65,7 +65,10 @@ def down(
     ] = None,
 ) -> None:
     """End instances, and clean up what killed runs left."""
-    for ended in end(name):
+    stopped = end(name)
+    if not stopped:
+        console.print("Nothing is running." if name is None else f"{name}: not running")
+    for ended in stopped:
         outcome = "leftovers of a run that was killed: removed" if ended.killed else "ended"
         console.print(f"{ended.name}: {outcome}")
 
@@ -156,7 +159,8 @@ def sql(
         try:
             rows = emulator.sql(statement, role=role)
         except RefusedError as error:
-            raise DevstackError(str(error), f"it was run as {role}; choose another role with --role") from error
+            console.print(error.explanation(role), style="red", markup=False, soft_wrap=True)
+            raise typer.Exit(1) from error
     for row in rows:
         sys.stdout.write(f"{json.dumps(row)}\n")
 
@@ -166,11 +170,11 @@ def statements(
     reads: Annotated[bool, typer.Option("--reads", help="Also list the statements that only read.")] = False,
     name: Name = None,
 ) -> None:
-    """List the statements that the demo's Snowflake account has received to change something."""
+    """List the statements that were sent to change the demo's Snowflake account, each after its user."""
     with _emulator(name) as emulator:
         for each in account.received(emulator):
             if reads or each.changes:
-                sys.stdout.write(f"{each}\n")
+                sys.stdout.write(f"{each.user or '(manual)':<9} {each}\n")
 
 
 @app.command()

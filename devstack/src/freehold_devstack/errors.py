@@ -44,7 +44,8 @@ class NotRunningError(DevstackError):
 
     def __init__(self, name: str) -> None:
         super().__init__(
-            f"no devstack named {name!r} is running", f"`{COMMAND} up` starts one; `{COMMAND} status` lists them"
+            f"no devstack named {name!r} is running",
+            f"`KEEP=1 make demo` or `{COMMAND} up` starts one; `{COMMAND} status` lists them",
         )
 
 

@@ -88,8 +88,8 @@ def _ensure_rights() -> None:
     )
     if sys.platform != "linux" or os.geteuid() != 0:
         raise MissingPrerequisiteError(
-            "the cluster tier makes network namespaces, mounts and cgroups: it needs root on Linux",
-            f"run it with sudo; {elsewhere}",
+            "this starts real Kubernetes nodes, with network namespaces, mounts and cgroups: it needs root on Linux",
+            f'install Go, and run `sudo env "PATH=$PATH" make TARGET`; {elsewhere}',
         )
     if not _found("unshare"):
         install(["util-linux"])

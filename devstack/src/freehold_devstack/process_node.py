@@ -67,7 +67,7 @@ def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tupl
         ports: the local port for each container port.
 
     Raises:
-        UnsupportedPodError: it is in another namespace, is not one of Freehold's programs, or needs what only a container has.
+        UnsupportedPodError: it is in another namespace, is not a program of Freehold, or needs a container.
     """
     container, *others = pod["spec"]["containers"]
     program, *arguments = container.get("command", [""]) + container.get("args", [])
@@ -254,6 +254,7 @@ class ProcessNode:
         status = {
             "addresses": [{"type": "InternalIP", "address": NODE_ADDRESS}],
             "daemonEndpoints": {"kubeletEndpoint": {"Port": KUBELET_PORT}},
+            "nodeInfo": {"kubeletVersion": self._api.request("GET", "/version").json()["gitVersion"]},
             "conditions": [{"type": "Ready", "status": "True", "message": "pods run as local processes"}],
         }
         self._api.patch(f"/api/v1/nodes/{NAME}/status", {"status": status})

@@ -65,8 +65,8 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False, nodes
     Raises:
         DevstackError: something is missing, could not be built, or did not start.
     """
+    prerequisites.ensure(Tier.CLUSTER)
     with screen.step("Build Kubernetes and Freehold's images, once"):
-        prerequisites.ensure(Tier.CLUSTER)
         build.ensure()
         built = images.project(REPOSITORY)
     with _opened(screen, Cluster(name, nodes=nodes, detached=keep), keep=keep) as stage:

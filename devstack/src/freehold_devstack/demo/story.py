@@ -63,6 +63,7 @@ def declare(stage: AnyStage) -> None:
 
 def look_at_statements(stage: AnyStage) -> None:
     """Show the statements that Snowflake received"""
+    stage.screen.say("The schema PUBLIC is dropped because the Database sets dropPublicSchemaOnCreation:")
     changes = _show_changes(stage, 0)
     for created in ('CREATE WAREHOUSE "LOADING"', 'CREATE DATABASE "SALES"', 'CREATE SCHEMA "SALES"."RAW"'):
         sent = [each for each in changes if each.startswith(created)]
@@ -162,6 +163,7 @@ def prepare_quick_start(stage: AnyStage) -> None:
     """Prepare the namespace data for the quick start"""
     stage.run("kubectl apply -f quickstart.yaml")
     stage.run("kubectl wait providerconfig/default --namespace data --for=condition=Ready --timeout=60s")
+    stage.run("kubectl config set-context --current --namespace data")
     stage.screen.say("Continue with docs/quickstart.md.")
 
 

@@ -20,7 +20,20 @@ _KEPT = 32
 
 
 class RefusedError(Exception):
-    """What the admin side has refused, and why."""
+    """The admin side has refused a request."""
+
+    def explanation(self, role: str) -> str:
+        """Return the refusal of a statement that ran as `role`, as Snowflake's clients print it, with a remedy."""
+        try:
+            error = json.loads(str(self).partition(": ")[2])
+            text = f"{error['number']} ({error['sqlstate']}): {error['message']}"
+        except (ValueError, KeyError):
+            return str(self)
+        if error["sqlstate"] == "0A000":
+            return f"{text}\nThe emulator manages objects and grants. It stores no data and runs no queries."
+        if error["number"] in ("002003", "003001"):
+            return f"{text}\nThe statement ran as {role}; --role selects another role."
+        return text
 
 
 @dataclass(frozen=True)

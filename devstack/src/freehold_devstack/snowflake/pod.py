@@ -245,7 +245,7 @@ def sql(
     except (FileNotFoundError, ConnectionError):
         _fail("The emulator is not serving: run this in its pod, once the pod is ready.")
     except RefusedError as error:
-        _fail(f"{error}\nThe statement ran as {role}; --role selects another role.")
+        _fail(error.explanation(role))
     for row in rows:
         typer.echo(json.dumps(row))
 

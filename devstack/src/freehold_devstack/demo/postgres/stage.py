@@ -126,8 +126,8 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False) -> It
     Raises:
         DevstackError: something is missing, could not be built, or did not start.
     """
+    prerequisites.ensure(Tier.CLUSTER)
     with screen.step("Build Kubernetes, CoreDNS, and the images of CloudNativePG and Freehold, once"):
-        prerequisites.ensure(Tier.CLUSTER)
         build.ensure()
         addons.coredns()
         built = [*cnpg_images.ensure(), *images.project(REPOSITORY)]

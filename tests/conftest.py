@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import os
 from collections.abc import Generator
 from pathlib import Path
 from typing import NoReturn
@@ -20,6 +21,9 @@ hypothesis.settings.load_profile("freehold")
 
 # With the default of 700 allocations, a tenth of the CPU time goes to garbage collection.
 gc.set_threshold(50_000)
+
+# Snowflake's driver imports numpy, whose idle threads cost each process that tests start a tenth of its start-up time.
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 
 def pytest_collection_finish() -> None:

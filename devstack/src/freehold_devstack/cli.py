@@ -159,8 +159,7 @@ def sql(
         try:
             rows = emulator.sql(statement, role=role)
         except RefusedError as error:
-            console.print(error.explanation(role), style="red", markup=False, soft_wrap=True)
-            raise typer.Exit(1) from error
+            raise DevstackError("the emulator has refused the statement:", error.explanation(role)) from error
     for row in rows:
         sys.stdout.write(f"{json.dumps(row)}\n")
 

@@ -103,12 +103,14 @@ def until(condition: Callable[[], bool], seconds: float, what: str, remedy: Call
     Raises:
         StartError: the deadline has passed.
     """
-    deadline = time.monotonic() + seconds
+    started = time.monotonic()
+    deadline = started + seconds
     while True:
         asked = time.monotonic()
         if condition():
             return
         if asked > deadline:
             raise StartError(f"waited {seconds:.0f} s in vain for {what}", remedy())
-        # A costly question, such as one by kubectl, must not take the processor from what is waited for.
-        time.sleep(min(max(time.monotonic() - asked, 0.05), 0.5))
+        # Polling must not take the CPU from the work that it waits for: back off as the wait or the check gets longer.
+        back_off = min(0.05 + (asked - started) / 10, 0.25)
+        time.sleep(min(max(time.monotonic() - asked, back_off), 0.5))

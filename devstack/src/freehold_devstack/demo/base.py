@@ -79,12 +79,13 @@ class BaseStage(Generic[Tier_co]):
                 error.add_note(f"logs, events and resources: {self.collect()}")
                 raise
 
-    def run(self, line: str, *, exit_code: int = 0) -> str:
+    def run(self, line: str, *, exit_code: int = 0, shown: int | None = None) -> str:
         """Run a command as a person would type it, and show what it prints.
 
         Args:
             line: kubectl or helm with its arguments.
             exit_code: what it has to end with.
+            shown: number of output lines to show if it succeeds; all by default.
 
         Returns:
             What it printed.
@@ -104,7 +105,7 @@ class BaseStage(Generic[Tier_co]):
             timeout=COMMAND_SECONDS,
             check=False,
         )
-        self.screen.output(result.stdout)
+        self.screen.output(result.stdout, shown if result.returncode == 0 else None)
         if exit_code:
             self.screen.say(f"exit code {result.returncode}")
         self.expect(result.returncode == exit_code, f"exit code {exit_code} of `{line}`, not {result.returncode}")

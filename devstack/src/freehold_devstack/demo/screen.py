@@ -38,10 +38,13 @@ class Screen:
         """What a person would type."""
         self.console.print(f"{prompt} {line}", markup=False, style="bold cyan")
 
-    def output(self, text: str) -> None:
-        """What came of it."""
-        if text.strip():
-            self.console.print(text.rstrip(), markup=False)
+    def output(self, text: str, shown: int | None = None) -> None:
+        """Print the output of a command; with `shown`, only that many of its lines."""
+        lines = text.rstrip().splitlines()
+        if shown is not None and len(lines) > shown:
+            lines[shown:] = [f"... and {len(lines) - shown} more lines"]
+        if lines:
+            self.console.print("\n".join(lines), markup=False)
 
     def failure(self, error: Exception) -> None:
         """What went wrong, and where to look."""

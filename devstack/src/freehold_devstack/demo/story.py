@@ -149,9 +149,7 @@ def delete(stage: AnyStage) -> None:
 def uninstall(stage: AnyStage) -> None:
     """Uninstall"""
     stage.run("kubectl delete -f providerconfig.yaml --timeout=60s")
-    # Helm 4's default way to wait sometimes fails with "still exists" on a busy machine.
-    stage.run(f"helm uninstall freehold --namespace {SYSTEM} --wait=legacy --cascade foreground")
-    # helm may return while the pods still end.
+    stage.run(f"helm uninstall freehold --namespace {SYSTEM}", shown=3)
     stage.wait_for(lambda: not stage.read("get", "pods", f"--namespace={SYSTEM}")["items"], 120, "no pod left")
     stage.run(f"kubectl get pods --namespace {SYSTEM}")
     stage.screen.say("The CRDs stay, so that uninstalling the chart deletes no resource:")

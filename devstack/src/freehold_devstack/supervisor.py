@@ -43,7 +43,7 @@ FAILED = "failed"
 """The line that a supervisor prints before an error message."""
 
 START_SECONDS = 120.0
-"""How long each part may take to become ready."""
+"""Seconds that each component may take to become ready."""
 
 
 @dataclass(frozen=True)

@@ -126,7 +126,7 @@ class Tenant:
         return self.control_plane.api.patch(self.path(kind, name), changes)
 
     def annotate(self, kind: str, name: str, **annotations: str) -> None:
-        """Set annotations of Freehold: `force_destroy` stands for `freehold.dev/force-destroy`."""
+        """Set Freehold annotations; the keyword `force_destroy` sets `freehold.dev/force-destroy`."""
         ours = {f"freehold.dev/{key.replace('_', '-')}": value for key, value in annotations.items()}
         self.patch(kind, name, metadata={"annotations": ours})
 

@@ -1,4 +1,4 @@
-"""What a pass reads of the resources that name its cluster."""
+"""Reads of the resources that refer to a cluster during its reconcile."""
 
 from __future__ import annotations
 

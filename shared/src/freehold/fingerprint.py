@@ -10,8 +10,9 @@ from freehold.identity import digest
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.model import Model
+from freehold.kinds.property import Property
 from freehold.kinds.spec_fields import SpecField, sent_values
-from freehold.observation import Observation
+from freehold.observation import UNKNOWN, Observation
 
 _SHORT = 8
 """Letters of a short hash: 40 bits tell two values of one field apart."""
@@ -51,8 +52,7 @@ def unseen(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
 
 def held(kind: Kind, observation: Observation) -> str | None:
     """Hash of what is in a slot; None of what has a time of its own that tells it from another."""
-    values = [each.facts.read(observation) for each in _values(kind)]
-    return _hash_of_texts(values) if values else None
+    return _hash_values([(each.facts, each.facts.read(observation)) for each in _values(kind)])
 
 
 def put(kind: Kind, spec: SnowflakeSpec) -> str | None:
@@ -62,14 +62,16 @@ def put(kind: Kind, spec: SnowflakeSpec) -> str | None:
         kind: the kind.
         spec: with its references resolved.
     """
-    values = [(each.facts, getattr(spec, each.attribute)) for each in _values(kind)]
-    canonical = [None if value is None else facts.codec.canonical(value) for facts, value in values]
-    return _hash_of_texts(canonical) if canonical else None
+    return _hash_values([(each.facts, each.facts.canonical(getattr(spec, each.attribute))) for each in _values(kind)])
 
 
-def _hash_of_texts(values: Sequence[object]) -> str:
-    # Nothing is no text: a role may be called None.
-    return _hash([None if each is None else str(each) for each in values])
+def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
+    """Return the hash of the canonical values of a binding's fields, or None if it has no such fields."""
+    serialized = [
+        {"unknown": True} if value is UNKNOWN else None if value is None else field.codec.serialize(value)
+        for field, value in values
+    ]
+    return _hash(serialized) if values else None
 
 
 def _values(kind: Kind) -> tuple[SpecField, ...]:
@@ -93,11 +95,20 @@ def changed(before: Mapping[str, str], after: Mapping[str, str]) -> frozenset[st
 
 
 def _hash(value: object) -> str:
-    return digest(orjson.dumps(value, default=_plain, option=orjson.OPT_SORT_KEYS).decode())
+    """Return the hash of a JSON value or a model.
+
+    These hashes are stored in claims and statuses, so they must not depend on Python names or on the release.
+
+    Raises:
+        TypeError: The value contains an object without an explicit serialization, such as a dataclass.
+    """
+    options = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
+    return digest(orjson.dumps(value, default=_serialize, option=options).decode())
 
 
-def _plain(value: object) -> object:
+def _serialize(value: object) -> object:
     if isinstance(value, Model):
-        # As what they are: the value of a Secret counts by its version at any depth.
-        return value.model_dump(mode="json", serialize_as_any=True)
-    raise TypeError(f"no spec holds a {type(value).__name__}")
+        # Defaults are omitted so that a new optional field changes no hash. With serialize_as_any, the version of a
+        # Secret is included at any depth.
+        return value.model_dump(mode="json", by_alias=True, exclude_defaults=True, serialize_as_any=True)
+    raise TypeError(f"{type(value).__name__} has no stable serialization")

@@ -3,6 +3,7 @@ it before it stands still."""
 
 from __future__ import annotations
 
+import json
 import logging
 from collections.abc import AsyncIterator, Iterable
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
@@ -30,7 +31,7 @@ def alone(services: Services, kind: Kind, identity: Identity) -> AbstractAsyncCo
     join, only a look tells, so that all of a container take turns."""
     if not kind.surroundings:
         return nullcontext()
-    return services.graphs.turn(digest(repr((identity.account, identity.parts[:-1]))), lambda _note: None)
+    return services.graphs.turn(digest(json.dumps([identity.account, *identity.parts[:-1]])), lambda _note: None)
 
 
 def of(steps: Iterable[Step]) -> tuple[str, ...]:

@@ -40,6 +40,10 @@ class Codec:
         """What a canonical value is remembered by where it may be another's."""
         return str(canonical)
 
+    def serialize(self, canonical: Any, /) -> object:
+        """Return a canonical value as JSON data, for hashes that are stored."""
+        return canonical
+
     def parts(self, _value: Any, /) -> Iterable[tuple[str, Any]]:
         """(name, value) of what is set inside a value of the spec, and goes back by itself when it is removed."""
         return ()

@@ -96,6 +96,9 @@ class _Reference(Codec):
         rules = (value.on_update or _NOTHING, value.on_delete or _NOTHING)
         return _Target(table, tuple(value.references_columns), *rules)
 
+    def serialize(self, canonical: _Target, /) -> object:
+        return [canonical.table, canonical.columns, canonical.on_update, canonical.on_delete]
+
     def read(self, raw: object) -> object:
         return raw
 

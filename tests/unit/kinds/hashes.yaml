@@ -1,0 +1,197 @@
+# Hashes that are stored in claims and statuses. If one changes, existing objects count as changed or replaced after an
+# upgrade. Do not update these values: fix the code.
+- kind: Warehouse
+  spec: {name: SP, warehouseType: SNOWPARK-OPTIMIZED, warehouseSize: MEDIUM, resourceConstraint: MEMORY_1X, resourceMonitor: RM,
+    statementTimeoutInSeconds: 60}
+  hashes:
+    identity: exub2oui5mio36j36253y777xzohepnfns64asl2uch7dozh6wdq
+    spec: ioh33aycky5pm76kqpit7pclgwnq27vz76zhajm2fbyqsrtn7kka
+    applied: lo45ek2gsdna5ubl2p7snxfluaaergit4ok7r7deiebiklsgpshq
+    value: null
+
+- kind: User
+  spec:
+    name: a.b@example.com
+    password: {name: alice, key: password}
+    loginName: l
+    displayName: d
+    firstName: f
+    middleName: m
+    lastName: n
+    email: e
+    mustChangePassword: true
+    disabled: false
+    daysToExpiry: 30
+    minsToUnlock: 0
+    defaultWarehouse: w
+    defaultNamespace: db."Sc"
+    defaultRole: r
+    defaultSecondaryRoles: ALL
+    minsToBypassMFA: 10
+    disableMFA: true
+    rsaPublicKey: {name: alice, key: key}
+    comment: c
+  secrets:
+    alice: {password: pa'ss\, key: '-----BEGIN PUBLIC KEY-----
+  
+        MIIB
+  
+        IjAN
+  
+        -----END PUBLIC KEY-----
+  
+        '}
+  hashes:
+    identity: b3k24zvf6s2m63uj473q3vqj7nepeplveszlmtaopjektkw7lkma
+    spec: pogn62z7qm2buwgo22rwhkk7iidgs4w7iaey7x2m4oalgxkiisua
+    applied: x3ewuuqaqegvqs6znzm3eveqpzz7z2izzsi5yfcidri2w6egxz4a
+    value: null
+
+- kind: Table
+  spec:
+    databaseName: DB
+    schemaName: SC
+    name: T
+    columns:
+    - name: A
+      type: INT
+      maskingPolicy: {policy: G.P.M}
+    - name: B
+      type: INT
+      maskingPolicy:
+        policy: G.P."m2"
+        using: [B, C]
+    - name: C
+      type: INT
+      projectionPolicy: {policy: G.P.PP}
+    rowAccessPolicy:
+      policy: G.P.R
+      columns: [C]
+    aggregationPolicy:
+      policy: G.P.A
+      entityKey: [A]
+    joinPolicy: {policy: G.P.J}
+    storageLifecyclePolicy:
+      policy: G.P.L
+      columns: [C]
+  hashes:
+    identity: lgwp45zudc2d4rvfz2peziwczlpthdifika5wcwvf6dqiaf4obra
+    spec: ejefbggit3j3swki2a7jti3sttxkuccvw74b7wxtfwr32bdpm2lq
+    applied: agqvhhl2f7krb57zzrkd6ajd7blmirchuiyr7b6jsifgwdl3xida
+    value: null
+
+- kind: TableConstraint
+  spec:
+    name: F
+    type: FOREIGN KEY
+    tableName: DB.SC.O
+    columns: [A, b]
+    foreignKeyProperties:
+      referencesTableName: DB.SC.T
+      referencesColumns: [C, D]
+      match: SIMPLE
+      onUpdate: CASCADE
+      onDelete: NO ACTION
+    properties: {deferrable: true, initially: IMMEDIATE, rely: false}
+    comment: it's
+  hashes:
+    identity: sbqzgiqrzdfk7q74anvhsxcasf5wsxupmkfod3e3xduvedbzln7a
+    spec: 3n6e64mwvy6gm7673dasfk7jyxtufd5ycrlwhevofhxbp6nxvdaa
+    applied: d6ko72algbmkgirt37gs7gppxstva2kx6jojbe7vd3dmrz5dorua
+    value: gwmnx2mwl65klc376ae5qxpcnmxrbaei4a2x5i32zwqu3lvo2hnq
+
+- kind: FunctionPython
+  spec:
+    databaseName: DB
+    schemaName: SC
+    name: F
+    returns: VARCHAR
+    returnsNotNull: true
+    nullInputBehavior: CALLED ON NULL INPUT
+    volatility: VOLATILE
+    secure: true
+    isAggregate: true
+    runtimeVersion: '3.12'
+    comment: c
+    imports: ['@DB.SC."my stage"/lib/a.py', '@S/b.py']
+    packages: [pandas==2.2.3, scikit-learn]
+    artifactRepository: snowflake.snowpark.pypi_shared_repository
+    handler: a.Sum
+    externalAccessIntegrations: [A, b]
+    secrets:
+    - {variableName: it's, secretName: db.sc."s"}
+  hashes:
+    identity: pqjfrxmz5f2cmmdhtqzbjgxab4isvd7ezazc6zzowmk2skfrt5ma
+    spec: pdw7znie62lcaassmnvzzbv4iqgwhabjtju2ngyevsaqrd7qnquq
+    applied: wovnlbbakoinaef5c4bhvykctejewhqpnofi37pxykagg2x63nhq
+    value: null
+
+- kind: StreamOnTable
+  spec:
+    name: ST
+    databaseName: DB
+    schemaName: SC
+    tableName: T
+    at: {mode: BEFORE, timestamp: '2026-11-30T12:00:00+01:00'}
+  hashes:
+    identity: leouilvzllolgacejjstjetuciet3nv3hyjrnezeegcch3wl3ctq
+    spec: mhpgkqiwjnd4hwsly7klk6iwptix7jwib7eeyvwexflr2bwz4htq
+    applied: m34s2ow753vfjccjrodphcydui5bf43a3pg4pydaegiw6puzwfwa
+    value: null
+
+- kind: ExternalStage
+  spec:
+    name: S
+    databaseName: DB
+    schemaName: SC
+    url: s3://b/p/
+    credentials:
+      awsKeyId: {name: aws, key: id}
+      awsSecretKey: {name: aws, key: secret}
+      awsToken: {name: aws, key: token}
+    encryption:
+      type: AWS_CSE
+      masterKey: {name: aws, key: master}
+  secrets:
+    aws: {id: AKIA1, secret: it's, token: t, master: bWFzdGVy}
+  hashes:
+    identity: cp2xii6yrz5qngk7pw2tzej4tpvn7473rx5tvlndyzklppcdusoq
+    spec: pambhdytjyhkhpxdcb42jxi3nofch2m7uj745gu63ldlod32e7sq
+    applied: 45w452odduriytvuvk5pcg62qncv6uxlutvee4re3e4amcjd4tya
+    value: null
+
+- kind: TagAssociation
+  spec: {tagName: '"d"."s"."t"', tagValue: 'x'', "DB"."S"."U" = ''y', objectType: WAREHOUSE, objectName: WH}
+  hashes:
+    identity: 32t44mlep7irxdaxomjzcv2nqpfeugcupebsxsohgwtdf3eey7pq
+    spec: 6zn4wzuhlevo3vqyy5ixijtuinfj6bsjeef4rxmut3bx2fwqtfxa
+    applied: kakgxv3i5pysot72we336epnvj736nofdeniacsypqblxp5xef3a
+    value: hsex5bwzx3nknlababyi3s6hlgouryltayztte2oyemwjo5y6h7a
+
+- kind: MaskingPolicyApplication
+  spec: {policyName: DB.S.MP, tableName: DB.S.E, objectType: EXTERNAL TABLE, columnName: VALUE}
+  hashes:
+    identity: g3ymtjrhtzdq3se6p3xmlhlhyks5ujbdzwqxadetkgvfr2vmp6wq
+    spec: xyqs4kohi6ineymqnosis3kgnngaidayk22kdm4tyeq55w4wlzga
+    applied: uofemzyrxv4dqrecfiwvgsu33tferdqjykve7ogdar3fccvrfp7q
+    value: pybfgg22mpdwdrsux2qnc67ykjzlpzhyxefhzri7m2lk4dx4d2hq
+
+- kind: GrantOwnership
+  spec: {objectType: VIEW, objectName: DB.S.V, accountRole: r, currentGrantsBehavior: REVOKE}
+  hashes:
+    identity: y24xv4ft3tsnkhflq77bx73g7mnthdwlft3wbzyblbveaow4spvq
+    spec: koi3ro537jgwakby755k554r77ykwn46omaaoorreteyg7saqx3a
+    applied: kpev62xsaszkhusdar5uwvdnevflorvtzfe4egdas6nre5rrduxa
+    value: 354cyitigdtlk67ug7jzcgaykjnuwgqlytlcexcpwnwrc2va7nmq
+
+- kind: GrantPrivilegesToAccountRole
+  spec:
+    allPrivileges: true
+    onSchemaObject: {objectType: TASK, objectName: DB.S.T}
+    accountRole: R
+    withGrantOption: true
+  hashes:
+    identity: 6hk52lk7qm3n2ybbnw2btnzjq2f25ni4m56vqtbhxeecrzmze4qq
+    spec: qroc2y225utqt6a2ql5wc52rimjd3x5jobtxp7ztg4ydf4wvkn4a
+    applied: lt5qzbk4b3nwu4rqdzqdjiuz4zqiq3j7drylnhdunogfsb2yc4ca
+    value: null

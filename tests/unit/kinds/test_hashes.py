@@ -1,0 +1,55 @@
+"""Stored hashes stay the same across releases."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from pydantic import Field
+
+from freehold import fingerprint
+from freehold.identity import Identity, Name
+from freehold.kinds.model import Model
+from freehold.kinds.registry import KINDS
+from tests.unit.kinds.test_cases import _spec, _targets
+
+GOLDEN = yaml.safe_load(Path(__file__).with_name("hashes.yaml").read_text())
+
+
+@pytest.mark.parametrize("case", GOLDEN, ids=lambda case: case["kind"])
+def test_hashes_match_golden_values(case: dict[str, Any]) -> None:
+    kind = KINDS[case["kind"]]
+    spec = _spec(kind, case)
+    target = _targets(kind, spec)[0]
+    assert case["hashes"] == {
+        "identity": Identity("R.A", kind.object_class, target.slot or Name(target.parts, target.arguments)).hash,
+        "spec": fingerprint.spec_hash(kind, kind.spec.model_validate(case["spec"])),
+        "applied": fingerprint.applied_hash(fingerprint.applied(kind, spec)),
+        "value": fingerprint.put(kind, spec),
+    }
+
+
+def test_hash_ignores_python_names_and_new_optional_fields() -> None:
+    class Before(Model):
+        data_type: str
+
+    class After(Model):
+        renamed: str = Field(alias="dataType")
+        comment: str | None = None
+        nullable: bool = True
+
+    before, after = (model.model_validate({"dataType": "DATE"}) for model in (Before, After))
+    assert fingerprint._hash([before]) == fingerprint._hash([after])
+    assert fingerprint._hash([before]) != fingerprint._hash([after.model_copy(update={"nullable": False})])
+
+
+def test_dataclass_cannot_be_hashed_without_explicit_serialization() -> None:
+    @dataclass
+    class Value:
+        name: str
+
+    with pytest.raises(TypeError):
+        fingerprint._hash([Value("a")])

@@ -14,6 +14,8 @@ from freehold_webhook import messages
 from freehold_webhook.metrics import CLAIMS
 from freehold_webhook.review import ALLOWED, Cause, Verdict, denied, undecided
 
+_OUTCOME_LABELS = {Awaiting: "awaiting", Refused: "refused", Undecided: "undecided"}
+
 
 async def claim(
     store: ClaimStore,
@@ -49,4 +51,4 @@ async def claim(
 
 def _count(outcome: tuple[Held | Awaiting, ...] | Refused | Undecided) -> None:
     for each in outcome if isinstance(outcome, tuple) else (outcome,):
-        CLAIMS.labels(each.how.value if isinstance(each, Held) else type(each).__name__.lower()).inc()
+        CLAIMS.labels(each.how.value if isinstance(each, Held) else _OUTCOME_LABELS[type(each)]).inc()

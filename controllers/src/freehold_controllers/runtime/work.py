@@ -96,6 +96,8 @@ class _Failed:
 
 Result = Done | Hold | Forget
 
+_RESULT_LABELS = {Done: "done", Hold: "hold", Forget: "forget", _Failed: "failed"}
+
 Reconcile = Callable[[Key, float], Awaitable[Result]]
 """Works on one resource, not content with what was seen before an instant (monotonic time, `Turn.not_before`); an
 exception means: try again after a growing delay."""
@@ -126,7 +128,7 @@ async def _take_turn(turn: Turn, queue: Queue, reconcile: Reconcile, resync: tim
         _DURATION.labels(key.kind).time(),
     ):
         result = await _attempt(turn, reconcile)
-        outcome = type(result).__name__.lower().strip("_")
+        outcome = _RESULT_LABELS[type(result)]
         span.set_attribute("freehold.result", outcome)
     _RECONCILES.labels(key.kind, outcome).inc()
     match result:

@@ -1,4 +1,4 @@
-"""A controller's process: its options, and how its parts are put together, the same for both Snowflake domains."""
+"""Entry points, options and wiring of the `freehold-account` and `freehold-schema` controllers."""
 
 from __future__ import annotations
 
@@ -71,26 +71,25 @@ from freehold_controllers.runtime.work import Reconcile, Result
 from freehold_controllers.sharing import Sharing
 
 Reconcilers = Mapping[GroupResource, Callable[[Services], Reconcile]]
-"""Reconcilers of a domain's resources that are no kinds of Snowflake objects."""
+"""Reconciler factories for the resource types of a domain that are not Snowflake objects."""
 
 Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Statements a second, where no ProviderConfig says it.")]
 Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Statements at once, where no ProviderConfig says it.")]
 
 
 class Mode(StrEnum):
-    """Whether anything is written to Snowflake."""
+    """Controls whether the controller writes to Snowflake."""
 
     READ_WRITE = "ReadWrite"
     READ_ONLY = "ReadOnly"
 
 
 def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = False) -> None:
-    """Run a domain's controller with the options of the command line.
+    """Parse the command line and run the controller of a domain.
 
     Args:
-        domain: the kinds that it reconciles.
-        others: what it reconciles beside them.
-        sweeps: whether it is the one that removes claims which bind nobody.
+        custom_reconcilers: Reconcilers to run in addition to those for the domain's Snowflake kinds.
+        collects_garbage: True for the one controller that garbage-collects claims and lock Leases.
     """
 
     @grouped
@@ -128,7 +127,7 @@ def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = F
         log_level: LogLevel = "info",
         log_format: LogFormat = logs.Format.JSON,
     ) -> None:
-        """Make Snowflake match the custom resources of one domain."""
+        """Reconcile the custom resources of one domain with Snowflake."""
         logs.configure(log_level, log_format)
         settings = options.settings(domain, endpoints)
         tune()
@@ -181,11 +180,11 @@ async def serve(
     field_exports: bool,
     statements: Policy,
 ) -> None:
-    """Run until SIGTERM or SIGINT. The arguments are those of `start` and the options of the command line."""
+    """Run the controller until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
     following, inventory, attempts = Following(), Inventory(), Attempts(statement_timeout)
     read_only = mode is Mode.READ_ONLY
     kube = Kube.from_environment()
-    # As long as membership lasts: who takes over from a lost process soon has its turns, too.
+    # Locks use the membership lease duration, so a replica that takes over from a failed one soon gets its locks too.
     turns = LeaseTurns(kube, settings.namespace, settings.instance, settings.lease_duration)
     sharing = Sharing()
 
@@ -211,7 +210,7 @@ async def serve(
                 snowflake,
                 exports=field_exports and FIELD_EXPORT.resource.path in others,
             ),
-            # Without those of log-ins, of which there may be more than a page: members count as of one moment.
+            # Exclude login lock Leases. They could exceed one page, and all replicas must be listed at once.
             Watch(LEASES, namespace=settings.namespace, label_selector=f"!{TURN}", wakes=sharing.note),
         ]
         watches = [each for each in watches if each.path.kind not in disabled]
@@ -258,13 +257,11 @@ async def serve(
 
 
 def _breaker_moved(process: Process, snowflake: Snowflake, provider: str, *, verifies: bool) -> None:
-    """Go on with what a breaker has held back, once it is closed, and have its ProviderConfig tell how it is.
+    """Update the ProviderConfig's status, and resume its paused resources if the circuit breaker has closed.
 
     Args:
-        process: the controller.
-        snowflake: the client.
-        provider: the ProviderConfig, `<namespace>/<name>`.
-        verifies: whether this controller is the one that reconciles ProviderConfigs.
+        provider: The ProviderConfig, as `<namespace>/<name>`.
+        reconciles_configs: True if this controller reconciles ProviderConfigs.
     """
     if verifies:
         process.wake([(Key(PROVIDER_CONFIG.kind, *provider.split("/")), Priority.RETRY)])
@@ -273,7 +270,7 @@ def _breaker_moved(process: Process, snowflake: Snowflake, provider: str, *, ver
 
 
 def _refuse() -> None:
-    """Whatever may have slipped through: the last thing that is asked before a statement that writes."""
+    """Reject every write statement. This is the last safeguard in ReadOnly mode."""
     raise RuntimeError("a statement that writes was about to be sent in mode ReadOnly")
 
 
@@ -297,7 +294,7 @@ def _watches(
     *,
     exports: bool,
 ) -> list[Watch]:
-    """Everything that may bear on a resource of the domain; Secrets are watched one by one, as they are needed."""
+    """Return the watches for everything that can affect the domain's resources. Secrets are watched on demand."""
 
     def claims(before: Object | None, after: Object | None) -> Iterable[Wake]:
         inventory.note(before, after)
@@ -318,12 +315,12 @@ def _watches(
     own = {kind.resource.path for kind in kinds_of(domain)} | others.keys()
 
     def of_kind(path: GroupResource, group: Callable[[Object], str]) -> Watch:
-        # A FieldExport may name any field of a status.
+        # A FieldExport can read any status field, so exports need the full objects in the cache.
         keep = kept.content if path in own or exports else kept.referent
         return Watch(path, reconciled=path in own, wakes=resources, group=group, keep=keep, many=True)
 
     return [
-        # A log-in may hang by itself: it waits for nothing that works with it, nor the other way round.
+        # Each ProviderConfig has its own group, so a hanging login and its resources do not block each other.
         Watch(PROVIDER_CONFIG.path, reconciled=PROVIDER_CONFIG.path in own, wakes=configs, group=_itself),
         *(of_kind(kind.resource.path, provider_name) for kind in KINDS.values()),
         *(

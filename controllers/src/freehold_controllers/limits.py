@@ -1,4 +1,9 @@
-"""The limits of accounts, as the ProviderConfigs that were verified for them set them; a change holds at once."""
+"""Per-account rate limits, and their division among replicas.
+
+The limits come from the ProviderConfigs verified for each account, and changes apply immediately. Each replica
+publishes its demand when it renews its Lease and reads its peers' demand from the Lease cache. A Lease is renewed early
+only when a replica is waiting for capacity.
+"""
 
 from __future__ import annotations
 
@@ -13,26 +18,23 @@ from freehold.snowflake.budget import USUAL, Budgets, Limits, strictest
 
 
 class AccountLimits:
-    """Which ProviderConfigs there are for an account, and what they say of its budget."""
+    """Applies the strictest rate limits among the ProviderConfigs of each account."""
 
     def __init__(self, budgets: Budgets, default: Limits = USUAL) -> None:
-        """
-        Args:
-            budgets: are told.
-            default: the installation's, for what no ProviderConfig of an account sets.
-        """
+        """`default` provides the limits that none of an account's ProviderConfigs sets."""
         self._budgets = budgets
         self._default = default
         self._given: defaultdict[str, dict[Key, Budget | None]] = defaultdict(dict)
 
     def note(self, before: Object | None, after: Object | None) -> None:
-        """Take a change of a ProviderConfig in."""
+        """Update the limits from a ProviderConfig watch event."""
         was, now = _account(before), _account(after)
         if before is not None and was is not None:
             self._given[was].pop(before.key, None)
         if after is not None and now is not None:
             self._given[now][after.key] = _budget(after)
-        # Not before: an account without any for a moment would lose its line, and begin another beside it.
+        # Apply after both changes. An account that briefly had no ProviderConfig would lose its queue and start a
+        # second one.
         for account in filter(None, {was, now}):
             self._tell(account)
 
@@ -44,13 +46,13 @@ class AccountLimits:
 
 
 def _account(config: Object | None) -> str | None:
-    """Key of the account that a ProviderConfig was verified for."""
+    """Return the key of the account that a ProviderConfig was verified for, or None."""
     proven: Mapping[str, str] = (config.status.get("account") if config is not None else None) or {}
     return proven.get("key")
 
 
 def _budget(config: Object) -> Budget | None:
-    """What a ProviderConfig says; nothing where it can't be read, and so isn't used for anything."""
+    """Return a ProviderConfig's rate limits, or None if they are invalid. Such a ProviderConfig is never used."""
     try:
         return Budget.model_validate(config.spec.get("budget") or {})
     except ValidationError:

@@ -1,7 +1,3 @@
-"""Budgets shared over processes: what a member has to tell the others goes with the renewal of its Lease, and what they
-have told is seen in the live copy of theirs. A Lease is renewed ahead of its time only when somebody waits for that.
-"""
-
 from __future__ import annotations
 
 import asyncio
@@ -17,27 +13,21 @@ from freehold.snowflake.shares import Announcement, Shares, is_awaited
 from freehold_controllers.runtime.watches import Wake
 
 SHARES_ANNOTATION = "freehold.dev/budget-shares"
-"""Annotation of a Lease: what its holder wants and may use of accounts' budgets, as `shares.Announcement` in JSON."""
+"""Lease annotation with the holder's demand and share of each account's rate limit, as a JSON `DemandReport`."""
 
 _PAUSE = 0.2
-"""Least seconds between two renewals ahead of time."""
+"""Minimum time between two early Lease renewals."""
 
 
 class Sharing:
-    """This process among the members of all domains, as far as budgets are concerned.
+    """Shares account rate limits between this process and the replicas of all domains.
 
-    Whether another member has come to its end is judged like the end of any Lease, by our own clock, but from a live
-    copy, which may be behind: it shows all that was written before the latest of our own renewals that it shows.
-
-    Attributes:
-        budgets: what holds statements of this process back.
+    A peer's Lease expires by the local clock, like any Lease. The cache may lag, so expiry is evaluated as of this
+    process's latest renewal that the cache shows. All earlier writes are visible by then.
     """
 
     def __init__(self, *, clock: Callable[[], float] = monotonic) -> None:
-        """
-        Args:
-            clock: that of the Leases, and of the budgets.
-        """
+        """`clock` must be the clock that the Leases use."""
         self._shares = Shares()
         self._awaited = asyncio.Event()
         self.budgets = Budgets(self._shares.of, short=self._awaited.set, clock=clock)
@@ -51,7 +41,7 @@ class Sharing:
         self._listening = False
 
     def note(self, _before: Object | None, after: Object | None) -> Iterable[Wake]:
-        """Take in a change of a Lease. One that is deleted counts until it expires: its holder may not know yet."""
+        """Process a Lease watch event. A deleted Lease counts until it expires, as its holder may still be active."""
         if after is not None and (announcement := _announced(after)):
             if self._mine is not None and after.key != _key(self._mine):
                 _, earlier = self._seen.get(after.key, (None, None))
@@ -59,12 +49,12 @@ class Sharing:
             self._seen[after.key] = after, announcement
             if not self._listening:
                 self._listening = True
-                # A list tells of one Lease after the other; they count as of one moment.
+                # A list delivers Leases one by one. Defer the update, so that they are evaluated together.
                 asyncio.get_running_loop().call_soon(self._listen)
         return ()
 
     def tell(self, lease: Lease) -> Mapping[str, str]:
-        """The annotations of our Lease, from its next renewal on."""
+        """Return the annotations to publish with the next renewal of this process's Lease."""
         self._mine = lease
         if lease.expires < lease.clock():
             self._shares.begin()
@@ -74,7 +64,7 @@ class Sharing:
         return {SHARES_ANNOTATION: self._told.model_dump_json()}
 
     async def hurrying(self, renew: Callable[[], None]) -> NoReturn:
-        """Have our Lease renewed at once when this process runs short, or another waits for what it can spare."""
+        """Renew the Lease early when this process needs more capacity or a peer waits for its spare capacity."""
         while True:
             await self._awaited.wait()
             self._awaited.clear()
@@ -91,7 +81,7 @@ class Sharing:
             self._news.clear()
 
     def _heard(self, mine: Lease) -> int | None:
-        """The revision of our announcement that the others can see."""
+        """Return the revision of this process's report that is visible to its peers, or None."""
         lease, announcement = self._seen.get(_key(mine), (None, None))
         if lease is None or announcement is None or lease.spec.get("holderIdentity") != mine.identity:
             return None
@@ -113,7 +103,7 @@ def _key(mine: Lease) -> Key:
 
 
 def _announced(lease: Object) -> Announcement | None:
-    """What the holder of a Lease tells; None where it is no member's."""
+    """Return the demand report of a Lease, or None if it has no valid one."""
     try:
         return Announcement.model_validate_json(lease.annotations.get(SHARES_ANNOTATION, ""))
     except ValidationError:

@@ -1,4 +1,8 @@
-"""ALTER: from what differs to the statements that mend it. Pure; every kind goes through the same functions."""
+"""Pure builders for the SQL statements that create, update and drop objects of every kind.
+
+CREATE OR ALTER resets every property that it omits, including unmanaged ones ("CREATE OR ALTER <object>" in the
+Snowflake documentation). It is therefore used only if it covers everything that is set on the object.
+"""
 
 from __future__ import annotations
 
@@ -18,14 +22,9 @@ from freehold.sql import Sql
 def alter(
     kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, found: tuple[Difference, ...]
 ) -> tuple[Step, ...]:
-    """The statements that mend differences: one SET, one UNSET, then those of fields with a statement of their own.
+    """Build the steps that correct the diffs: one SET, one UNSET, then the separate statements.
 
-    Args:
-        kind: the kind.
-        target: the object.
-        spec: what is wanted.
-        observation: what is there.
-        found: differences; of those that are to be redefined nothing is said.
+    Diffs that require CREATE OR ALTER are ignored.
     """
     found = tuple(each for each in found if each.change is not Change.REDEFINE)
     if kind.filling and kind.filling.refill and target.slot:
@@ -60,13 +59,13 @@ def alter(
     ranked += own
     if any(each.name == kind.discriminator for each in found):
         ranked.sort(key=lambda pair: pair[0])
-    # Several fields may be mended by one statement.
+    # Several fields may produce the same statement.
     steps = tuple(dict.fromkeys(step for _, step in ranked))
     return kind.around_alter(target, observation, found, steps) if kind.around_alter and steps else steps
 
 
 class _Rank(IntEnum):
-    """The order of statements where it changes which fields an object may have."""
+    """Statement order for an update that changes which fields the object may have."""
 
     RESET = 0
     DISCRIMINATOR = 1
@@ -74,7 +73,7 @@ class _Rank(IntEnum):
 
 
 def _with_companions(kind: Kind, spec: SnowflakeSpec, found: tuple[Difference, ...]) -> Iterable[Difference]:
-    """The differences in the order of declaration, with the fields that must go along with one of them."""
+    """Yield the diffs in declaration order, adding the fields that must be set together with them."""
     by_field: dict[str, list[Difference]] = {}
     for each in found:
         by_field.setdefault(each.field.attribute, []).append(each)
@@ -88,7 +87,7 @@ def _with_companions(kind: Kind, spec: SnowflakeSpec, found: tuple[Difference, .
 
 
 def _on_items(target: Target, found: Iterable[Difference]) -> Iterator[Sql]:
-    """The statements about items of one field: one for each verb, and those of actions that stand alone."""
+    """Yield the statements for one list field: one per verb, plus one per action that must be separate."""
     clauses: dict[tuple[str, int], list[Sql]] = {}
     for at, action in enumerate(action for each in found for action in each.actions):
         if action.whole:

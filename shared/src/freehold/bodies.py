@@ -1,9 +1,10 @@
-"""SQL that people write into a spec: the body of a policy, the query of a view, the statement of a task.
+"""Lexer and structural checks for user-provided SQL, such as a policy body, view query or task statement.
 
-It is put into our statements as it stands, so it must be one whole piece that ends where it seems to end. Only its
-structure is looked at; whether names and functions in it mean anything is Snowflake's to say. Words in strings, names
-and comments never count. Lexical rules: "String & binary data types" (constants) and "Identifier requirements" in
-Snowflake's SQL reference; block comments don't nest.
+The SQL is embedded verbatim in generated statements, so it must be self-contained and end unambiguously. Only its
+structure is checked. Snowflake validates names and functions. Keywords inside strings, quoted identifiers and comments
+are ignored, and block comments do not nest.
+
+Sources: "String & binary data types" and "Identifier requirements" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -30,36 +31,36 @@ _LEXEMES = re.compile(
 )
 _UNENDED = {"'": "a string", '"': "a quoted name", "$$": "a string in $$", "/*": "a comment"}
 _LINE_ENDS = re.compile("\r(?!\n|$)|[\v\f\x85\u2028\u2029]")
-"""What ends a line for some readers, and not for others."""
+"""Characters that only some parsers treat as line breaks."""
 
 _PAIRS = {")": "(", "]": "[", "}": "{"}
 _QUERIES = frozenset({"SELECT", "WITH"})
 _BLOCKS = frozenset({"BEGIN", "DECLARE"})
 _RESERVED_VERBS = frozenset({"ALTER", "CREATE", "DELETE", "DROP", "GRANT", "REVOKE", "UPDATE"})
 _VERBS = frozenset({"BEGIN", "CALL", "COPY", "DECLARE", "EXECUTE", "INSERT", "MERGE", "TRUNCATE", "UNDROP", "USE"})
-"""What begins a statement, but may be a column or a function as well."""
+"""Keywords that start a statement but can also name a column or function."""
 _INFIX = frozenset({
     "AND", "BETWEEN", "COLLATE", "ESCAPE", "ILIKE", "IN", "IS", "LIKE", "NOT", "OR", "REGEXP", "RLIKE",
 })  # fmt: skip
 _UNFINISHED = _INFIX | {"ALL", "ANY", "CASE", "DISTINCT", "ELSE", "EXISTS", "FROM", "THEN", "WHEN"}
-"""Words after which an expression goes on."""
+"""Keywords that cannot end an expression."""
 
 
 class InvalidBody(ValueError):
-    """A text that would not be one whole piece of the statement that it is put into."""
+    """The SQL is not self-contained and cannot be embedded in a statement safely."""
 
 
 @dataclass(frozen=True, slots=True)
 class Token:
-    """A piece of the text that means something.
+    """A token other than whitespace or a comment.
 
     Attributes:
-        kind: string, name, word or sign.
-        text: as written, words in upper case.
-        line: that it begins in, from 1.
-        depth: brackets around it; 0 for outermost brackets themselves.
-        start: where it begins in the text.
-        end: where what follows it begins.
+        kind: One of string, name, word or sign.
+        text: The source text. Words are converted to uppercase.
+        line: Line on which the token starts, counted from 1.
+        depth: Number of enclosing brackets. The outermost brackets themselves have depth 0.
+        start: Offset of the first character.
+        end: Offset after the last character.
     """
 
     kind: str
@@ -71,30 +72,29 @@ class Token:
 
     @property
     def said(self) -> str:
-        """It, for people; of a string only that it is one, for it may be a credential."""
+        """The token for messages. A string's content is omitted because it may be a credential."""
         return "a string" if self.kind == "string" else self.text
 
     @property
     def ends_operand(self) -> bool:
-        """Whether what comes before may be whole here."""
+        """True if an operand can end with this token."""
         return self.text in _PAIRS if self.kind == "sign" else self.kind != "word" or self.text not in _UNFINISHED
 
     @property
     def is_name(self) -> bool:
-        """Whether it is a name, and no word that joins operands."""
+        """True for a quoted identifier, or a word that is not an infix operator."""
         return self.kind == "name" or (self.kind == "word" and self.text not in _INFIX)
 
 
 def expression(text: str, *, clauses: Collection[str] = ()) -> None:
-    """Check the body of a masking or row access policy, or a condition.
+    """Validate a policy body or a condition.
 
     Args:
-        text: as it is in the spec.
-        clauses: keywords of what follows it in a statement as `KEYWORD = value`, in upper case: it may not bring its
-            own.
+        clauses: Uppercase keywords of the `KEYWORD = value` clauses that follow the expression in its statement. The
+            expression must not contain them.
 
     Raises:
-        InvalidBody: it isn't one whole expression.
+        InvalidBody: The SQL is not exactly one complete expression.
     """
     tokens = read(text)
     _refuse_separators(tokens, "an expression")
@@ -117,10 +117,10 @@ def expression(text: str, *, clauses: Collection[str] = ()) -> None:
 
 
 def query(text: str) -> None:
-    """Check the query of a view. One semicolon may end it.
+    """Validate a view query. A trailing semicolon is allowed.
 
     Raises:
-        InvalidBody: it isn't one whole query.
+        InvalidBody: The SQL is not exactly one complete query.
     """
     tokens = _ended(read(text))
     _refuse_separators(tokens, "a query")
@@ -130,10 +130,10 @@ def query(text: str) -> None:
 
 
 def statement(text: str) -> None:
-    """Check the statement of a task: any one, or one block. One semicolon may end it.
+    """Validate a task statement or scripting block. A trailing semicolon is allowed.
 
     Raises:
-        InvalidBody: it isn't one whole statement.
+        InvalidBody: The SQL is not exactly one complete statement.
     """
     tokens = _ended(read(text))
     if tokens[0].text not in _BLOCKS or len(tokens) == 1:
@@ -145,10 +145,10 @@ def statement(text: str) -> None:
 
 
 def source(text: str) -> None:
-    """Check the source of a function or procedure in any language, which goes into a statement as a string.
+    """Validate the source code of a function or procedure in any language, which is sent as a string literal.
 
     Raises:
-        InvalidBody: no string can hold it, or there is nothing in it.
+        InvalidBody: The source is empty or contains characters that a string cannot hold.
     """
     _refuse_characters(text)
     if not text.strip():
@@ -156,15 +156,17 @@ def source(text: str) -> None:
 
 
 def written(text: str) -> Sql:
-    """A text that was found sound, as a part of a statement: a comment at its end hides nothing that follows it."""
+    """Convert validated SQL for embedding. A newline is appended if a line comment could hide what follows."""
     stripped = text.strip()
     last_line = stripped[stripped.rfind("\n") + 1 :]
     return sql.words(f"{stripped}\n" if "--" in last_line or "//" in last_line else stripped)
 
 
 def canonical(text: str) -> tuple[str, ...]:
-    """What means something in a text, alike for each of its spellings: words in upper case, names without needless
-    quotes, neither blanks nor comments. A text that isn't sound stays as it is."""
+    """Return normalized tokens for comparison. Invalid SQL is returned unchanged, as a single token.
+
+    Words are converted to uppercase. Unnecessary quotes, whitespace and comments are removed.
+    """
     try:
         tokens = read(text)
     except InvalidBody:
@@ -173,7 +175,7 @@ def canonical(text: str) -> tuple[str, ...]:
 
 
 def unended(text: str) -> str:
-    """A text without the semicolon that may end it and what follows that. One that isn't sound stays as it is."""
+    """Remove a trailing semicolon and any comments after it. Invalid SQL is returned unchanged."""
     try:
         tokens = read(text)
     except InvalidBody:
@@ -182,8 +184,7 @@ def unended(text: str) -> str:
 
 
 def body(create: str) -> str | None:
-    """What a CREATE makes its object of, as somebody typed it: what follows the AS that ends the header, which is a
-    reserved word. None where there is none."""
+    """Return the text after the first top-level AS of a CREATE statement, or None. AS is a reserved word."""
     try:
         tokens = read(create)
     except InvalidBody:
@@ -198,7 +199,7 @@ def _name(quoted: str) -> str:
 
 
 def read(text: str) -> Sequence[Token]:
-    """All that means something in a text: at least one token, all brackets paired."""
+    """Return the tokens of the SQL. Raises InvalidBody if there are none or a quote or bracket is unbalanced."""
     _refuse_characters(text)
     tokens = tuple(_tokens(text))
     if not tokens:
@@ -242,7 +243,6 @@ def _tokens(text: str) -> Iterator[Token]:
 
 
 def _ended(tokens: Sequence[Token]) -> Sequence[Token]:
-    """What stands before a final semicolon."""
     return tokens[:-1] if tokens[-1].text == ";" and len(tokens) > 1 else tokens
 
 
@@ -253,7 +253,7 @@ def _refuse_separators(tokens: Sequence[Token], what: str) -> None:
 
 
 def _words(tokens: Sequence[Token], word: str) -> Iterator[Token]:
-    """Where a keyword stands; after a dot or a colon it is a name."""
+    """Yield the occurrences of a keyword. After a dot or colon the word is an identifier and is skipped."""
     for before, each in zip((None, *tokens), tokens, strict=False):
         if each.kind == "word" and each.text == word and (before is None or before.text not in (".", ":")):
             yield each

@@ -1,7 +1,8 @@
-"""Grants on all objects of a type in a database or schema, and the single grants that they stand for. Pure.
+"""Expansion of ON ALL grants into one grant per object.
 
-Snowflake keeps no such grant: ON ALL is a loop over what is there at the time ("GRANT <privileges> ... TO ROLE" in its
-SQL reference), and REVOKE ... ON ALL takes what others have granted, too. So neither is sent, and the loop is ours.
+Snowflake does not store an ON ALL grant. It loops over the objects that exist at that moment ("GRANT <privileges> ...
+TO ROLE" in the SQL reference), and REVOKE ... ON ALL also removes grants made by others. Freehold therefore sends
+neither statement and runs the loop itself.
 """
 
 from __future__ import annotations
@@ -28,20 +29,18 @@ _FLAGS: Mapping[str, str] = {
     "is_iceberg": "ICEBERG TABLE",
     "is_materialized": "MATERIALIZED VIEW",
 }
-"""Columns by which the SHOW of one type marks objects that are of another type to ON ALL."""
+"""SHOW columns that flag an object which ON ALL treats as a different type."""
 _STAGES: Mapping[str, str] = {"READ": "INTERNAL", "WRITE": "INTERNAL", "USAGE": "EXTERNAL"}
-"""The sort of stage that has a privilege."""
+"""Stage type that supports each privilege."""
 
 
 @dataclass(frozen=True, slots=True)
 class Bulk:
-    """What a grant on all objects of a type says.
+    """A grant on all objects of one type in a database or schema.
 
     Attributes:
-        privilege: its words.
-        type: of the objects.
-        container: stored name parts of the database or schema.
-        recipient: the rest of the slot, from TO on; empty of ownership.
+        container: Name parts of the database or schema.
+        grantee: The rest of the binding, starting at TO. Empty for ownership.
     """
 
     privilege: str
@@ -51,7 +50,7 @@ class Bulk:
 
     @property
     def query(self) -> Sql:
-        """The SHOW of the objects."""
+        """The SHOW statement that lists the objects."""
         return sql.sql(
             "SHOW {types} IN {level} {name}",
             types=sql.words("USER FUNCTIONS" if self.type.words == "FUNCTION" else self.type.plural),
@@ -60,16 +59,16 @@ class Bulk:
         )
 
     def members(self, rows: Iterable[Row]) -> tuple[Slot, ...]:
-        """The single grants, by the rows of `query`.
+        """Return one binding per object, given the rows of `query`.
 
         Raises:
-            InvalidName: a row doesn't tell which object it is of. Left out, it would count as gone.
+            InvalidName: A row does not identify its object. Skipping it would make the object appear dropped.
         """
         names = (self._name(row) for row in rows if self._reaches(row))
         return tuple(self._on(name) for name in names if name.parts[1] != "INFORMATION_SCHEMA")
 
     def covers(self, name: Name | Slot) -> bool:
-        """Whether a slot is one of its single grants, as far as names tell."""
+        """Return True if the binding is one of the per-object grants, judging by names only."""
         match name:
             case Slot((_, Name() as on, *_)) if on.parts[: len(self.container)] == self.container:
                 return name == self._on(on)
@@ -93,13 +92,13 @@ class Bulk:
             raise InvalidName(f"{self.query} doesn't tell the full name of {name!r}: name each object")
         if direct:
             return Name((*self.container, name), arguments)
-        # Of routines alone the schema is printed in quotes where it needs them.
+        # SHOW quotes the schema name, where needed, only for functions and procedures.
         schema = str(row["schema_name"])
         return Name((*self.container, unquoted(schema) if routine else schema, name), arguments)
 
 
 def of(name: Name | Slot) -> Bulk | None:
-    """What a slot says whose securable `slots.all_in` made; None of all else."""
+    """Parse a binding whose securable was built by `all_in`. Return None for any other name."""
     match name:
         case Slot((str(words), Name() as container, *recipient)) if found := _ON_ALL.fullmatch(words):
             return Bulk(found[1], of_plural(found[2]), container.parts, tuple(recipient))

@@ -1,7 +1,7 @@
-"""The certificate that is served: a new pair gets a context of its own, which is chosen handshake by handshake.
+"""A TLS serving certificate that is reloaded from disk.
 
-Loading a pair into a context that is in use is no way to renew it: a torn pair breaks the context for good, and a pair
-of another key type is added beside the old one.
+Each new key pair gets its own SSL context, which is selected on every handshake. Reloading into the context in use is
+unsafe: a partially written pair breaks it permanently, and a pair with another key type is added next to the old one.
 """
 
 from __future__ import annotations
@@ -15,44 +15,45 @@ from pathlib import Path
 from cryptography import x509
 
 INTERVAL = 1.0
-"""Seconds between two looks at the folder."""
+"""Interval between checks of the certificate files."""
 
 _log = logging.getLogger(__name__)
 
 
 class CertificateError(Exception):
-    """The certificate or its key can't be used."""
+    """The certificate or its key is unusable."""
 
 
 class ServingCertificate:
-    """The pair `tls.crt` and `tls.key` of a folder, such as a mounted Secret.
+    """The `tls.crt` and `tls.key` in a directory, such as a mounted Secret.
 
     Attributes:
-        context: for the server; its handshakes use the latest good pair.
-        expiry: of that pair.
+        context: Server context whose handshakes use the latest valid pair.
+        expiry: Expiry time of that pair.
     """
 
     def __init__(self, folder: Path) -> None:
-        """
+        """Load the initial key pair.
+
         Raises:
-            CertificateError: there is no good pair to begin with.
+            CertificateError: The pair is missing or unusable.
         """
         self._paths = (folder / "tls.crt", folder / "tls.key")
         self._complaint = ""
         self._seen = self._read()
-        # One that has expired is better than none: the process tells so and waits for the next.
+        # An expired certificate is better than none. The process reports it and waits for a new one.
         self._use(*self._load())
         self.context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         self.context.sni_callback = self._choose
 
     async def watch(self, interval: float = INTERVAL) -> None:
-        """Look for a new pair again and again, until cancelled. Polling sees every way of replacing a file."""
+        """Poll for a new key pair until canceled. Polling detects every way of replacing a file."""
         while True:
             await asyncio.sleep(interval)
             self.reload()
 
     def reload(self) -> None:
-        """Take over a new pair when there is a good one. Any other changes nothing and is tried again."""
+        """Switch to a new key pair if it is valid. An invalid pair is ignored and checked again on the next call."""
         try:
             pair = self._read()
             if pair == self._seen:

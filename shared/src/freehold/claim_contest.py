@@ -1,4 +1,7 @@
-"""The contest for claims: a POST decides, and a refusal rests on live reads; nothing is listed on the way to it."""
+"""Acquire claims, check whether their holders are live, and garbage-collect unused claims.
+
+Creating the Claim decides ownership. A denial is always based on live reads, and acquiring never lists Claims.
+"""
 
 from __future__ import annotations
 
@@ -15,17 +18,17 @@ from freehold.claims import Claim, ClaimSpec
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict, Forbidden, NotFound
 
 ATTEMPTS = 5
-"""How often a claim that changes while it is decided about is looked at again."""
+"""Attempts to acquire a claim that keeps changing concurrently."""
 
 LOOKS = 8
-"""Of several claims, how many are looked at at a time."""
+"""Claims that are checked concurrently when several are requested."""
 
 ROLLBACK = 1.0
-"""Seconds for giving claims back when not all could be had; a caller that has run out of time waits no longer."""
+"""Time limit for deleting newly created claims after a partial failure. The caller may already be out of time."""
 
 
 class How(Enum):
-    """How a claim came to be held."""
+    """The way in which a claim was acquired."""
 
     CREATED = "created"
     TAKEN = "taken"
@@ -34,11 +37,10 @@ class How(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Held:
-    """The asker holds the claim.
+    """The requester holds the claim.
 
     Attributes:
-        claim: as it stands; in a dry run as it stood, or as it would be created.
-        how: how the asker came to hold it.
+        claim: The stored claim. In a dry run, the unmodified claim or the one that would be created.
     """
 
     claim: Claim
@@ -47,33 +49,24 @@ class Held:
 
 @dataclass(frozen=True, slots=True)
 class Awaiting:
-    """Somebody else does and lets the asker in: the claim becomes the asker's when that resource goes.
-
-    Attributes:
-        claim: as it stands.
-    """
+    """Another resource holds the claim and will transfer it to the requester when that resource is deleted."""
 
     claim: Claim
 
 
 @dataclass(frozen=True, slots=True)
 class Refused:
-    """Somebody else does, and is known to.
-
-    Attributes:
-        claim: as it stands.
-    """
+    """Another resource holds the claim and is confirmed to be live."""
 
     claim: Claim
 
 
 @dataclass(frozen=True, slots=True)
 class Undecided:
-    """Whether somebody else does is not known; such a claim is never taken.
+    """The liveness of the current holder is unknown, so the claim is not taken.
 
     Attributes:
-        claim: as it stands.
-        why: what is not known.
+        reason: Explanation of what could not be determined.
     """
 
     claim: Claim
@@ -81,15 +74,14 @@ class Undecided:
 
 
 async def acquire(store: ClaimStore, asked: Claim, *, dry_run: bool = False) -> Held | Awaiting | Refused | Undecided:
-    """Get hold of one claim.
+    """Acquire one claim.
 
     Args:
-        store: where claims are.
-        asked: the new claim (`claims.new_claim`), which names the asker.
-        dry_run: read the same, write nothing.
+        requested: Result of `new_claim`, with the requester as holder.
+        dry_run: Perform the same reads but write nothing.
 
     Raises:
-        ApiError: the API server doesn't let the claim itself be read or written.
+        ApiError: The Claim itself could not be read or written.
     """
     found = asked
     for _ in range(ATTEMPTS):
@@ -113,20 +105,17 @@ async def acquire(store: ClaimStore, asked: Claim, *, dry_run: bool = False) -> 
 async def acquire_all(
     store: ClaimStore, asked: Sequence[Claim], *, dry_run: bool = False
 ) -> tuple[Held | Awaiting, ...] | Refused | Undecided:
-    """Get hold of several claims or of none: in sorted order, and what was created is given back when one isn't had,
-    whether it is refused, the API server fails or the caller is cancelled.
+    """Acquire all claims of one requester, in sorted order, or none of them.
 
-    Args:
-        store: where claims are.
-        asked: new claims of one asker.
-        dry_run: read the same, write nothing.
+    Newly created claims are deleted again on a conflict, an API error or cancellation. A dry run performs the same
+    reads but writes nothing.
 
     Raises:
-        ApiError: as `acquire`.
+        ApiError: A Claim itself could not be read or written.
     """
     asked = sorted(asked, key=lambda claim: claim.name)
     if dry_run or len(asked) > 1:
-        # Looked at first: what was taken from a holder that is gone, its evidence with it, can't be given back.
+        # Check first. Taking over from a deleted holder clears its proof of ownership, which cannot be rolled back.
         seen = await _look_at_all(store, asked)
         if dry_run or not isinstance(seen, tuple):
             return seen
@@ -146,19 +135,17 @@ async def acquire_all(
 
 
 def spelt_otherwise(claim: ClaimSpec, asked: ClaimSpec) -> bool:
-    """Whether a claim has another name for a place than who asks for it, such as another type of constraint: statements
-    go by that name, and it can't be changed. What tells of the asker's own object is kept as it is.
+    """Return True if a claim spells the identity differently from the request, such as with another constraint type.
 
-    Args:
-        claim: as it stands.
-        asked: as it would be made anew.
+    Statements use the claim's spelling, which is immutable. A claim for an object that the requester may already own
+    never counts as different.
     """
     keeps = claim.telling and claim.holder.same(asked.holder)
     return not keeps and claim.identity.fqn != asked.identity.fqn
 
 
 async def _look_at_all(store: ClaimStore, asked: Sequence[Claim]) -> tuple[Held | Awaiting, ...] | Refused | Undecided:
-    """What would come of asking for several claims, whose number must not use up the time of a request."""
+    """Dry-run several claims concurrently, so that a large number of them does not exceed the request timeout."""
     limit = asyncio.Semaphore(LOOKS)
 
     async def look(each: Claim) -> Held | Awaiting | Refused | Undecided:
@@ -174,7 +161,7 @@ async def _look_at_all(store: ClaimStore, asked: Sequence[Claim]) -> tuple[Held 
 
 
 async def _give_back(store: ClaimStore, held: Sequence[Held]) -> None:
-    # What can't be deleted binds nobody once the grace is over.
+    # A claim that cannot be deleted becomes free after the grace period.
     with suppress(TimeoutError):
         async with asyncio.timeout(ROLLBACK):
             for each in held:
@@ -186,13 +173,13 @@ async def _give_back(store: ClaimStore, held: Sequence[Held]) -> None:
 async def _contest(
     store: ClaimStore, found: Claim, asked: Claim, *, dry_run: bool
 ) -> Held | Awaiting | Refused | Undecided | None:
-    """Decide by the live rule about a claim that is there; None when it has made way for another one."""
+    """Decide on an existing claim by its holder's liveness. Return None if it was deleted to be recreated."""
     asker = asked.spec.holder
     holder = await look_at_holder(store, found)
     if found.spec.holder.same(asker):
         if holder.exists and holder.computes and not spelt_otherwise(found.spec, asked.spec):
             return Held(found, How.KEPT)
-        # About to be created, or to compute to this identity again: the grace must count from this request on.
+        # The holder is about to be created or to resolve to this identity again, so restart the grace period.
     else:
         match liveness(found, store.now(), holder_exists=holder.exists, still_computes=holder.computes):
             case Liveness.LIVE:
@@ -201,7 +188,8 @@ async def _contest(
                 return Undecided(found, f"it isn't known whether {found.spec.holder} still stands for it")
     if not dry_run:
         if spelt_otherwise(found.spec, asked.spec):
-            # Who may not delete it takes it as it is; the controllers, who may, ask again before they send anything.
+            # Without delete permission, take it as is. Controllers have that permission and acquire again before
+            # acting.
             with suppress(Forbidden):
                 await store.delete(found)
                 return None

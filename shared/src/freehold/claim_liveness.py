@@ -1,5 +1,3 @@
-"""Whether claims still bind, on live reads of their holders; and the end of those that bind nobody."""
-
 from __future__ import annotations
 
 from dataclasses import dataclass
@@ -15,12 +13,12 @@ from freehold.resolve import stands_for
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """What a claim's holder is found to be.
+    """Observed state of a claim's holder.
 
     Attributes:
-        exists: whether there is such a resource, whatever its uid; None when that isn't known.
-        computes: whether it still computes to the claim's identity; None when that isn't known.
-        heir: the resource that it lets in.
+        exists: Whether a resource of that name exists, with any UID. None if unknown.
+        resolves: Whether the resource still resolves to the claim's identity. None if unknown.
+        transfer_target: Resource that the holder transfers the claim to, if any.
     """
 
     exists: bool | None = None
@@ -29,7 +27,7 @@ class Seen:
 
 
 async def look_at_holder(store: ClaimStore, claim: Claim) -> Seen:
-    """What the holder of a claim is now; what can't be read isn't known."""
+    """Read the holder of a claim. Anything that cannot be read is reported as unknown."""
     holder = claim.spec.holder
     held_by = KINDS.get(holder.kind) or UTILITIES.get(holder.kind)
     if held_by is None or held_by.resource.path.group != holder.group:
@@ -45,23 +43,19 @@ async def look_at_holder(store: ClaimStore, claim: Claim) -> Seen:
 
 
 async def judge(store: ClaimStore, claim: Claim) -> Liveness:
-    """Whether a claim still binds, on live reads of its holder and of what that refers to."""
+    """Return the liveness of a claim, based on live reads of its holder and the holder's references."""
     holder = await look_at_holder(store, claim)
     return liveness(claim, store.now(), holder_exists=holder.exists, still_computes=holder.computes)
 
 
 async def sweep(store: ClaimStore, name: str) -> bool:
-    """Remove a claim that binds nobody and of whose object nothing is known.
-
-    Args:
-        store: where claims are.
-        name: hash of the identity.
+    """Delete a claim if it is free and its holder cannot own the object.
 
     Returns:
-        Whether it was removed; a claim that is changed or taken meanwhile stays.
+        True if the claim was deleted. A claim that changed concurrently is kept.
 
     Raises:
-        ApiError: the API server doesn't let the claim itself be read or deleted.
+        ApiError: The Claim itself could not be read or deleted.
     """
     claim = await store.read(name)
     if claim is None or not sweepable(claim, await judge(store, claim)):

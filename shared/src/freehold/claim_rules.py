@@ -1,4 +1,4 @@
-"""When a claim binds, and what becomes of it when it changes hands. Pure."""
+"""Pure rules for claims: liveness, takeover, transfer and the classification of stale claims."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from enum import Enum
 from freehold.claims import Claim, ClaimSpec, Holder
 
 GRACE = timedelta(seconds=90)
-"""How long a claim lives without its holder: longer than a request can be in flight (60 s at the API server)."""
+"""Time for which a claim is live without its holder. It exceeds the API server's request timeout of 60 seconds."""
 HAND_OVER_ANNOTATION = "freehold.dev/hand-over-to"
-"""Annotation of a holder: namespace/name of the resource of its kind that it lets in."""
+"""Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind."""
 _HEIR = re.compile(r"([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)")
 
 
 class Liveness(Enum):
-    """Whether a claim still binds."""
+    """Whether a claim still blocks other resources."""
 
     LIVE = "live"
     FREE = "free"
@@ -25,14 +25,13 @@ class Liveness(Enum):
 
 
 def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_computes: bool | None) -> Liveness:
-    """The live rule.
+    """Return the liveness of a claim.
 
     Args:
-        claim: as read from the API server.
-        now: the API server's time.
-        holder_exists: whether a GET of the holder's kind, namespace and name found an object (any uid); None when the
-            answer is unknown.
-        still_computes: whether that object still computes to the claim's identity; None when that is unknown.
+        now: Time on the API server's clock.
+        holder_exists: Whether a resource with the holder's kind, namespace and name exists, with any UID. None if
+            unknown.
+        still_resolves: Whether that resource still resolves to the claim's identity. None if unknown.
     """
     since = claim.held_since
     if since is None or now - since < GRACE:
@@ -42,18 +41,16 @@ def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_c
     if not holder_exists:
         return Liveness.FREE
     if claim.spec.evidence is not None or still_computes:
-        # With evidence the holder may wait for IdentityChanged or a REVOKE: the object is still its own.
+        # A holder with proof still owns the object, even while it reports IdentityChanged or has a REVOKE pending.
         return Liveness.LIVE
     return Liveness.UNKNOWN if still_computes is None else Liveness.FREE
 
 
 def take(claim: Claim, asker: Holder, now: datetime) -> ClaimSpec:
-    """The spec after a free claim was taken: evidence stays with the same holder and is cleared for another one.
+    """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder.
 
     Args:
-        claim: a claim that isn't live.
-        asker: the resource that takes it.
-        now: the API server's time.
+        now: Time on the API server's clock.
     """
     taken = hand_over(claim, asker, now)
     if claim.spec.holder.same(asker):
@@ -62,11 +59,9 @@ def take(claim: Claim, asker: Holder, now: datetime) -> ClaimSpec:
 
 
 def heir(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:
-    """The resource that a holder lets in, whose uid isn't known yet; None when it lets nobody in.
+    """Return the transfer target named in a holder's annotations, with an empty UID.
 
-    Args:
-        holder: the holder.
-        annotations: of its resource. A value that isn't exactly the namespace/name of another resource means nobody.
+    Return None unless the value is exactly the namespace/name of another resource.
     """
     named = _HEIR.fullmatch(annotations.get(HAND_OVER_ANNOTATION, ""))
     if named is None or named[0] == holder.owner:
@@ -75,16 +70,14 @@ def heir(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:
 
 
 def hand_over(claim: Claim, to: Holder, now: datetime) -> ClaimSpec:
-    """The spec after its holder gave a claim away: all that is known of the object goes along.
+    """Return the spec of a claim after a transfer. Everything recorded about the object is kept.
 
     Args:
-        claim: a claim whose holder goes.
-        to: its heir.
-        now: the API server's time.
+        now: Time on the API server's clock.
     """
     return claim.spec.model_copy(update={"holder": to.model_copy(update={"since": now})})
 
 
 def sweepable(claim: Claim, live: Liveness) -> bool:
-    """Whether a claim may be removed: it binds nobody, and nothing about its object is known or under way."""
+    """Return True if a claim may be deleted, because it is free and its holder cannot own the object."""
     return live is Liveness.FREE and not claim.spec.telling

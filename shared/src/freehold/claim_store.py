@@ -1,4 +1,4 @@
-"""Claims in the API server: reading, and compare-and-set. Nothing is cached."""
+"""Uncached reads and compare-and-set writes of Claims."""
 
 from __future__ import annotations
 
@@ -17,75 +17,72 @@ _AT_A_TIME = 16
 
 
 class ClaimStore:
-    """The claims of one cluster.
-
-    Every method raises `freehold.kube.errors.ApiError` when there is no answer.
-    """
+    """Access to the Claims of one cluster. All methods raise `ApiError` if a request fails."""
 
     def __init__(self, kube: Kube, *, get: Get | None = None, now: Callable[[], datetime] | None = None) -> None:
-        """
+        """Create a store.
+
         Args:
-            kube: the API server.
-            get: how resources are read; by default live, which every decision needs.
-            now: the API server's time; by default the client's `server_time`.
+            get: Reads other resources. Defaults to live reads, which ownership decisions require.
+            now: Returns the API server's time. Defaults to the client's `server_time`.
         """
         self._kube = kube
         self.get: Get = get or live(kube)
         self.now = now or (lambda: kube.server_time)
 
     async def read(self, name: str) -> Claim | None:
-        """The claim of a hash as it stands now."""
+        """Return the claim with the given identity hash, or None."""
         try:
             return claim_of(await self._kube.get(CLAIM.path, name))
         except NotFound:
             return None
 
     async def create(self, claim: Claim) -> Claim:
-        """Store a new claim: the hash is its name, so etcd decides who comes first.
+        """Create a claim. Its name is the identity hash, so etcd decides between concurrent requests.
 
         Raises:
-            AlreadyExists: somebody did.
+            AlreadyExists: The identity is already claimed.
         """
         return claim_of(await self._kube.create(CLAIM.path, _body(claim, claim.spec)))
 
     async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
-        """Change a claim by compare-and-set.
+        """Replace the spec of a claim by compare-and-set.
 
         Raises:
-            Conflict: it changed since it was read.
-            NotFound: it is gone.
+            Conflict: The claim changed after it was read.
+            NotFound: The claim was deleted.
         """
         return claim_of(await self._kube.replace(CLAIM.path, _body(claim, spec)))
 
     async def delete(self, claim: Claim) -> None:
-        """Remove a claim exactly as it was read; one that is gone already is fine.
+        """Delete a claim if it is unchanged. A claim that no longer exists is ignored.
 
         Raises:
-            Conflict: it changed since it was read.
+            Conflict: The claim changed after it was read.
         """
         with suppress(NotFound):
             await self._kube.delete(CLAIM.path, claim.name, uid=claim.uid, resource_version=claim.resource_version)
 
     async def read_all(self, names: Sequence[str]) -> dict[str, Claim | None]:
-        """Several claims by their names, as by `read`. A few at a time: thousands would go ahead of all else."""
+        """Read several claims by name, in small batches so that thousands of reads do not starve other requests."""
         found: list[Claim | None] = []
         for first in range(0, len(names), _AT_A_TIME):
             found += await asyncio.gather(*map(self.read, names[first : first + _AT_A_TIME]))
         return dict(zip(names, found, strict=True))
 
     async def of_holder(self, holder: Holder) -> tuple[Claim, ...]:
-        """All claims that a resource holds, whatever its identity may be by now."""
+        """Return all claims that a resource holds, regardless of its current identity."""
         selector = f"{HOLDER_LABEL}={holder.label}"
         return tuple([claim async for page in self.pages(label_selector=selector) for claim in page])
 
     async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
-        """All claims, or those with a label, page by page: for people, since no decision waits for a list."""
+        """Yield all claims, or those that match a selector, page by page. Acquiring a claim never waits for this."""
         async for page in self._kube.list(CLAIM.path, label_selector=label_selector):
             yield tuple(claim_of(each) for each in page.objects)
 
 
 def claim_of(stored: Object) -> Claim:
-    """A claim as the API server has sent it."""
+    """Convert an API object to a `Claim`."""
     return Claim(
         name=stored.name,
         resource_version=stored.resource_version,

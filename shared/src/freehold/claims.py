@@ -1,8 +1,7 @@
-"""Claims: who owns an external object, and the proof of it. The cluster-scoped `Claim` is named by the identity's hash.
+"""The Claim resource, which records the owner of an external object and the proof of ownership.
 
-Creating a claim is atomic in etcd, which makes ownership free of races. It has no status subresource: each step of
-its life is one compare-and-set on one object. This module holds the model, `claim_rules` the pure transitions;
-`claim_store` does the reading and writing.
+A Claim is cluster-scoped and named by the hash of the object's identity. Creating it is atomic in etcd, so ownership is
+free of races. It has no status subresource, so every transition is a single compare-and-set.
 """
 
 from __future__ import annotations
@@ -16,11 +15,12 @@ from freehold.kinds.model import Model
 from freehold.kinds.resource import AGE, FREEHOLD_GROUP, VERSION, Column, GroupResource, Resource, Rule
 
 HOLDER_LABEL = "freehold.dev/holder"
-"""Label of a claim: hash of the holder's group, kind, namespace and name."""
+"""Claim label with the hash of the holder's group, kind, namespace and name."""
 
 OWNER_ANNOTATION = "freehold.dev/owner"
-"""Annotation of a claim: namespace/name of its holder, for `kubectl get`, whose columns can't join two fields. Like the
-label it is derived at every write and never read back."""
+"""Claim annotation with the holder's namespace/name, because a printer column cannot join two fields. Like the label,
+it is derived on every write and never read back.
+"""
 
 
 class Account(Model):
@@ -33,7 +33,7 @@ class Account(Model):
 
 
 class ClaimedIdentity(Model):
-    """The external object that is claimed; the claim is named by its hash."""
+    """Identity of the claimed object. Its hash is the name of the Claim."""
 
     account: Account
     namespace_class: str
@@ -64,7 +64,7 @@ class Holder(Model):
     time is the claim's creationTimestamp."""
 
     def same(self, other: Holder) -> bool:
-        """Whether both are the same group, kind, namespace and name; the uid may differ."""
+        """Return True if group, kind, namespace and name are equal. The UID is ignored."""
         return self.key == other.key
 
     @property
@@ -73,7 +73,7 @@ class Holder(Model):
 
     @property
     def owner(self) -> str:
-        """namespace/name; the name alone where it lies in no namespace."""
+        """The holder as namespace/name, or only its name if it is cluster-scoped."""
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
 
     @property
@@ -86,7 +86,7 @@ class Holder(Model):
 
 
 class Evidence(Model):
-    """How the object came to be ours. Without evidence nothing is ever altered or dropped."""
+    """Proof of ownership. Without it, the object is never altered or dropped."""
 
     how: Literal["created", "adopted"]
     """Whether Freehold made it, or took over one that was there."""
@@ -111,7 +111,9 @@ class Evidence(Model):
 
 
 class Mark(Model):
-    """Written before and after each first CREATE, so that a crash in between is resolved by looking."""
+    """Record of a create attempt. Written before and after the initial CREATE, so that the outcome can be determined
+    after a crash.
+    """
 
     attempt: int
     """Number of the latest attempt, from 1."""
@@ -126,7 +128,7 @@ class Mark(Model):
 
 
 class Intent(Model):
-    """The destructive statement that is about to be sent."""
+    """A destructive statement that is about to be sent."""
 
     statement: Literal["DROP", "REVOKE", "RECREATE"]
     """What it is; RECREATE is a DROP that another CREATE follows."""
@@ -135,7 +137,7 @@ class Intent(Model):
 
 
 class Progress(Model):
-    """How far the statements of a text have come; written before each of them, so that none is ever sent blindly."""
+    """Progress of a multi-statement script. Written before each statement, so that none is resent blindly."""
 
     purpose: Literal["execute", "update", "revert"]
     """Which field of the manifest the text is from."""
@@ -150,7 +152,9 @@ class Progress(Model):
 
 
 class Listing(Model):
-    """What a holder that lists several objects has last said of one: its spec no longer tells once it is taken out."""
+    """Last known settings for one of several objects that a holder lists. They are needed after the object is removed
+    from the spec.
+    """
 
     uid: str
     """Of the resource that said it; it counts for no other."""
@@ -183,20 +187,23 @@ class ClaimSpec(Model):
 
     @property
     def unsettled(self) -> bool:
-        """Whether something about the object is unknown or under way."""
+        """True if a statement is in flight or has an unknown outcome."""
         unknown = self.mark is not None and self.mark.since is not None
         return self.intent is not None or self.progress is not None or unknown
 
     @property
     def at_rest(self) -> bool:
-        """Whether the object is the holder's, and no pass has left anything to be finished."""
+        """True if the holder owns the object and no reconcile has left unfinished work."""
         if self.evidence is None or self.unsettled or self.suspended:
             return False
         return len(self.evidence.holds or ()) <= 1
 
     @property
     def telling(self) -> bool:
-        """Whether the object may be the holder's by now: such a claim is never swept, nor given up in passing."""
+        """True if the holder owns the object or may have created it.
+
+        Such a claim is never garbage-collected or released as a side effect.
+        """
         return self.evidence is not None or self.unsettled
 
 
@@ -225,14 +232,13 @@ CLAIM = Resource(
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """A claim as it stands in the API.
+    """A Claim object.
 
     Attributes:
-        name: the identity's hash.
-        resource_version: what a compare-and-set compares; empty for a claim that is yet to be created.
-        uid: the object's uid; empty likewise.
-        created: API server's time of its creation; None likewise.
-        spec: who owns what.
+        name: Hash of the identity.
+        resource_version: Precondition for compare-and-set. Empty until the Claim is stored.
+        uid: Empty until the Claim is stored.
+        created: Creation time on the API server's clock. None until the Claim is stored.
     """
 
     name: str
@@ -243,18 +249,12 @@ class Claim:
 
     @property
     def held_since(self) -> datetime | None:
-        """API server's time since when the present holder holds it."""
+        """Time at which the current holder acquired the claim, on the API server's clock."""
         return self.spec.holder.since or self.created
 
 
 def new_claim(identity: Identity, account_name: str, holder: Holder) -> Claim:
-    """The claim that a resource asks for.
-
-    Args:
-        identity: the object.
-        account_name: ORGANIZATION.ACCOUNT, for people.
-        holder: the asking resource.
-    """
+    """Build an unsaved claim for `holder`. `account_name` is the display name, such as ORGANIZATION.ACCOUNT."""
     claimed = ClaimedIdentity(
         account=Account(key=identity.account, name=account_name),
         namespace_class=identity.namespace_class,

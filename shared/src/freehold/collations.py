@@ -1,8 +1,3 @@
-"""Collation specifications: a locale and how texts are compared in it, with dashes between them.
-
-Source: "Collation support" in Snowflake's SQL reference.
-"""
-
 from __future__ import annotations
 
 import re
@@ -18,19 +13,22 @@ _ALTERNATIVES = (
     ("upper", "lower"),
     ("trim", "ltrim", "rtrim"),
 )
-"""Specifiers, by what each is about: case, accents, punctuation, first letter, conversion, blanks."""
+"""Mutually exclusive collation specifiers for case, accents, punctuation, first letter, conversion and trimming."""
 _ABOUT = {word: words for words in _ALTERNATIVES for word in words}
 
 
 class InvalidCollation(ValueError):
-    """A text that specifies no collation."""
+    """The string is not a valid collation specification."""
 
 
 def check(text: str) -> None:
-    """Check a collation specification, in any case. An empty one means none.
+    """Validate a case-insensitive collation specification. An empty string means no collation.
+
+    A specification is an optional locale and specifiers, joined by hyphens ("Collation support" in the Snowflake SQL
+    reference).
 
     Raises:
-        InvalidCollation: a word in it is unknown, or contradicts another one.
+        InvalidCollation: A specifier is unknown or conflicts with another one.
     """
     first, *others = text.lower().split("-")
     words = others if first not in _ABOUT and (not text or _LOCALE.fullmatch(first)) else [first, *others]

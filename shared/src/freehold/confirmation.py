@@ -1,5 +1,3 @@
-"""The confirmation of DROPs beyond the cap of a ProviderConfig: an annotation, with the time until which it holds."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -8,15 +6,11 @@ from datetime import datetime
 from freehold.kinds.account.providerconfig import CONFIRMED_UNTIL
 
 FORM = "2006-01-02T15:04:05Z"
-"""How the time is written (RFC 3339), for people."""
+"""Example RFC 3339 timestamp for messages."""
 
 
 def until(annotations: Mapping[str, str]) -> datetime | None:
-    """The end of the confirmation; None where there is none, or none that can be read.
-
-    Args:
-        annotations: of the ProviderConfig.
-    """
+    """Return the time until which a ProviderConfig's drop limit is lifted, or None if it is unset or invalid."""
     try:
         time = datetime.fromisoformat(annotations.get(CONFIRMED_UNTIL, ""))
     except ValueError:
@@ -25,21 +19,13 @@ def until(annotations: Mapping[str, str]) -> datetime | None:
 
 
 def unreadable(annotations: Mapping[str, str]) -> str | None:
-    """What the annotation says in place of a time; None where there is none, or it says one.
-
-    Args:
-        annotations: likewise.
-    """
+    """Return the value of the confirm-deletions-until annotation if it is malformed, or None."""
     text = annotations.get(CONFIRMED_UNTIL)
     return text if text and not until(annotations) else None
 
 
 def fault(annotations: Mapping[str, str]) -> str | None:
-    """What is wrong with the annotation, and how it is written; None where nothing is.
-
-    Args:
-        annotations: likewise.
-    """
+    """Return an error message if the confirm-deletions-until annotation is malformed, or None."""
     text = unreadable(annotations)
     if text is None:
         return None

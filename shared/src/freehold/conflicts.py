@@ -1,4 +1,4 @@
-"""What is said of an object that somebody else owns, to whoever asks for it: at admission and in conditions."""
+"""Messages about ownership conflicts, used in admission responses and conditions."""
 
 from __future__ import annotations
 
@@ -15,19 +15,13 @@ class Detail(StrEnum):
     FULL = "full"
     """Kind, namespace and name."""
     NAMESPACE = "namespace"
-    """The same to those in its namespace; its kind to all others."""
+    """Reveal the owner's kind, namespace and name within its own namespace, and only its kind elsewhere."""
     NONE = "none"
     """That there is one."""
 
 
 def owned(claim: Claim, asker: Holder, detail: Detail) -> str:
-    """Why an object can't be had, and what to do.
-
-    Args:
-        claim: the owner's claim.
-        asker: the resource that asks for the object.
-        detail: what may be told of the owner.
-    """
+    """Return the message for an object that another resource owns, including the possible remedies."""
     what = f"{_object(claim, asker)} is owned by {_owner(claim, asker, detail)}: choose another name"
     if not _named(claim, asker, detail):
         return f"{what}, or ask who runs Freehold to have it given up"
@@ -38,25 +32,13 @@ def owned(claim: Claim, asker: Holder, detail: Detail) -> str:
 
 
 def awaited(claim: Claim, asker: Holder, detail: Detail) -> str:
-    """What an heir waits for.
-
-    Args:
-        claim: the owner's claim.
-        asker: the resource that the owner lets in.
-        detail: what may be told of the owner.
-    """
+    """Return the message for a transfer target that waits for the current owner to be deleted."""
     owner = _owner(claim, asker, detail)
     return f"{_object(claim, asker)} comes over from {owner} when that is deleted: nothing is dropped by it"
 
 
 def contested(claim: Claim, asker: Holder, detail: Detail) -> str:
-    """Why it isn't known whether an object can be had.
-
-    Args:
-        claim: somebody's claim.
-        asker: the resource that asks for the object.
-        detail: what may be told of its holder.
-    """
+    """Return the message for a claim whose holder's liveness is unknown."""
     owner = _owner(claim, asker, detail)
     return f"{_object(claim, asker)} is claimed by {owner}, and it isn't known whether that still stands for it"
 

@@ -1,9 +1,3 @@
-"""CREATE OR ALTER, in place of ALTER: only where it says all that is set on an object, for it resets whatever it leaves
-out. Pure.
-
-Source: "CREATE OR ALTER <object>" in Snowflake's documentation; what it resets may be nobody's of ours.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence, Sized
@@ -21,17 +15,14 @@ _SAID = frozenset({Change.ALTER, Change.REDEFINE})
 
 
 def redefines(found: Sequence[Difference]) -> bool:
-    """Whether something differs that no other statement mends."""
+    """Return True if a diff can be corrected only by CREATE OR ALTER."""
     return any(each.change is Change.REDEFINE for each in found)
 
 
 def still_tracked(found: Sequence[Difference], tracked: Iterable[str]) -> frozenset[str]:
-    """What must be remembered beyond an update: a redefinition leaves policies and the like to statements that follow
-    it, and these take off only what is known to have been sent.
+    """Return the tracked names that must survive an update by CREATE OR ALTER.
 
-    Args:
-        found: what the update was to mend.
-        tracked: names of the fields, and of parts of them, that were ever sent.
+    That statement leaves policies and similar fields to follow-up statements, which remove only tracked values.
     """
     fields = (each.field for each in found if redefines(found))
     left = {each.name for each in fields if each.facts.redefinition or not each.facts.stands_in_create(or_alter=True)}
@@ -47,15 +38,12 @@ def settled(
     *,
     lacking: bool,
 ) -> tuple[Difference, ...]:
-    """What differs, with what it takes in this account: another object, where it can't be redefined.
+    """Return the diffs, escalated to RECREATE if they need CREATE OR ALTER and it cannot be used.
 
     Args:
-        kind: the kind.
-        target: the object.
-        spec: what is wanted.
-        observation: all of what is there.
-        found: all that differs.
-        lacking: whether the account has no CREATE OR ALTER of the kind.
+        observation: A deep observation.
+        diffs: All diffs of the object.
+        unsupported: The account does not support CREATE OR ALTER for this kind.
     """
     if not redefines(found) or (not lacking and statement(kind, target, spec, observation, found) is not None):
         return found
@@ -70,21 +58,19 @@ def settled(
 def statement(
     kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, found: tuple[Difference, ...]
 ) -> Sql | None:
-    """The statement that mends differences as a whole; None where it can't, or might lose what we don't manage.
+    """Build one statement that corrects the diffs. Return None if it cannot or might reset unmanaged values.
 
     Args:
-        kind: the kind.
-        target: the object.
-        spec: what is wanted.
-        observation: all of what is there.
-        found: all that differs. Where it must be redefined, what has a statement of its own gets that afterwards.
+        observation: A deep observation.
+        diffs: All diffs of the object. If one requires CREATE OR ALTER, fields with separate statements are updated
+            afterwards.
     """
     if not kind.create_or_alter or observation.parameters is None or any(each.change not in _SAID for each in found):
         return None
     if not redefines(found):
         if any(_has_statements_of_its_own(each.field.facts) for each in found):
             return None
-        # Whatever else must happen around the change.
+        # Use ALTER if any step needs extra handling, such as waiting or resuming.
         if any(step != Step(step.statement) for step in altering.alter(kind, target, spec, observation, found)):
             return None
     if _unsaid(kind, spec, observation, found):
@@ -95,8 +81,7 @@ def statement(
 def _unsaid(
     kind: Kind, spec: SnowflakeSpec, observation: Observation, found: tuple[Difference, ...]
 ) -> tuple[str, ...]:
-    """Fields and parameters that the statement would take from the object: it can't say them, or they are somebody
-    else's."""
+    """Return the fields and parameters that CREATE OR ALTER would reset, being unmanaged or not allowed in it."""
     reset, said, unsaid = {each.name for each in found if each.reset}, set[str](), list[str]()
     for each in kind.fields:
         facts, given = each.facts, each.value(spec) is not None
@@ -113,8 +98,9 @@ def _has_statements_of_its_own(facts: Property) -> bool:
 
 
 def _loses(facts: Property, observation: Observation) -> bool:
-    """Whether an object has something that a statement without the field would take from it; parameters apart, and
-    what nothing tells of."""
+    """Return True if omitting the field would reset a value on the object. Parameters and write-only fields are
+    ignored.
+    """
     told = facts.observe is not None and not facts.source.startswith("parameters.")
     if not facts.managed or not facts.stands_in_create(or_alter=True) or not told:
         return False
@@ -122,7 +108,7 @@ def _loses(facts: Property, observation: Observation) -> bool:
     if observed is False and facts.clause is not None:
         return facts.clause(False) is not None
     if isinstance(observed, Unknown):
-        # What takes another object is none of the statement's to take away.
+        # CREATE OR ALTER cannot reset a field that requires recreation.
         return facts.change is not Change.RECREATE
     if observed is None or (isinstance(observed, Sized) and not observed):
         return False

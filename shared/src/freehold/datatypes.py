@@ -1,6 +1,6 @@
-"""Data types: the many spellings that Snowflake takes, the one that it prints, and when two are the same.
+"""Parsing, normalization and comparison of Snowflake data types, and validation of collations.
 
-Rules: "Summary of data types" in Snowflake's SQL reference, and what DESCRIBE TABLE prints.
+Sources: "Summary of data types" in the Snowflake SQL reference, and the output of DESCRIBE TABLE.
 """
 
 from __future__ import annotations
@@ -15,17 +15,15 @@ _KEY = re.compile(r'[A-Za-z_"]')
 
 
 class InvalidDataType(ValueError):
-    """A text that isn't a data type of Snowflake, or doesn't say which one is meant."""
+    """The string is not a Snowflake data type, or is ambiguous."""
 
 
 @dataclass(frozen=True, slots=True)
 class Element:
-    """A part of a structured type: a key of OBJECT, the element of ARRAY, the key or value of MAP.
+    """An element of a structured type: an OBJECT field, the ARRAY element, or the MAP key or value.
 
     Attributes:
-        type: its data type.
-        key: the key of OBJECT as written, case kept; empty elsewhere.
-        nullable: whether NULL is allowed.
+        key: Case-sensitive name of an OBJECT field. Empty for other elements.
     """
 
     type: DataType
@@ -37,7 +35,7 @@ class Element:
 
     @property
     def ddl(self) -> str:
-        """The element in a statement, as `DataType.ddl`."""
+        """The element as DDL. See `DataType.ddl`."""
         return self._text(self.type.ddl)
 
     def _text(self, type_: str) -> str:
@@ -46,15 +44,15 @@ class Element:
 
 @dataclass(frozen=True, slots=True)
 class DataType:
-    """A data type; as text it is what DESCRIBE TABLE prints, but for the collation.
+    """A data type. Its string form matches DESCRIBE TABLE, without the collation.
 
     Attributes:
-        base: the word that all its synonyms stand for; the whole text, in upper case, of a type that isn't known.
-        arguments: precision and scale, length, or dimension, with defaults filled in.
-        elements: the parts of a structured type; the element type of VECTOR.
-        written: whether the arguments were written, or are filled in.
-        collation: what follows COLLATE; None when nothing does. It is no part of the type.
-        known: whether this release knows the type.
+        base: Canonical type name. For a type that cannot be parsed, the whole string in uppercase.
+        arguments: Precision and scale, length, or dimension, with defaults applied.
+        elements: Elements of a structured type, or the element type of VECTOR.
+        explicit: The arguments were specified instead of defaulted.
+        collation: The COLLATE specification, or None. It is ignored in comparisons.
+        known: This release recognizes the type.
     """
 
     base: str
@@ -71,7 +69,7 @@ class DataType:
 
     @property
     def ddl(self) -> str:
-        """The type in a statement: what isn't written is left to the account's defaults."""
+        """The type as DDL. An unspecified length is left to the account's default."""
         if self.left_open:
             return self.base
         if self.base in ("OBJECT", "ARRAY", "MAP") and self.elements:
@@ -80,23 +78,23 @@ class DataType:
 
     @property
     def left_open(self) -> bool:
-        """Whether the length is one that an account fills in."""
+        """True if the length is unspecified and depends on the account."""
         return not self.written and self.arguments in _FILLED_IN.get(self.base, ())
 
     @property
     def signature(self) -> str:
-        """The type as it tells overloads of a function apart: length, precision, scale and elements don't count."""
+        """The type as used to distinguish overloads, without length, precision, scale and elements (except for VECTOR)."""
         return str(self) if self.base == "VECTOR" else self.base
 
 
 @dataclass(frozen=True, slots=True)
 class _Family:
-    """What a word of DDL stands for.
+    """A group of synonymous type names.
 
     Attributes:
-        base: the canonical word.
-        bounds: (lowest, highest) of each argument that may be written, in order.
-        defaults: the arguments when none is written.
+        base: Canonical type name.
+        bounds: (minimum, maximum) of each allowed argument, in order.
+        defaults: Arguments to use if none are specified.
     """
 
     base: str
@@ -130,13 +128,13 @@ _SPELLINGS: Mapping[_Family, Sequence[str]] = {
 _FAMILIES = {spelling: family for family, spellings in _SPELLINGS.items() for spelling in spellings}
 
 _FILLED_IN = {"VARCHAR": (_VARCHAR.defaults, (134_217_728,)), "BINARY": (_BINARY.defaults, (67_108_864,))}
-"""Arguments that accounts fill in, the older ones first."""
+"""Default lengths that an account may apply, oldest first."""
 
 _VECTOR_ELEMENTS = {"INT": "INT", "INTEGER": "INT", "FLOAT": "FLOAT", "FLOAT4": "FLOAT", "FLOAT8": "FLOAT"}
 _MOST_DIMENSIONS = 4096
 _MOST_WORDS = max(len(spelling.split()) for spelling in _FAMILIES)
 _DEEPEST = 50
-"""Levels of structured types inside one another that are read; far beyond what anybody declares."""
+"""Maximum nesting depth of structured types. It is far above any realistic declaration."""
 
 _REFUSED = {
     "TIMESTAMP": "TIMESTAMP depends on TIMESTAMP_TYPE_MAPPING: write TIMESTAMP_NTZ, TIMESTAMP_LTZ or TIMESTAMP_TZ",
@@ -145,18 +143,18 @@ _REFUSED = {
 
 
 def parse(text: str) -> DataType:
-    """Read a data type as a person writes it.
+    """Parse a user-provided data type.
 
-    A word that isn't known may be a type newer than this release: it is read, and told by `known`.
+    An unrecognized type name may be newer than this release. It is accepted, with `known` set to False.
 
     Raises:
-        InvalidDataType: it is none.
+        InvalidDataType: The string is not a data type.
     """
     return _Reader(text).whole()
 
 
 def read(text: str) -> DataType:
-    """Read a data type as Snowflake prints it: whatever it is, it is a type."""
+    """Parse a data type returned by Snowflake. A string that cannot be parsed yields an unknown type."""
     try:
         return parse(text)
     except InvalidDataType:
@@ -164,7 +162,7 @@ def read(text: str) -> DataType:
 
 
 def matches(desired: DataType, live: DataType) -> bool:
-    """Whether a live type is what a spec asks for. What the spec doesn't write is left to the account's defaults."""
+    """Return True if the observed type satisfies the desired one. An unspecified length matches the account defaults."""
     if desired == live:
         return True
     if desired.base != live.base or len(desired.elements) != len(live.elements):
@@ -177,30 +175,30 @@ def matches(desired: DataType, live: DataType) -> bool:
 
 
 def widens(live: DataType, desired: DataType) -> bool:
-    """Whether ALTER TABLE makes one type of the other without a look at the rows: a longer text or binary, or a number
-    of more digits with the same scale ("ALTER TABLE ... ALTER COLUMN")."""
+    """Return True if ALTER TABLE can convert the type without checking rows.
+
+    This applies to a longer string or binary, and to a number with higher precision and the same scale ("ALTER TABLE
+    ... ALTER COLUMN").
+    """
     if live.base != desired.base or live.base not in ("VARCHAR", "BINARY", "NUMBER"):
         return False
     return live.arguments[0] < desired.arguments[0] and live.arguments[1:] == desired.arguments[1:]
 
 
 def signature(types: Sequence[str]) -> tuple[str, ...]:
-    """The argument types that tell a function or procedure from its overloads.
-
-    Args:
-        types: data types as a person writes them, in order.
+    """Return the normalized argument types that distinguish a function or procedure from its overloads.
 
     Raises:
-        InvalidDataType: one is none.
+        InvalidDataType: One of the strings is not a data type.
     """
     return tuple(parse(each).signature for each in types)
 
 
 def bare(text: str) -> DataType:
-    """Read a data type where neither it nor an element of it may have a collation.
+    """Parse a data type that must not have a collation at any depth.
 
     Raises:
-        InvalidDataType: it is none, or has one.
+        InvalidDataType: The string is not a data type or has a collation.
     """
     found = parse(text)
     if _collated(found):
@@ -213,7 +211,7 @@ def _collated(found: DataType) -> bool:
 
 
 class _Reader:
-    """Reads one text, token by token."""
+    """Recursive descent parser for one data type."""
 
     def __init__(self, text: str) -> None:
         self._text = text
@@ -221,7 +219,7 @@ class _Reader:
         self._at = self._depth = 0
 
     def whole(self) -> DataType:
-        """The type that the text is, with nothing after it."""
+        """Parse the whole input as one type."""
         found = self._type()
         if self._at != len(self._tokens):
             raise self._invalid()
@@ -252,7 +250,7 @@ class _Reader:
         return text[1:-1]
 
     def _keyword(self) -> str:
-        """The longest spelling that the next words make."""
+        """Consume the longest type name that the next tokens form."""
         rest = [token.upper() for token in self._tokens[self._at : self._at + _MOST_WORDS]]
         longest = max((n for n in range(1, len(rest) + 1) if " ".join(rest[:n]) in _FAMILIES), default=1)
         if not rest or not _WORD.fullmatch(rest[0]):
@@ -261,7 +259,7 @@ class _Reader:
         return " ".join(rest[:longest])
 
     def _numbers(self) -> tuple[int, ...] | None:
-        """Numbers in parentheses; None where there are none."""
+        """Consume a parenthesized list of numbers. Return None if there is none."""
         if not self._skip("("):
             return None
         numbers: list[int] = []
@@ -329,7 +327,7 @@ class _Reader:
         return self._tokens[self._at].upper() if self._at < len(self._tokens) else ""
 
     def _take(self) -> str:
-        """The next token as it is written."""
+        """Consume the next token and return it in its original case."""
         if self._at == len(self._tokens):
             raise self._invalid()
         self._at += 1

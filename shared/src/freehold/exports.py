@@ -1,9 +1,3 @@
-"""Fields of a status that go elsewhere: which of them are sensitive, how one is found, and how its value is written.
-
-What is sensitive follows from the declarations of the kinds: columns of SHOW that a kind names, those of fields that
-hold secrets or code, and what is remembered of secret values.
-"""
-
 from __future__ import annotations
 
 import json
@@ -22,14 +16,14 @@ _TELLING = frozenset({
     *("action", "as", "body", "condition", "definition", "select_text", "text"),
     *("config", "email", "login_name", "notification_channel", "url"),
 })  # fmt: skip
-"""Columns that hold code, what people are known by, or what others trust, in whichever kind."""
+"""SHOW columns of any kind that contain code, personal identifiers or values that other systems trust."""
 
 
 def segments(path: str) -> Path:
-    """The segments of a path such as `.status.showOutput.name`, below the status.
+    """Split a path such as `.status.showOutput.name` into its segments below `.status`.
 
     Raises:
-        ValueError: it is no path into a status.
+        ValueError: The path is not a valid status path.
     """
     found = tuple(path.removeprefix(ROOT).split("."))
     if not path.startswith(ROOT) or "[" in path or not all(found):
@@ -38,7 +32,7 @@ def segments(path: str) -> Path:
 
 
 def sensitive(kind: Kind, path: Path) -> str | None:
-    """The sensitive field that a path is, lies in or holds, as people write it; None where there is none."""
+    """Return the path of a sensitive field that equals, contains or is contained in `path`, or None."""
     for each in sorted(set(_sensitive(kind))):
         common = min(len(each), len(path))
         if each[:common] == path[:common]:
@@ -47,7 +41,7 @@ def sensitive(kind: Kind, path: Path) -> str | None:
 
 
 def value_at(status: Mapping[str, object], path: Path) -> object:
-    """The value of a field; None where it is missing."""
+    """Return the status value at a path, or None if it is missing."""
     found: object = status
     for each in path:
         found = found.get(each) if isinstance(found, Mapping) else None
@@ -55,7 +49,7 @@ def value_at(status: Mapping[str, object], path: Path) -> object:
 
 
 def text_of(value: object) -> str:
-    """A value as text that is the same each time: strings as they are, all else as JSON with sorted keys."""
+    """Serialize a value deterministically. Strings are returned unchanged, and other values as JSON with sorted keys."""
     if isinstance(value, str):
         return value
     return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
@@ -63,7 +57,7 @@ def text_of(value: object) -> str:
 
 def _sensitive(kind: Kind) -> Iterator[Path]:
     yield from (("showOutput", column) for column in kind.sensitive)
-    # What another cloud has to trust.
+    # Outputs are identifiers that a cloud provider is configured to trust.
     yield from (("outputs", name) for name in kind.outputs)
     for each in kind.fields:
         facts, column = each.facts, each.facts.source.removeprefix(_SHOW)
@@ -73,5 +67,5 @@ def _sensitive(kind: Kind) -> Iterator[Path]:
         if each.name in kind.sensitive:
             yield ("parameters", each.name)
         if facts.secret:
-            # Hashes that short, or of that little, can be guessed.
+            # These hashes are short or cover little input, so the secret could be guessed from them.
             yield from (("trackedParameters", each.name), ("parameters", each.name), ("lastAppliedSpecHash",))

@@ -1,4 +1,4 @@
-"""Hashes of what a spec says: they tell a user's change from drift, and one spec from another."""
+"""Hashes of specs and field values, used to distinguish spec changes from drift."""
 
 from __future__ import annotations
 
@@ -15,25 +15,19 @@ from freehold.kinds.spec_fields import SpecField, sent_values
 from freehold.observation import UNKNOWN, Observation
 
 _SHORT = 8
-"""Letters of a short hash: 40 bits tell two values of one field apart."""
+"""Length of a field hash, in characters. 40 bits are enough to distinguish two values of one field."""
 
 
 def spec_hash(kind: Kind, spec: SnowflakeSpec) -> str:
-    """Hash of what a spec says of the object, as its user wrote it.
+    """Return the hash of the spec's object fields, as the user wrote them.
 
-    References count by the resource that they name, so that everybody who reads the spec alone computes the same.
-    Provider and policies don't count.
+    References are hashed unresolved, so the result depends only on the spec. The provider and policies are excluded.
     """
     return _hash({each.name: value for each in kind.fields if (value := getattr(spec, each.attribute)) is not None})
 
 
 def applied(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
-    """The managed fields that a spec sets, and items in them, each with a short hash of its value.
-
-    Args:
-        kind: the kind.
-        spec: with its references resolved.
-    """
+    """Return a short hash for each managed field and list item that the spec sets. References must be resolved."""
     return dict.fromkeys(unseen(kind, spec).values(), "created") | {
         name: _hash(part)[:_SHORT]
         for each in kind.fields
@@ -43,7 +37,7 @@ def applied(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
 
 
 def unseen(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
-    """The names by which it is remembered what only CREATE says, by its place: `created:start=<short hash>`."""
+    """Return the tracked name of each write-only field by path, such as `created:start=<short hash>`."""
     values = {
         place: default if (said := read(spec)) is None else said for place, (read, default) in kind.unseen.items()
     }
@@ -51,16 +45,14 @@ def unseen(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
 
 
 def held(kind: Kind, observation: Observation) -> str | None:
-    """Hash of what is in a slot; None of what has a time of its own that tells it from another."""
+    """Return the hash of a binding's observed value, or None if the kind is identified by its creation time."""
     return _hash_values([(each.facts, each.facts.read(observation)) for each in _values(kind)])
 
 
 def put(kind: Kind, spec: SnowflakeSpec) -> str | None:
-    """Hash of what a spec puts into a slot, likewise.
+    """Return the hash of a binding's desired value, or None if the kind is identified by its creation time.
 
-    Args:
-        kind: the kind.
-        spec: with its references resolved.
+    The spec's references must be resolved.
     """
     return _hash_values([(each.facts, each.facts.canonical(getattr(spec, each.attribute))) for each in _values(kind)])
 
@@ -75,22 +67,18 @@ def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
 
 
 def _values(kind: Kind) -> tuple[SpecField, ...]:
-    """The fields that say what is in a slot."""
+    """Return the fields that define a binding's value."""
     names = kind.filling.value if kind.filling else ()
     return tuple(each for each in kind.fields if each.attribute in names)
 
 
 def applied_hash(values: Mapping[str, str]) -> str:
-    """Hash of all that a spec makes of an object.
-
-    Args:
-        values: as `applied` tells them.
-    """
+    """Return one hash over the result of `field_hashes`."""
     return _hash(values)
 
 
 def changed(before: Mapping[str, str], after: Mapping[str, str]) -> frozenset[str]:
-    """What a user has changed, added or removed between two specs, as `applied` tells their values."""
+    """Return the names that were changed, added or removed between two results of `field_hashes`."""
     return frozenset(name for name in before.keys() | after.keys() if before.get(name) != after.get(name))
 
 

@@ -1,4 +1,4 @@
-"""The HTTP endpoints that each process serves: /healthz and /readyz for the kubelet, /metrics for Prometheus."""
+"""Serve /healthz, /readyz and /metrics, with optional TokenReview and SubjectAccessReview checks for metrics."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from freehold.metrics import REGISTRY
 METRICS = "/metrics"
 
 Check = Callable[[], str | None]
-"""None when all is well, else what is wrong, for the person who describes the pod."""
+"""Returns a message that describes the problem, or None if the check passes."""
 
 _log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
 class Endpoints:
-    """Where and how they are served; options of every process."""
+    """Command-line options for the health and metrics endpoints of every process."""
 
     health_port: Annotated[int, typer.Option(help="Port of /healthz and /readyz.")] = 8080
     metrics_port: Annotated[int | None, typer.Option(help="Port of /metrics; by default the health port.")] = None
@@ -57,16 +57,15 @@ class Endpoints:
 
 @asynccontextmanager
 async def serve_health(kube: Kube, endpoints: Endpoints, *, alive: Check, ready: Check) -> AsyncIterator[None]:
-    """Serve the endpoints while the context is open.
+    """Serve the endpoints for the duration of the context.
 
     Args:
-        kube: tells who may read metrics.
-        endpoints: where and how.
-        alive: answers /healthz; a failure means that only a restart helps.
-        ready: answers /readyz; a failure means that the process can't serve yet, or no longer.
+        kube: Used to authenticate and authorize metrics requests.
+        alive: Check for /healthz. A failure means that only a restart helps.
+        ready: Check for /readyz. A failure means that the process cannot serve at the moment.
 
     Raises:
-        CertificateError: the certificate for metrics can't be used.
+        CertificateError: The metrics certificate is unusable.
     """
     routes = {"/healthz": _probe(alive), "/readyz": _probe(ready)}
     metrics = {METRICS: _authenticated(kube) if endpoints.metrics_authentication else _metrics}
@@ -96,7 +95,7 @@ async def _listen(
 
 
 def _authenticated(kube: Kube) -> Handler:
-    # One at a time: strangers must not use up the share of the API server that claims and Leases need.
+    # One review at a time, so that unauthenticated callers cannot use up the API capacity that Claims and Leases need.
     reviewing = asyncio.Lock()
 
     async def answer(request: web.Request) -> web.Response:

@@ -1,7 +1,7 @@
-"""Snowflake identifiers: how a stored name is written into SQL and read back from what Snowflake prints.
+"""Quote and parse Snowflake identifiers.
 
-A *stored name* is what the catalog holds (`orders`, `a.b`, `a"b`): no quotes, no folding. Rules: "Identifier
-requirements" in Snowflake's SQL reference.
+An exact name is the unquoted, case-sensitive name in Snowflake's catalog, such as `orders`, `a.b` or `a"b`. See
+"Identifier requirements" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -10,21 +10,21 @@ import re
 from collections.abc import Iterable
 
 MAX_LENGTH = 255
-"""Longest name that Snowflake takes, in characters (code points), quotes not counted."""
+"""Maximum length of a name in Snowflake, in code points, excluding quotes."""
 
 _BARE = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
 _PART = re.compile(r'"((?:[^"]|"")+)"|([A-Za-z_][A-Za-z0-9_$]*)')
 
 
 class InvalidName(ValueError):
-    """A text that can't be the name of a Snowflake object."""
+    """The string is not a valid name for a Snowflake object."""
 
 
 def check(name: str) -> str:
-    """Return `name` unchanged when Snowflake can store it.
+    """Return `name` unchanged if it is valid in Snowflake.
 
     Raises:
-        InvalidName: it is empty, longer than 255 characters, or holds NUL or half a surrogate pair.
+        InvalidName: The name is empty, is longer than 255 characters, or contains NUL or a lone surrogate.
     """
     if not name:
         raise InvalidName("a name can't be empty")
@@ -40,22 +40,20 @@ def check(name: str) -> str:
 
 
 def quote(name: str) -> str:
-    """The double-quoted form of one stored name, which Snowflake never folds."""
+    """Return an exact name in double quotes, which preserves its case."""
     return '"' + name.replace('"', '""') + '"'
 
 
 def qualified(parts: Iterable[str]) -> str:
-    """The fully-qualified name of stored name parts, outermost first: `"DB"."SCHEMA"."NAME"`."""
+    """Return the fully qualified name for exact name parts, outermost first: `"DB"."SCHEMA"."NAME"`."""
     return ".".join(quote(part) for part in parts)
 
 
 def split(text: str) -> tuple[str, ...]:
-    """The stored names in a dotted name as Snowflake prints it or a person writes it.
-
-    A quoted part is taken as it stands, a bare part is folded to upper case, as Snowflake would.
+    """Split a dotted name into exact names. As in Snowflake, unquoted parts are converted to uppercase.
 
     Raises:
-        InvalidName: `text` isn't a dotted name.
+        InvalidName: `text` is not a dotted name.
     """
     parts: list[str] = []
     position = 0
@@ -72,17 +70,20 @@ def split(text: str) -> tuple[str, ...]:
 
 
 def split_in_database(text: str) -> tuple[str, ...]:
-    """The database and name in the fully-qualified name of an object in a database: what says less depends on the
-    session.
+    """Split DATABASE.NAME into its parts. A shorter name is rejected because it would depend on the session.
 
     Raises:
-        InvalidName: `text` isn't such a name.
+        InvalidName: `text` is not a two-part name.
     """
     return _split_into(text, "two parts, DATABASE.NAME")
 
 
 def split_in_schema(text: str) -> tuple[str, ...]:
-    """Likewise the database, schema and name of an object in a schema."""
+    """Split DATABASE.SCHEMA.NAME into its parts.
+
+    Raises:
+        InvalidName: `text` is not a three-part name.
+    """
     return _split_into(text, "three parts, DATABASE.SCHEMA.NAME")
 
 
@@ -94,23 +95,23 @@ def _split_into(text: str, form: str) -> tuple[str, ...]:
 
 
 def in_list(text: str) -> list[str]:
-    """The names in a list that Snowflake prints, each as it stands: a comma in double quotes separates none."""
+    """Split a comma-separated list of names from Snowflake. Quotes are kept, and quoted commas do not separate."""
     return [name for each in re.findall(r'(?:"[^"]*"|[^,])+', text) if (name := each.strip())]
 
 
 def unquoted(text: str) -> str:
-    """The stored name in a column that prints one name, with or without its quotes."""
+    """Return the exact name from a column value that may or may not be quoted."""
     if len(text) > 1 and text[0] == text[-1] == '"':
         return text[1:-1].replace('""', '"')
     return text
 
 
 def printed(*parts: str) -> tuple[str, ...]:
-    """All that a name may be printed as: accounts differ in whether they quote what need not be, or nothing."""
+    """Return every form in which Snowflake may print a name. Accounts quote all parts, none, or only as needed."""
     forms = (".".join(parts), qualified(parts), ".".join(quote(each) if needs_quotes(each) else each for each in parts))
     return tuple(dict.fromkeys(forms))
 
 
 def needs_quotes(name: str) -> bool:
-    """Whether people must quote this stored name in their SQL: bare identifiers are folded to upper case."""
+    """Return True if an exact name must be quoted in SQL. Unquoted identifiers are converted to uppercase."""
     return not (_BARE.fullmatch(name) and name == name.upper())

@@ -1,9 +1,11 @@
-"""Identity: which external object a resource stands for, the same whoever computes it.
+"""Canonical identity of the external object that a resource manages.
 
-An identity is an account, a namespace class (kinds whose objects share one name space share a class) and a name. Where
-something is set rather than created (a grant, an assignment, an attachment, a tag's value), the slot that it is set in
-takes the place of the object. The printed form is the fully-qualified name (FQN); the hash names the claim, so that
-etcd itself decides who owns the object.
+An identity consists of an account, a namespace class and a name. Kinds whose objects share a namespace in the external
+system share a class. For things that are set rather than created (grants, assignments, attachments and tag values), a
+binding replaces the name.
+
+The printed form is the fully qualified name (FQN). The hash is the name of the Claim, so etcd decides who owns the
+object.
 """
 
 from __future__ import annotations
@@ -19,28 +21,27 @@ from typing import Any, Self
 from freehold.identifiers import InvalidName, check, qualified, split
 
 HASH_LENGTH = 52
-"""Characters of a hash: 256 bits in unpadded base32."""
+"""Length of a hash: 256 bits in unpadded base32."""
 
 _WORDS = re.compile(r"[A-Z][A-Z0-9_.]*(?: [A-Z][A-Z0-9_.]*)*")
 _RELATION = re.compile(r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC )?VIEW)$")
-"""Words of what shares its names with tables."""
+"""Keywords of the object types that share a namespace with tables."""
 _CONSTRAINT = re.compile(r"^(?:PRIMARY KEY|UNIQUE|FOREIGN KEY)$")
-"""Types of constraints, which share their names."""
+"""Constraint types, which share one namespace."""
 _QUOTED = r'"(?:[^"]|"")+"'
 _NAME = re.compile(rf"{_QUOTED}(?:\.{_QUOTED})*")
 
 
 @dataclass(frozen=True, slots=True)
 class Name:
-    """The name of an object.
+    """Name of an object.
 
     Attributes:
-        parts: stored names, outermost first; each 1 to 255 characters.
-        arguments: canonical argument types of a function or procedure (`datatypes.signature`), None for everything
-            else.
+        parts: Exact names, outermost first, of 1 to 255 characters each.
+        arguments: Canonical argument types of a function or procedure. None for other objects.
 
     Raises:
-        InvalidName: a part can't be a Snowflake name, an argument type holds a delimiter out of place.
+        InvalidName: A part is not a valid Snowflake name, or an argument type has a misplaced delimiter.
     """
 
     parts: tuple[str, ...]
@@ -62,14 +63,14 @@ class Name:
 
 @dataclass(frozen=True, slots=True)
 class Slot:
-    """A place where something is set, as SQL reads it: `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`.
+    """Name of something that is set rather than created, in SQL syntax: `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`.
 
     Attributes:
-        phrase: keywords and names in turn, keywords first. Keywords are in upper case with single blanks between them,
-            so that nothing but a name is ever quoted, and only what is quoted is a name.
+        elements: Alternating keywords and names, starting with keywords. Keywords are uppercase and separated by single
+            spaces, so all names and only names are quoted.
 
     Raises:
-        InvalidName: keywords and names don't take turns, or keywords hold anything but upper-case words.
+        InvalidName: Keywords and names do not alternate, or a keyword is not uppercase.
     """
 
     phrase: tuple[str | Name, ...]
@@ -88,8 +89,10 @@ class Slot:
 
     @property
     def canonical(self) -> tuple[str | Name, ...]:
-        """The phrase with one word for tables, views and all else that shares their names: GRANT takes any of these
-        words for any of them, so that several phrases are one place. Likewise for constraints."""
+        """The elements with all table-like types replaced by TABLE and all constraint types by CONSTRAINT.
+
+        GRANT accepts any table-like keyword for any such object, so different spellings denote the same binding.
+        """
         following = (*self.phrase[1:], None)
         return tuple(
             _CONSTRAINT.sub("CONSTRAINT", _RELATION.sub("TABLE", piece))
@@ -100,17 +103,16 @@ class Slot:
 
 
 _CONTAINERS = frozenset({"DATABASE", "SCHEMA"})
-"""Namespace classes of what holds other objects; a warehouse may have the same name as a database."""
+"""Namespace classes of objects that contain other objects. A warehouse may have the same name as a database."""
 
 
 @dataclass(frozen=True, slots=True)
 class Identity:
-    """One external object, or one slot.
+    """Identity of one external object or binding.
 
     Attributes:
-        account: key of the proven account (`REGION.LOCATOR` as the server printed them).
-        namespace_class: name space that the name lives in, for example `DATABASE`.
-        name: the object's name, or the slot.
+        account: Key of the verified account: `REGION.LOCATOR` as returned by the server.
+        namespace_class: Namespace in which the name is unique, such as `DATABASE`.
     """
 
     account: str
@@ -118,36 +120,36 @@ class Identity:
     name: Name | Slot
 
     def __lt__(self, other: Identity) -> bool:
-        """The order that claims are asked for in."""
+        """Order by hash, which is the order in which claims are acquired."""
         return self.hash < other.hash
 
     @property
     def parts(self) -> tuple[str, ...]:
-        """Stored name parts of the object; none of a slot."""
+        """Exact name parts of the object. Empty for a binding."""
         return self.name.parts if isinstance(self.name, Name) else ()
 
     @property
     def is_container(self) -> bool:
-        """Whether other objects lie in the object."""
+        """True if the object can contain other objects."""
         return self.namespace_class in _CONTAINERS
 
     def holds(self, inner: Identity) -> bool:
-        """Whether another object lies in the object."""
+        """Return True if `inner` is inside this object."""
         depth = len(self.parts)
         same = self.account == inner.account and self.parts == inner.parts[:depth]
         return self.is_container and same and len(inner.parts) > depth
 
     @property
     def fqn(self) -> str:
-        """The printed form, without account and class."""
+        """The fully qualified name, without account and namespace class."""
         return str(self.name)
 
     @classmethod
     def parse(cls, account: str, namespace_class: str, fqn: str) -> Self:
-        """The inverse of `fqn`.
+        """Parse the output of `fqn`.
 
         Raises:
-            InvalidName: `fqn` is no printed identity.
+            InvalidName: `fqn` is malformed.
         """
         pieces = tuple(_pieces(fqn))
         match pieces:
@@ -158,7 +160,7 @@ class Identity:
 
     @property
     def hash(self) -> str:
-        """sha256 over the canonical bytes, in lower-case unpadded base32: valid as object name and as label value."""
+        """Digest of the canonical form. It is valid as an object name and as a label value."""
         name: list[Any]
         match self.name:
             case Name(parts, arguments):
@@ -171,12 +173,12 @@ class Identity:
 
 
 def digest(text: str) -> str:
-    """sha256 of a text in lower-case unpadded base32, 52 characters."""
+    """Return the SHA-256 of a string as 52 characters of lowercase, unpadded base32."""
     return base64.b32encode(hashlib.sha256(text.encode()).digest()).decode().rstrip("=").lower()
 
 
 def _pieces(fqn: str) -> Iterator[str | Name]:
-    """The keywords and names that a printed identity is made of."""
+    """Yield the keywords and names of an FQN."""
     position = 0
     while position < len(fqn):
         if words := _WORDS.match(fqn, position):
@@ -201,7 +203,7 @@ def _pieces(fqn: str) -> Iterator[str | Name]:
 
 
 def _closing(text: str, opening: int) -> int:
-    """Where the parenthesis that opens at a position closes."""
+    """Return the index of the parenthesis that closes the one at `opening`."""
     depth = 0
     for position in range(opening, len(text)):
         depth += (text[position] == "(") - (text[position] == ")")
@@ -211,7 +213,7 @@ def _closing(text: str, opening: int) -> int:
 
 
 def split_arguments(text: str) -> tuple[str, ...]:
-    """The argument types in a list with commas between them; commas inside a type's own parentheses don't count."""
+    """Split a comma-separated list of argument types, ignoring commas inside parentheses."""
     if not text:
         return ()
     arguments: list[str] = []
@@ -225,7 +227,7 @@ def split_arguments(text: str) -> tuple[str, ...]:
 
 
 def _check_argument(argument: str) -> None:
-    """An argument type must survive printing and parsing: no stray delimiters, no outer blanks."""
+    """Reject an argument type with stray delimiters or outer spaces, which would not survive printing and parsing."""
     if '"' in argument or split_arguments(argument) != (argument,):
         raise InvalidName(f"not an argument type: {argument!r}")
     depth = 0

@@ -1,5 +1,7 @@
-"""What the installation lets ProviderConfigs log in to, and as: it decides, not who writes one. Admission and the
-controllers ask the same function."""
+"""Installation policy for the hosts that receive credentials and for the use of workload identity.
+
+The author of a ProviderConfig cannot override it. Admission and the controllers share these checks.
+"""
 
 from __future__ import annotations
 
@@ -15,18 +17,18 @@ from freehold.kinds.account.providerconfig import ProviderConfigSpec
 HTTPS_PORT = 443
 
 _URL = re.compile(r"https://(?P<host>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(?::(?P<port>[0-9]{1,5}))?(?:[/?].*)?")
-"""A URL in which every parser sees the same host: no user, no backslash before the path."""
+"""Matches URLs whose host is the same for every parser: no user info, and no backslash before the path."""
 
 
 @dataclass(frozen=True, slots=True)
 class LoginPolicy:
-    """The installation's decisions.
+    """The installation's login restrictions.
 
     Attributes:
-        allowed_hosts: what may be connected to, as `freehold.hosts.check` reads it.
-        workload_identity_namespaces: whose ProviderConfigs may log in as Freehold's own workload, which has all rights
-            that an account gives to it.
-        token_file: the token of that workload; None where there is none.
+        allowed_hosts: Host allowlist, in the format of `check_host`.
+        workload_identity_namespaces: Namespaces whose ProviderConfigs may use Freehold's own workload identity, with
+            all the privileges that any account grants to it.
+        token_file: Path of the workload identity token, or None if there is none.
     """
 
     allowed_hosts: tuple[str, ...]
@@ -36,11 +38,11 @@ class LoginPolicy:
 
 @dataclass(frozen=True, slots=True)
 class Forbidden:
-    """What the installation doesn't let a ProviderConfig do.
+    """A violation of the login policy.
 
     Attributes:
-        reason: reason of the condition.
-        message: which field, why, and what to do.
+        reason: Condition reason.
+        message: The field, the problem and its remedy.
     """
 
     reason: Literal["HostNotAllowed", "WorkloadIdentityNotAllowed"]
@@ -48,13 +50,7 @@ class Forbidden:
 
 
 def check(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -> Forbidden | None:
-    """Why nothing may be sent for a ProviderConfig; None when it may.
-
-    Args:
-        policy: the installation's.
-        namespace: the ProviderConfig's.
-        spec: its spec.
-    """
+    """Return the reason the ProviderConfig in `namespace` may not log in, or None."""
     if spec.authentication_type == "WorkloadIdentity" and namespace not in policy.workload_identity_namespaces:
         return Forbidden(
             "WorkloadIdentityNotAllowed",
@@ -74,7 +70,9 @@ def account_name(spec: ProviderConfigSpec) -> str:
 
 
 def address(spec: ProviderConfigSpec) -> tuple[str, int]:
-    """Host and port of an account: "Connecting with a URL" in Snowflake's documentation. Hosts have no underscores."""
+    """Return the account's host and port. Underscores become hyphens ("Connecting with a URL" in the Snowflake
+    documentation).
+    """
     port = spec.port or HTTPS_PORT
     if spec.host:
         return spec.host, port
@@ -84,11 +82,11 @@ def address(spec: ProviderConfigSpec) -> tuple[str, int]:
 
 
 def _destinations(spec: ProviderConfigSpec) -> Iterator[tuple[str, str, int]]:
-    """(field, host, port) of all that a log-in would connect to."""
+    """Yield (field, host, port) for each endpoint that a login would connect to."""
     yield "host" if spec.host else "account", *address(spec)
     if spec.oauth:
         url = _URL.fullmatch(spec.oauth.token_request_url)
-        # What isn't a URL is no host name either.
+        # Pass a malformed URL on as the host, so that the host check rejects it.
         host, port = (url["host"], url["port"]) if url else (spec.oauth.token_request_url, None)
         yield "oauth.tokenRequestURL", host, int(port or HTTPS_PORT)
     if spec.proxy:

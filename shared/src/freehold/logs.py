@@ -1,4 +1,4 @@
-"""Logs of all processes: one JSON object or one line of text a record, with what the record is about as fields."""
+"""Structured logging for all processes, as one JSON object or one line of text per record."""
 
 from __future__ import annotations
 
@@ -28,10 +28,10 @@ _about: ContextVar[Mapping[str, str]] = ContextVar("freehold_log_fields", defaul
 
 @contextmanager
 def about(**fields: str) -> Iterator[None]:
-    """Add fields to every record of the present task while the context is open.
+    """Add fields to every log record of the current task for the duration of the context.
 
     Args:
-        fields: not of the names that a LogRecord has itself, such as `name`.
+        fields: Names must not collide with LogRecord attributes, such as `name`.
     """
     token = _about.set({**_about.get(), **fields})
     try:
@@ -44,9 +44,7 @@ def configure(level: str = "info", form: Format = Format.JSON, stream: TextIO = 
     """Send the records of all loggers to a stream.
 
     Args:
-        level: least severe level that is kept: debug, info, warning or error.
-        form: of the records.
-        stream: where to.
+        level: Minimum level: debug, info, warning or error.
     """
     handler = logging.StreamHandler(stream)
     handler.addFilter(_add_fields)
@@ -72,6 +70,6 @@ class _Json(OrjsonFormatter):
 
 
 class _Text(logging.Formatter):
-    def formatMessage(self, record: logging.LogRecord) -> str:  # noqa: N802  # overrides
+    def formatMessage(self, record: logging.LogRecord) -> str:  # noqa: N802  # override
         fields = "".join(f" {name}={value}" for name, value in vars(record).items() if name not in RESERVED_ATTRS)
         return f"{_time(record)} {record.levelname:<7} {record.name}: {record.message}{fields}"

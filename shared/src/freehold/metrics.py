@@ -1,4 +1,4 @@
-"""The registry of every metric."""
+"""The Prometheus registry, and a gauge that is computed at scrape time."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from prometheus_client.registry import Collector
 
 
 class Registry(CollectorRegistry):
-    """Of everything that a process counts.
+    """A registry that exposes its collectors.
 
     Attributes:
-        collectors: what has registered, in this order.
+        collectors: Collectors in registration order.
     """
 
     def __init__(self) -> None:
@@ -31,30 +31,21 @@ class Registry(CollectorRegistry):
 
 
 REGISTRY = Registry()
-"""Where every metric registers; names begin with `freehold_`."""
+"""Registry of all metrics. The names of Freehold's metrics start with `freehold_`."""
 
 ProcessCollector(registry=REGISTRY)
 PlatformCollector(registry=REGISTRY)
 GCCollector(registry=REGISTRY)
 
 Series = Iterable[tuple[Sequence[str], float]]
-"""Values of the labels, each with the gauge's value."""
+"""Pairs of label values and gauge value."""
 
 
 class LiveGauge(Collector):
-    """A gauge whose series are asked for at each scrape: what is gone leaves none behind.
-
-    Attributes:
-        labels: their names.
-    """
+    """A gauge whose series are computed on each scrape, so that deleted objects leave no stale series."""
 
     def __init__(self, name: str, documentation: str, labels: Sequence[str]) -> None:
-        """
-        Args:
-            name: of the metric.
-            documentation: what it tells.
-            labels: their names.
-        """
+        """Create the gauge and register it. It has no series until `set_callback` is called."""
         self.labels = labels
         self._name = name
         self._documentation = documentation
@@ -62,7 +53,7 @@ class LiveGauge(Collector):
         REGISTRY.register(self)
 
     def read_from(self, read: Callable[[], Series]) -> None:
-        """From now on the series are what `read` answers with."""
+        """Set the function that returns the series."""
         self._read = read
 
     def describe(self) -> Iterable[GaugeMetricFamily]:

@@ -1,4 +1,7 @@
-"""What was seen of one object in Snowflake, as plain data between the client layer and the pure core."""
+"""Observed state of a Snowflake object, and readers that extract field values from it.
+
+An observation is plain data that the client layer passes to the planner.
+"""
 
 from __future__ import annotations
 
@@ -8,11 +11,11 @@ from datetime import datetime
 from typing import Final, Literal
 
 Row = Mapping[str, object]
-"""One row of a result: column name in lower case to the driver's value (str, int, datetime, None ...)."""
+"""A result row. It maps lowercase column names to driver values (str, int, datetime, None and so on)."""
 
 
 class Unknown:
-    """A value that was not read: a column that this account lacks, or one that only a deep observation reads."""
+    """Sentinel for a value that was not read, because the account lacks the column or the observation is shallow."""
 
     def __repr__(self) -> str:
         return "UNKNOWN"
@@ -26,8 +29,8 @@ class Parameter:
     """A row of SHOW PARAMETERS.
 
     Attributes:
-        value: effective value as text.
-        level: where it is set (`DATABASE`, `ACCOUNT` ...); empty for Snowflake's default.
+        value: The effective value.
+        level: Level at which the value is set, such as `DATABASE` or `ACCOUNT`. Empty for the Snowflake default.
     """
 
     value: str
@@ -36,16 +39,16 @@ class Parameter:
 
 @dataclass(frozen=True, slots=True)
 class Observation:
-    """One object as Snowflake shows it to our role.
+    """The state of one object, as visible to our role.
 
     Attributes:
-        row: its row of SHOW, filtered by exact name.
-        parameters: SHOW PARAMETERS of the object by key; None when only SHOW was read (shallow).
-        details: rows of a kind's further queries by the query's name; None when shallow.
-        unreadable: what Snowflake said where more than the row was asked for and the role may not read it.
-        broken: what Snowflake said where an object can't be read since it doesn't work any more.
-        shared: whether the row was read for others, too, and is older than this observation: good enough to see that
-            nothing is to be done, not to do anything.
+        row: The SHOW row that matches the exact name.
+        parameters: SHOW PARAMETERS by key. None for a shallow observation.
+        details: Rows of the detail queries, by query name. None for a shallow observation.
+        unreadable: Snowflake's error message if the role may not read more than the SHOW row.
+        broken: Snowflake's error message if the object cannot be read because it is no longer functional.
+        cached: The row comes from an earlier, shared query. It can show that no action is needed, but must not trigger
+            one.
     """
 
     row: Row
@@ -57,7 +60,7 @@ class Observation:
 
     @property
     def created_on(self) -> datetime:
-        """When this incarnation of the object was made; equality tells a replaced object."""
+        """Creation time of this object instance. A different value means that the object was replaced."""
         value = self.row["created_on"]
         if not isinstance(value, datetime):
             raise TypeError(f"created_on is {value!r}, a timestamp was expected")
@@ -65,12 +68,12 @@ class Observation:
 
     @property
     def dated(self) -> bool:
-        """Whether Snowflake tells which incarnation it is: of an object that the role may not read it may not."""
+        """True if the row has a creation time. It may be missing if the role cannot read the object."""
         return isinstance(self.row.get("created_on"), datetime)
 
     @property
     def owner(self) -> str | None:
-        """Role that owns the object; None where Snowflake doesn't tell."""
+        """The role that owns the object, or None if Snowflake does not report it."""
         value = self.row.get("owner")
         return value if isinstance(value, str) and value else None
 

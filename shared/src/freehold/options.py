@@ -1,4 +1,4 @@
-"""Options of the command line that the webhook and the controllers have alike: both keep to the same rules."""
+"""Command-line options shared by the webhook and the controllers, which enforce the same rules."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ WorkloadIdentityNamespaces = Annotated[
     str, typer.Option(help="Namespaces that may log in by our workload identity, separated by commas.")
 ]
 SNOWFLAKE = ",".join(SNOWFLAKE_HOSTS)
-"""The allowed hosts by default."""
+"""Default value of --allowed-hosts."""
 AllowedPrivilegedRoles = Annotated[
     str, typer.Option(help="Privileged roles that resources may work with, separated by commas.")
 ]
@@ -52,7 +52,10 @@ LogFormat = Annotated[logs.Format, typer.Option(help="json or text.")]
 
 
 def grouped(command: Callable[..., None]) -> Callable[..., None]:
-    """Let a command take dataclasses whose fields are options, so that processes share them; typer has no groups."""
+    """Expand the dataclass parameters of a command into one option per field.
+
+    typer has no option groups. Dataclasses let several processes share a set of options.
+    """
     declared = _parameters(command)
     groups = {name: _parameters(each.annotation) for name, each in declared.items() if is_dataclass(each.annotation)}
     flat = [part for name, each in declared.items() for part in groups.get(name, {name: each}).values()]

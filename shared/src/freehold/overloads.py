@@ -1,9 +1,3 @@
-"""Which of several functions or procedures of one name a row of SHOW is about, told by the types of its arguments.
-
-Source: the column `arguments` of SHOW USER FUNCTIONS and SHOW PROCEDURES, `F(NUMBER, DEFAULT VARCHAR) RETURN FLOAT`.
-Accounts have printed lengths there for a while (BCR-1944), so that types are read as anywhere else.
-"""
-
 from __future__ import annotations
 
 import re
@@ -18,21 +12,24 @@ _NAMED = re.compile(r'(?:"(?:[^"]|"")+"|\S+) +(.+)')
 
 
 def shown(row: Row) -> tuple[str, ...] | None:
-    """The argument types of a row, as `datatypes.signature` has them; None where they can't be read."""
+    """Return the signature of a SHOW row of a function or procedure, or None if it cannot be parsed.
+
+    The `arguments` column of SHOW USER FUNCTIONS and SHOW PROCEDURES has the form `F(NUMBER, DEFAULT VARCHAR) RETURN
+    FLOAT`. Some accounts have included lengths (BCR-1944), so each type is fully parsed.
+    """
     found = _listed(row)
     return None if found is None else tuple(_type(each) for each in found)
 
 
 def optional(row: Row) -> tuple[bool, ...] | None:
-    """Which of the arguments have a default, likewise."""
+    """Return whether each argument has a default, or None if the row cannot be parsed."""
     found = _listed(row)
     return None if found is None else tuple("DEFAULT " in _marks(each) for each in found)
 
 
 def _listed(row: Row) -> tuple[str, ...] | None:
-    """The arguments of a row as they are printed."""
     name, text = str(row.get("name")), str(row.get("arguments"))
-    # The name may hold any mark itself: it is cut off as a whole.
+    # Skip the name as a whole, because it may contain parentheses or commas.
     start = next((len(each) for each in (name, quote(name)) if text.startswith(f"{each}(")), None)
     if start is None:
         return None

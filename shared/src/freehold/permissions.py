@@ -1,5 +1,7 @@
-"""What a resource may do: the allow-lists of its ProviderConfig, and the installation's policy on privileged roles.
-Admission and the reconciler ask the same function."""
+"""Authorization against ProviderConfig allowlists and the installation's privileged role policy.
+
+Admission and the reconciler share these checks.
+"""
 
 from __future__ import annotations
 
@@ -21,9 +23,12 @@ EVERYTHING = "*"
 ALL = (EVERYTHING,)
 
 PRIVILEGED_ROLES = frozenset({"ACCOUNTADMIN", "SECURITYADMIN", "ORGADMIN", "GLOBALORGADMIN"})
-"""Roles that make whoever has them master of the account or the organization: those that Snowflake itself calls
-privileged and keeps from OAuth clients (EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST). USERADMIN and SYSADMIN
-rule only over what they, or roles granted to them, own."""
+"""Roles that control the account or organization.
+
+Snowflake itself treats these as privileged and blocks them for OAuth clients
+(EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST). USERADMIN and SYSADMIN control only objects owned by them or by
+roles granted to them.
+"""
 
 _AS_GOOD_AS: Mapping[str, str] = {
     "MANAGE GRANTS ON ACCOUNT": "SECURITYADMIN",
@@ -31,7 +36,7 @@ _AS_GOOD_AS: Mapping[str, str] = {
     "IMPERSONATE ON USER": "ACCOUNTADMIN",
     "MODIFY PROGRAMMATIC AUTHENTICATION METHODS ON USER": "ACCOUNTADMIN",
 }
-"""Grants by the privileged role that they amount to: who can act or log in as a user has whatever role he has."""
+"""Grants that are equivalent to a privileged role. Acting or logging in as a user gives all of that user's roles."""
 
 Reason = Literal[
     "KindNotAllowed",
@@ -46,17 +51,15 @@ Reason = Literal[
 
 @dataclass(frozen=True, slots=True)
 class Usage:
-    """What a resource wants of a ProviderConfig.
+    """The access that a resource requests through a ProviderConfig.
 
     Attributes:
-        kind: the resource's kind.
-        namespace: its namespace.
-        labels: the labels of that namespace; only looked at when the ProviderConfig has an allowedNamespaceSelector.
-        names: the object or the slots that it stands for; none where that isn't known.
-        role: its useRole.
-        recipients: account roles that it gives something to which its slots don't name, such as a new owner.
-        references: the resources that it refers to, its parents among them.
-        takes_back: whether the role that it works as is such a recipient when it goes.
+        labels: Labels of the resource's namespace. Used only with allowedNamespaceSelector.
+        names: The object or bindings that the resource manages. Empty if they are unknown.
+        role: The resource's useRole.
+        recipients: Account roles that receive something without appearing in the bindings, such as a new owner.
+        references: Referenced resources, including parents.
+        reverts_on_delete: The acting role becomes a recipient when the resource is deleted.
     """
 
     kind: Declared
@@ -77,19 +80,19 @@ class Usage:
         spec: SnowflakeSpec,
         names: tuple[Name | Slot, ...] = (),
     ) -> Self:
-        """What a spec wants; the arguments are the attributes, names left out where they aren't known."""
+        """Build the request for a spec. Omit `names` if they are unknown."""
         recipients, references = kind.recipients(spec), references_of(spec, namespace)
         return cls(kind, namespace, labels, names, spec.use_role, recipients, references, kind.takes_back(spec))
 
 
 @dataclass(frozen=True, slots=True)
 class Denied:
-    """A usage that isn't allowed.
+    """A denied access request.
 
     Attributes:
-        reason: reason of the condition.
-        field: list that decided, of the ProviderConfig or of the installation.
-        message: what isn't allowed and what to do. It doesn't tell what else is allowed: that is other tenants' matter.
+        reason: Condition reason.
+        field: The ProviderConfig or installation allowlist that denied the request.
+        message: The denial and its remedy. It does not reveal the allowlist, which concerns other tenants.
     """
 
     reason: Reason
@@ -104,16 +107,14 @@ def check(
     *,
     allowed_privileged_roles: Collection[str] = (),
 ) -> Denied | None:
-    """The first list that a usage violates, None when it is allowed.
+    """Return the first allowlist violation, or None if the request is allowed.
 
     Args:
-        provider: the ProviderConfig's spec.
-        provider_key: its namespace and name.
-        usage: what is wanted.
-        allowed_privileged_roles: those of PRIVILEGED_ROLES that the installation lets resources work with.
+        provider_key: Namespace and name of the ProviderConfig.
+        allowed_privileged_roles: The subset of `PRIVILEGED_ROLES` that the installation allows.
     """
     if usage.takes_back and (own := usage.role or provider.role):
-        # Code that somebody else has had in hand would run with that role's rights.
+        # After the revert, code that another role could edit would run with this role's privileges.
         usage = replace(usage, recipients=(*usage.recipients, own))
     for reason, field, what in _violations(provider, provider_key[0], usage):
         return _denied(reason, field, what, f"ProviderConfig {'/'.join(provider_key)}")
@@ -124,7 +125,7 @@ def check(
 
 
 def advice(provider: ProviderConfigSpec) -> tuple[str, ...]:
-    """What is legal in a ProviderConfig but likely wrong, one sentence each, for people."""
+    """Return warnings about ProviderConfig settings that are valid but probably unintended."""
     found = []
     if provider.role in PRIVILEGED_ROLES:
         found.append(
@@ -144,8 +145,8 @@ def _denied(reason: Reason, field: str, what: str, owner: str) -> Denied:
 
 
 def _privileged(provider: ProviderConfigSpec, usage: Usage) -> Iterator[tuple[str, str]]:
-    """(privileged role, what is refused) of all that a usage does as, to or with privileged roles."""
-    # To name the ProviderConfig's own role changes nothing: without useRole, it is that one as well.
+    """Yield (role, description) for each use of a privileged role or an equivalent grant."""
+    # Setting useRole to the ProviderConfig's own role is the same as omitting it.
     acting = {usage.role} - {provider.role}
     named = (*acting, *_roles(usage))
     yield from ((role, f"privileged role {qualified([role])}") for role in named if role in PRIVILEGED_ROLES)
@@ -156,8 +157,7 @@ def _privileged(provider: ProviderConfigSpec, usage: Usage) -> Iterator[tuple[st
 
 
 def _roles(usage: Usage) -> Iterator[str]:
-    """The account roles that a usage names, whether they are given, get something or are what it is about. Database
-    roles go by their database."""
+    """Yield every account role that the request names. Database roles are governed by their database."""
     yield from usage.recipients
     for name in usage.names:
         for words, parts in _objects(usage.kind.object_class, name):
@@ -166,7 +166,7 @@ def _roles(usage: Usage) -> Iterator[str]:
 
 
 def _objects(object_class: str, name: Name | Slot) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """(words before it, stored name parts) of each object that a name or slot names."""
+    """Yield (preceding keywords, name parts) for each object in a name or binding."""
     words = object_class
     for piece in (name,) if isinstance(name, Name) else name.phrase:
         if isinstance(piece, Name):
@@ -178,7 +178,7 @@ def _objects(object_class: str, name: Name | Slot) -> Iterator[tuple[str, tuple[
 def _violations(
     provider: ProviderConfigSpec, provider_namespace: str, usage: Usage
 ) -> Iterator[tuple[Reason, str, str]]:
-    """(reason, field of the ProviderConfig, what it refuses) of every list that is violated."""
+    """Yield (reason, ProviderConfig field, description) for each violated allowlist."""
     if usage.namespace != provider_namespace and not _allows_namespace(provider, usage):
         yield "NamespaceNotAllowed", "allowedNamespaces", f"namespace {usage.namespace}"
     if not _lists(provider.allowed_kinds or ALL, usage.kind.name):
@@ -193,7 +193,7 @@ def _violations(
     if usage.role and usage.role != provider.role and not _lists(provider.allowed_roles or (), usage.role):
         yield "RoleNotAllowed", "allowedRoles", f"role {qualified([usage.role])}"
     for role in _roles(usage):
-        # Without a list nobody could give anything to roles: it then is about useRole alone.
+        # An empty list restricts only useRole. Otherwise no role could be granted anything by default.
         if provider.allowed_roles and role != provider.role and not _lists(provider.allowed_roles, role):
             yield "RoleNotAllowed", "allowedRoles", f"role {qualified([role])}"
     if usage.namespace != provider_namespace and _touches(provider, usage):
@@ -201,7 +201,7 @@ def _violations(
 
 
 def _too_wide(provider: ProviderConfigSpec, name: Name | Slot) -> Iterator[tuple[Reason, str, str]]:
-    """The lists that are violated by what reaches into databases or schemas without naming them."""
+    """Yield violations by bindings that affect databases or schemas without naming them."""
     all_schemas = _lists(provider.allowed_schemas or ALL)
     if (on_all := bulk.of(name)) and len(on_all.container) == 1 and not all_schemas:
         yield "SchemaNotAllowed", "allowedSchemas", f"every schema of database {qualified(on_all.container)}"
@@ -219,8 +219,11 @@ def _too_wide(provider: ProviderConfigSpec, name: Name | Slot) -> Iterator[tuple
 
 
 def _touches(provider: ProviderConfigSpec, usage: Usage) -> bool:
-    """Whether a usage gives away the role that Freehold works as, and all that it can with that, or changes what that
-    role has, which to take back again would end Freehold's work for everybody."""
+    """Return True if the request grants or changes Freehold's own role and that role is not listed.
+
+    Granting the role gives away all its access. Changing its privileges could, once reverted, break Freehold for all
+    tenants.
+    """
     role = provider.role
     if role is None or _lists(provider.allowed_roles or (), role):
         return False
@@ -228,19 +231,19 @@ def _touches(provider: ProviderConfigSpec, usage: Usage) -> bool:
 
 
 def _lists(entries: Sequence[str], *spellings: str) -> bool:
-    """Whether a list holds everything, or a name in one of its spellings."""
+    """Return True if the list contains the wildcard or one of the spellings."""
     return EVERYTHING in entries or any(spelling in entries for spelling in spellings)
 
 
 def _spellings(*parts: str) -> Iterator[str]:
-    """How a list may spell a dotted name: quoted, or bare where it can only be read in one way."""
+    """Yield the accepted spellings of a qualified name: quoted, and unquoted if that is unambiguous."""
     yield qualified(parts)
     if not any(character in part for part in parts for character in '."'):
         yield ".".join(parts)
 
 
 def _container(words: str, parts: tuple[str, ...]) -> tuple[str, ...]:
-    """Database, and schema where there is one, that an object lies in or is itself; its words say what it is."""
+    """Return the name parts of the database or schema that contains the object or is the object."""
     for container, depth in (("DATABASE", 1), ("SCHEMA", 2)):
         if words.endswith(container) and len(parts) == depth:
             return parts
@@ -248,7 +251,7 @@ def _container(words: str, parts: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _outside(provider: ProviderConfigSpec, *container: str) -> Iterator[tuple[Reason, str, str]]:
-    """The lists that a database, or a schema with its database, is missing in."""
+    """Yield violations for a database, or for a schema and its database."""
     if container and not _lists(provider.allowed_databases or ALL, container[0]):
         yield "DatabaseNotAllowed", "allowedDatabases", f"database {qualified(container[:1])}"
     if len(container) > 1:
@@ -265,7 +268,7 @@ def _allows_namespace(provider: ProviderConfigSpec, usage: Usage) -> bool:
 
 
 def _selects(selector: LabelSelector, labels: Mapping[str, str]) -> bool:
-    """Kubernetes' own rule: everything in a selector must hold, and an empty one selects everything."""
+    """Apply Kubernetes selector semantics: all terms must match, and an empty selector matches everything."""
     exact = (selector.match_labels or {}).items() <= labels.items()
     return exact and all(_holds(requirement, labels) for requirement in selector.match_expressions or ())
 

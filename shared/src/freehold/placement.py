@@ -1,8 +1,8 @@
-"""Placement: which member of a controller works on which partition of its keys. Pure.
+"""Map keys to shards and shards to the replicas of a controller.
 
-The assignment is an annotation of the Lease that is named like the controller. Each member has a Lease of its own
-beside it, labelled with the controller. Members of different versions work side by side during an upgrade, so
-`PARTITIONS`, `partition_of` and `wanted` are part of the protocol, like the annotations.
+The assignment is an annotation on the Lease named after the controller. Each replica also has its own Lease, labeled
+with the controller. Different versions run side by side during an upgrade, so `SHARD_COUNT`, `shard_for`,
+`desired_shards` and the annotations are part of the protocol.
 """
 
 from __future__ import annotations
@@ -19,26 +19,26 @@ from pydantic import BaseModel
 from freehold.kube.objects import Object
 
 PARTITIONS = 64
-"""Partitions of a controller's keys, and so the most members that have work."""
+"""Shards per controller, and therefore the maximum number of replicas that get work."""
 
 CONTROLLER_LABEL = "freehold.dev/controller"
-"""Label of the assignment's Lease and of the members': the controller, for example `freehold-schema`."""
+"""Label on the assignment Lease and the replica Leases with the controller name, such as `freehold-schema`."""
 
 ASSIGNMENT_ANNOTATION = "freehold.dev/assignment"
-"""Annotation of the assignment's Lease: `Assignment.text`."""
+"""Annotation on the assignment Lease that contains `ShardAssignment.annotation_value`."""
 
 FOLLOWS_ANNOTATION = "freehold.dev/follows"
-"""Annotation of a member's Lease: uid of the only assignment by which it may be working; empty while there is none."""
+"""Annotation on a replica's Lease with the UID of the only assignment it may be using. Empty if there is none."""
 
 LEAVING_ANNOTATION = "freehold.dev/leaving"
-"""Annotation of a member's Lease: `true` once it wants no partitions any more."""
+"""Annotation on a replica's Lease. It is `true` once the replica accepts no more shards."""
 
 MEMBERS = "members"
-"""Holder of the assignment's Lease while members renew it together."""
+"""Holder of the assignment Lease while the replicas renew it jointly."""
 
 
 def partition_of(*scope: object) -> int:
-    """The partition of all keys of a scope, whose parts are anything that JSON can hold."""
+    """Return the shard for all keys of a scope. The parts of the scope must be JSON-serializable."""
     return _hash(scope) % PARTITIONS
 
 
@@ -48,10 +48,10 @@ def _hash(value: object) -> int:
 
 @lru_cache(maxsize=4)
 def wanted(members: frozenset[str]) -> Mapping[str, frozenset[int]]:
-    """The partitions that each member should hold.
+    """Return the shards that each replica should hold.
 
-    Rendezvous hashing (Thaler and Ravishankar, 1998) with bounded load: pairs of partition and member are matched in
-    the order of their hashes, and a member that has its share is passed over. Shares differ by one partition at most.
+    This is rendezvous hashing (Thaler and Ravishankar, 1998) with bounded load. Pairs of shard and replica are matched
+    in hash order, skipping replicas that have their share. Shares differ by at most one shard.
     """
     shares: dict[str, set[int]] = {member: set() for member in members}
     least, spare = divmod(PARTITIONS, len(members) or 1)
@@ -66,22 +66,22 @@ def wanted(members: frozenset[str]) -> Mapping[str, frozenset[int]]:
 
 
 def holder_of(lease: Object) -> str:
-    """Who holds a Lease; empty where it was given up. A member is named `<its --identity>_<random suffix>`."""
+    """Return the holder of a Lease, or "" if it was released. A replica is named `<--identity>_<random suffix>`."""
     return str(lease.spec.get("holderIdentity") or "")
 
 
 def is_member(lease: Object, controller: str) -> bool:
-    """Whether a Lease is that of a member of a controller, alive or not."""
+    """Return True if a Lease belongs to a replica of the controller, whether or not it is alive."""
     return lease.labels.get(CONTROLLER_LABEL) == controller and lease.name != controller
 
 
 @dataclass(frozen=True, slots=True)
 class Seat:
-    """Who holds a partition.
+    """Owner of a shard.
 
     Attributes:
-        member: the holder of that member's Lease.
-        epoch: of the assignment when it took the partition; higher than that of every holder before.
+        replica: Holder identity of the replica's Lease.
+        epoch: Epoch of the assignment when the replica took the shard. Higher than that of every earlier owner.
     """
 
     member: str
@@ -89,7 +89,7 @@ class Seat:
 
 
 class _Stored(BaseModel):
-    """An assignment as it is written: member to partition to epoch."""
+    """Serialized form of an assignment. `members` maps replica to shard to epoch."""
 
     epoch: int = 0
     members: dict[str, dict[int, int]] = {}
@@ -97,11 +97,11 @@ class _Stored(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class Assignment:
-    """Who holds which partition.
+    """Assignment of shards to replicas.
 
     Attributes:
-        epoch: counts the times that a member has taken partitions; so each epoch is one member's.
-        seats: by partition; those that are missing are free.
+        epoch: Incremented whenever a replica takes shards, so each epoch belongs to one replica.
+        owners: Owner by shard. Missing shards are free.
     """
 
     epoch: int = 0
@@ -109,10 +109,10 @@ class Assignment:
 
     @classmethod
     def of(cls, lease: Object) -> Assignment:
-        """What the Lease of a controller tells; all is free where members have never held it.
+        """Parse the assignment from a controller's Lease. All shards are free if replicas have never held the Lease.
 
         Raises:
-            ValueError: somebody has removed or damaged its annotation.
+            ValueError: The annotation was removed or is corrupt.
         """
         absent = "" if holder_of(lease) == MEMBERS else "{}"
         stored = _Stored.model_validate_json(lease.annotations.get(ASSIGNMENT_ANNOTATION, absent))
@@ -121,29 +121,28 @@ class Assignment:
 
     @property
     def text(self) -> str:
-        """The value of the annotation, JSON."""
+        """The assignment as JSON."""
         members = {member: self.held_by(member) for member in sorted(self.members)}
         return _Stored(epoch=self.epoch, members=members).model_dump_json()
 
     @property
     def members(self) -> frozenset[str]:
-        """All who hold a partition."""
+        """Replicas that hold at least one shard."""
         return frozenset(seat.member for seat in self.seats.values())
 
     def held_by(self, member: str) -> dict[int, int]:
-        """The partitions of a member, each with its epoch."""
+        """Return the shards of a replica with their epochs."""
         return {partition: seat.epoch for partition, seat in sorted(self.seats.items()) if seat.member == member}
 
     def revised(
         self, member: str, *, alive: Collection[str], keeps: Collection[int], takes: Collection[int]
     ) -> Assignment:
-        """The assignment that a member writes next. Nothing is ever taken from another member that is alive.
+        """Return the assignment that a replica writes next. Shards are never taken from a live replica.
 
         Args:
-            member: who writes.
-            alive: those whose Lease hasn't expired; what others hold becomes free.
-            keeps: partitions that stay its own, if they are; it releases the rest.
-            takes: partitions that become its own, if they are free.
+            alive: Replicas whose Leases have not expired. The shards of all others become free.
+            keeps: Shards that the replica keeps if it holds them. It releases the rest.
+            takes: Shards that the replica takes if they are free.
         """
         seats = {
             partition: seat

@@ -1,7 +1,10 @@
-"""What to send: from a spec and an observation to statements. Pure; every kind goes through the same functions.
+"""Pure comparison of a spec with an observation or with an earlier spec, for all kinds.
 
-A field that is nil is unmanaged: never sent, never compared. A field that was sent and is nil now goes back by its
-own reset form.
+An unset field is unmanaged and is neither sent nor compared. A field that was applied and then removed is reset with
+its own strategy.
+
+Write-only fields, such as the start of a sequence, appear only in CREATE and are never returned by Snowflake. They are
+compared with the last applied hash. Removing one leaves the object unchanged.
 """
 
 from __future__ import annotations
@@ -24,17 +27,15 @@ from freehold.sql import Sql
 
 
 def create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
-    """The plain CREATE: Snowflake itself is the arbiter of who comes first, so never OR REPLACE or IF NOT EXISTS. Of a
-    slot, what fills it.
+    """Build the CREATE statement, or the bind statement for a binding.
+
+    OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
 
     Args:
-        kind: the kind.
-        target: the object.
-        spec: what is wanted.
-        or_alter: whether it is to update an object that is ours already, as `create_or_alter` allows it.
+        or_alter: Build CREATE OR ALTER, to update an object that we already own.
 
     Raises:
-        InvalidName: a field holds a name that can't be one.
+        InvalidName: A field contains an invalid name.
     """
     if kind.filling and target.slot:
         return kind.filling.fill(target.slot, spec)
@@ -65,15 +66,13 @@ def create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = 
 
 
 def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None = None) -> None:
-    """Try what CREATE would say of a spec's fields.
+    """Verify that the spec's fields can be rendered in CREATE.
 
     Args:
-        kind: the kind.
-        spec: what is wanted.
-        before: a spec that was tried already; fields that are the same in both are passed over.
+        before: An already verified spec. Unchanged fields are skipped.
 
     Raises:
-        InvalidName: as `create`.
+        InvalidName: A field contains an invalid name.
     """
     for each in kind.fields:
         if before is None or each.value(spec) != each.value(before):
@@ -91,14 +90,16 @@ def _create_clause(each: SpecField, spec: SnowflakeSpec, *, or_alter: bool = Fal
 
 
 def privilege_to_create(kind: Kind) -> str:
-    """The privilege on what contains an object by which a role may create it ("Access control privileges" in
-    Snowflake's documentation)."""
-    # All types of integrations have one privilege.
+    """Return the privilege on the container that is needed to create an object of this kind.
+
+    Source: "Access control privileges" in the Snowflake documentation.
+    """
+    # All integration types share one privilege.
     return f"CREATE {'INTEGRATION' if kind.object_type.endswith(' INTEGRATION') else kind.object_type}"
 
 
 def grant_to_create(kind: Kind, target: Target, role: str) -> Sql:
-    """The GRANT by which a role may create an object."""
+    """Build the GRANT that allows the role to create the object."""
     return sql.sql(
         "GRANT {privilege} ON {container} TO ROLE {role}",
         privilege=sql.words(privilege_to_create(kind)),
@@ -108,13 +109,13 @@ def grant_to_create(kind: Kind, target: Target, role: str) -> Sql:
 
 
 def drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
-    """The plain DROP. IF EXISTS is never sent: its success proves nothing. Of a slot, what empties it.
+    """Build the DROP statement, or the unbind statement for a binding.
+
+    IF EXISTS is never used, because its success proves nothing.
 
     Args:
-        kind: the kind.
-        target: the object.
-        row: what SHOW tells of it; of a slot that is emptied of whatever is in it, None will do.
-        force: whether what refers to it may be changed along with it.
+        row: The SHOW row. May be None for a binding that is unbound regardless of its value.
+        force: Allow the statement to change dependent objects.
     """
     if kind.filling and target.slot:
         slot = kind.filling.named(target.slot, row) if row else target.slot
@@ -126,7 +127,7 @@ def drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = Fa
 
 
 def left_alone(kind: Kind, spec: SnowflakeSpec, observation: Observation) -> dict[str, str]:
-    """Effective values, for people, of the fields that a spec doesn't manage and that only a deep look reads."""
+    """Return the formatted effective values of unmanaged fields that only a deep observation reads."""
     row = Observation(observation.row)
     found: dict[str, str] = {}
     for each in kind.fields:
@@ -142,21 +143,20 @@ def left_alone(kind: Kind, spec: SnowflakeSpec, observation: Observation) -> dic
 
 
 def outputs(kind: Kind, observation: Observation) -> dict[str, str]:
-    """What people must know of an object, as a deep observation tells it."""
+    """Return the kind's status outputs from a deep observation."""
     found = {name: read(observation) for name, read in kind.outputs.items()}
     return {name: str(value) for name, value in found.items() if value and not isinstance(value, Unknown)}
 
 
 def details(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
-    """The kind's further queries that a deep observation needs: those of fields that are set or were sent, and those
-    that tell whether an existing object can be adopted."""
+    """Return the detail queries needed for fields that are set or tracked, and for the adoption check."""
     wanted = {*applied(kind, spec), *tracked}
     served = frozenset(detail for each in kind.fields if each.name in wanted for detail in _details(each, wanted))
     return served | kind.adoption_details if spec.management_policies.adoption_policy == "adopt" else served
 
 
 def _details(field: SpecField, wanted: Collection[str]) -> Iterator[str]:
-    """The queries that a field is read by, with those that only some attributes of its items need."""
+    """Yield the field's detail queries, plus those of the item attributes that are in use."""
     yield from field.facts.details
     for each in attributes_of(field):
         ending = f"].{each.name}"
@@ -171,14 +171,11 @@ def differences(
     tracked: Collection[str],
     unsent: Collection[str] = (),
 ) -> tuple[Difference, ...]:
-    """The managed fields that aren't as they should be.
+    """Return the diffs of all managed fields. Values that were not observed are not compared.
 
     Args:
-        kind: the kind.
-        spec: what is wanted.
-        observation: what is there. Values that weren't read don't differ.
-        tracked: names of the fields that were ever sent; those that left the spec are to be reset.
-        unsent: names of the fields whose value may not have been sent yet.
+        tracked: Names of the fields that have been applied. Those no longer in the spec are reset.
+        unsent: Names of the fields whose current value may not have been applied yet.
     """
     found: list[Difference] = []
     managed = (each for each in kind.fields if each.facts.managed)
@@ -200,15 +197,15 @@ def differences(
 
 
 def _needs_reset(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
-    """Whether something is sent for a field that has left the spec."""
+    """Return True if removing the field from the spec requires a statement."""
     facts = field.facts
-    # UNSET lets go of a value that looks like the default, too; a redefinition would change nothing.
+    # UNSET also clears a value that equals the default, but CREATE OR ALTER would change nothing.
     as_without = facts.change is Change.REDEFINE and facts.unset is not None and observed == facts.unset
     return not (facts.reset.keep or as_without or _is_anothers(field, observed, tracked))
 
 
 def _is_anothers(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
-    """Whether a field that others set as well has a value which was never sent."""
+    """Return True if a shared field has a value that this resource did not apply."""
     if not field.facts.shared or observed is None:
         return False
     return isinstance(observed, Unknown) or value_name(field.name, field.facts, observed) not in tracked
@@ -221,7 +218,7 @@ def _unless_anothers(difference: Difference, tracked: Collection[str]) -> Differ
 
 
 def _gave_up_parts(field: SpecField, value: object, tracked: Collection[str]) -> bool:
-    """Whether a part of a value that is still managed was sent, and has left the spec."""
+    """Return True if an applied part of a still-managed value was removed from the spec."""
     sent = {name for name in tracked if name.startswith(f"{field.name}.")}
     return bool(sent) and not sent <= {name for name, _ in sent_values(field, value)}
 
@@ -236,7 +233,7 @@ def _differs(field: SpecField, value: Any, observed: Any, tracked: Collection[st
 
 
 def untold_by_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
-    """The fields that a spec sets, that CREATE doesn't say, and of which no look tells whether they were sent."""
+    """Return the set fields that CREATE omits and that are sent only on spec changes."""
     return frozenset(
         each.name
         for each in kind.fields
@@ -245,9 +242,9 @@ def untold_by_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
 
 
 def recreated(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[tuple[SpecField, object, object], ...]:
-    """Fields whose change could only be made by dropping the object: (field, old value, new value)."""
+    """Return (field, old value, new value) for each spec change that requires recreating the object."""
     found: list[tuple[SpecField, object, object]] = []
-    # What a reference stands for isn't known here.
+    # References are not resolved here, so skip the fields that they resolve to.
     referred = {
         each.facts.instead_of
         for each in kind.fields
@@ -278,7 +275,7 @@ def _recreated_items(
 
 
 def _between(field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[Difference]:
-    """What a change of a spec takes in a field of items: the old spec stands for what is there."""
+    """Diff a list field between two specs, treating the old spec as the observed state."""
     before, facts = field.value(old), field.facts
     had = frozenset(dict(sent_values(field, before))) if before is not None else frozenset()
     have = facts.codec.canonical(before if before is not None else ())
@@ -287,7 +284,7 @@ def _between(field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterat
 
 
 def ineffective(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
-    """What a change of a spec says that no statement will be sent for, one sentence each, for people."""
+    """Return a message for each spec change that will not result in a statement."""
     return tuple(
         each.advised
         for field in kind.fields
@@ -298,7 +295,7 @@ def ineffective(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str
 
 
 def advice(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
-    """What is legal but likely wrong, one sentence each, for people."""
+    """Return warnings about a spec that is valid but probably unintended."""
     name = getattr(spec, "name", None)
     quoting = (
         (f"spec.name {name!r} is stored as written: people must put it in double quotes in their SQL",)

@@ -1,7 +1,7 @@
-"""Which privileges can be granted on which type of object.
+"""Validation of privileges against object types.
 
-Rules: "Access control privileges" and "GRANT <privileges>" in Snowflake's SQL reference. Privileges are added all the
-time: one that isn't known may be newer than this release, but one that is known can't be granted on just anything.
+Snowflake adds privileges often, so an unknown privilege is accepted. A known privilege is accepted only on the types
+that support it. Sources: "Access control privileges" and "GRANT <privileges>" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ _ACCOUNTADMINS = frozenset({
     "IMPORT ORGANIZATION USER GROUPS", "IMPORT SHARE", "MANAGE LISTING AUTO FULFILLMENT", "MANAGE WAREHOUSES",
     "MONITOR EXECUTION", "MONITOR USAGE", "OVERRIDE SHARE RESTRICTIONS",
 })  # fmt: skip
-"""Privileges on the account that MANAGE GRANTS doesn't let a role grant: "must be granted by the ACCOUNTADMIN role"."""
+"""Account privileges that "must be granted by the ACCOUNTADMIN role". MANAGE GRANTS is not sufficient."""
 
 _ON_ACCOUNT = frozenset({
     "APPLY CONTACT", "APPLY PACKAGES POLICY", "APPLY TAG", "ATTACH POLICY", "AUDIT", "CANCEL QUERY",
@@ -41,13 +41,13 @@ _ON_ACCOUNT = frozenset({
     ),
     *(each for each in _ACCOUNTADMINS if not each.startswith("CREATE ")),
 })  # fmt: skip
-"""Privileges on the account, without CREATE."""
+"""Account privileges, excluding CREATE privileges."""
 
 _GRANTABLE: Mapping[str, Collection[str] | None] = {
     "ACCOUNT": _ON_ACCOUNT,
     **{each.words: each.privileges for each in SECURABLES.values()},
 }
-"""Privileges by type of object, without CREATE; None where nobody says which."""
+"""Privileges by object type, excluding CREATE privileges. None if they are not documented."""
 
 _CREATED_IN: Mapping[str, str] = {
     **{f"CREATE {each.words}": each.inside.upper() for each in SECURABLES.values()},
@@ -56,7 +56,7 @@ _CREATED_IN: Mapping[str, str] = {
     "CREATE DATA EXCHANGE LISTING": "ACCOUNT",
     "CREATE TEMPORARY TABLE": "SCHEMA",
 }
-"""Where what a privilege lets create lies, and where it is granted."""
+"""Container type on which each CREATE privilege is granted."""
 
 _OF_CLASS = "CREATE SNOWFLAKE."
 _CONTAINERS = {"ACCOUNT": "the account", "DATABASE": "a database", "SCHEMA": "a schema"}
@@ -68,22 +68,18 @@ _UNTOLD = {
     "STAGE": "an internal stage has READ and WRITE, an external one USAGE",
     "TAG": "Snowflake knows no ALL there",
 }
-"""Why a type of object doesn't tell what ALL PRIVILEGES stands for."""
+"""Object types on which ALL PRIVILEGES cannot be expanded, with the reason."""
 
 
 class InvalidPrivilege(ValueError):
-    """A privilege that can't be granted on a type of object."""
+    """The privilege cannot be granted on the object type."""
 
 
 def check(privilege: str, object_type: str) -> None:
-    """Refuse a privilege that can't be granted on an object of this type.
-
-    Args:
-        privilege: its words, in any case.
-        object_type: SQL words of the type, in any case.
+    """Verify that the privilege can be granted on the object type. Both are case-insensitive.
 
     Raises:
-        InvalidPrivilege: it can't.
+        InvalidPrivilege: The privilege cannot be granted on this type.
     """
     granted, securable = _words(privilege), _words(object_type)
     if granted == "OWNERSHIP":
@@ -99,7 +95,7 @@ def check(privilege: str, object_type: str) -> None:
 
 
 def _check_container(granted: str, securable: str) -> None:
-    """What is created lies in one sort of container; what isn't known may lie in any."""
+    """Verify the container type of a CREATE privilege. An unknown one is accepted on any container."""
     inside = "SCHEMA" if granted.startswith(_OF_CLASS) else _CREATED_IN.get(granted)
     if securable == inside or (inside is None and securable in _CONTAINERS):
         return
@@ -108,13 +104,10 @@ def _check_container(granted: str, securable: str) -> None:
 
 
 def every(object_type: str) -> tuple[str, ...]:
-    """All that ALL PRIVILEGES stands for on an object of this type, as far as this release knows, sorted.
-
-    Args:
-        object_type: SQL words of the type, in any case.
+    """Return the sorted known privileges that ALL PRIVILEGES includes on a (case-insensitive) object type.
 
     Raises:
-        InvalidPrivilege: the type doesn't tell.
+        InvalidPrivilege: ALL PRIVILEGES cannot be expanded for this type.
     """
     securable = _words(object_type)
     if why := _UNTOLD.get(securable):
@@ -127,15 +120,14 @@ def every(object_type: str) -> tuple[str, ...]:
 
 
 def only_accountadmin_grants(privilege: str, object_type: str) -> bool:
-    """Whether a privilege on an object of this type is one that only ACCOUNTADMIN can grant; the arguments are those of
-    `check`."""
+    """Return True if only ACCOUNTADMIN can grant the privilege on the object type. Both are case-insensitive."""
     return _words(object_type) == "ACCOUNT" and _words(privilege) in _ACCOUNTADMINS
 
 
 def shown(privilege: str) -> tuple[str, ...]:
-    """The names by which SHOW GRANTS may print a privilege, given in upper case.
+    """Return the names under which SHOW GRANTS may list an uppercase privilege.
 
-    A built-in class may be printed without its database and schema: CREATE SNOWFLAKE.ML.FORECAST as CREATE FORECAST.
+    A built-in class may be listed without its database and schema: CREATE SNOWFLAKE.ML.FORECAST as CREATE FORECAST.
     """
     short = f"CREATE {privilege.rpartition('.')[2]}"
     if privilege.startswith(_OF_CLASS) and short not in _CREATED_IN:
@@ -144,12 +136,7 @@ def shown(privilege: str) -> tuple[str, ...]:
 
 
 def advice(privilege: str, object_type: str) -> tuple[str, ...]:
-    """What to know about a privilege that passes `check`, for people.
-
-    Args:
-        privilege: its words, in any case.
-        object_type: SQL words of the type, in any case.
-    """
+    """Return a warning if a privilege that passed `check_privilege` is unknown to this release."""
     granted = _words(privilege)
     if granted in _KNOWN | _ANYWHERE or granted.startswith("CREATE "):
         return ()

@@ -1,5 +1,3 @@
-"""Changes that only another object can bring about: what is said of them, and how a user orders exactly that."""
-
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
@@ -9,11 +7,11 @@ from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 
 FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
-"""Annotation of a resource: hash of the spec for whose sake its object may be dropped and created again, once."""
+"""Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
 
 
 def changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
-    """What differs between two specs that no ALTER leads across, for people."""
+    """Return a message for each spec change that requires recreating the object."""
     return tuple(
         f"spec.{field.name} can't change from {field.facts.shown(before)} to {field.facts.shown(after)}"
         for field, before, after in planning.recreated(kind, old, new)
@@ -21,13 +19,9 @@ def changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ..
 
 
 def another(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
-    """Why a spec stands for another object than before by the types of its arguments, which belong to the name, for
-    people; None where it doesn't. (Whatever else belongs to a name is immutable in the API.)
+    """Return a message if the argument types changed, which identifies a different object, or None.
 
-    Args:
-        kind: the kind.
-        old: its spec before.
-        new: its spec now, of which all types can be read, as of the other.
+    All other parts of a name are immutable in the API. The data types of both specs must be valid.
     """
     if kind.arguments is None:
         return None
@@ -42,23 +36,22 @@ def another(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
 
 
 def refusal(what: Iterable[str], spec_hash: str, *, carried_out: bool = False) -> str:
-    """Why a change isn't made, and what to do.
+    """Format the denial message for changes that require recreation.
 
     Args:
-        what: the changes, for people.
-        spec_hash: `fingerprint.spec_hash` of the spec that asks for them.
-        carried_out: whether its order was carried out before, for an object that isn't there any more.
+        changes: Descriptions of the changes.
+        spec_hash: Hash of the spec that requests them.
+        already_applied: The force-new annotation has already been applied for this spec.
     """
     way_out = order(spec_hash, carried_out=carried_out)
     return f"{'; '.join(what)}: the object would have to be dropped and created again. Change it back, or {way_out}"
 
 
 def order(spec_hash: str, *, carried_out: bool = False) -> str:
-    """How a user says that exactly this spec is worth the object with all that it holds.
+    """Return instructions for confirming the recreation, and data loss, for exactly this spec.
 
     Args:
-        spec_hash: `fingerprint.spec_hash` of the spec.
-        carried_out: whether that was said, and done, before.
+        already_applied: The force-new annotation has already been applied for this spec.
     """
     if carried_out:
         return f"change something else as well: the annotation {FORCE_NEW_ANNOTATION} has had its effect for this spec"
@@ -67,5 +60,5 @@ def order(spec_hash: str, *, carried_out: bool = False) -> str:
 
 
 def ordered(annotations: Mapping[str, str], spec_hash: str) -> bool:
-    """Whether a resource carries the order for exactly its spec."""
+    """Return True if the force-new annotation matches the spec hash."""
     return annotations.get(FORCE_NEW_ANNOTATION) == spec_hash

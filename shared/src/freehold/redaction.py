@@ -1,6 +1,7 @@
-"""Secrets are kept out of what others say: a server quotes what it refuses, whole or cut, a proxy whatever it likes.
+"""Remove secrets from external messages.
 
-What we say ourselves needs none of this: no message of ours holds a secret, nor does a `repr`.
+A server may quote a rejected statement in full or truncated, and a proxy may quote anything. Freehold's own messages
+and reprs never contain secrets and need no redaction.
 """
 
 from __future__ import annotations
@@ -14,20 +15,20 @@ from dataclasses import fields, is_dataclass
 
 _MASK = "***"
 _MARK = re.compile(r"['\"`](?=\S)")
-"""What begins a quotation, or ends one right before something that is no word of the message."""
+"""A quote character directly followed by text, which may be the start of a quotation."""
 _STRING = re.compile(r"(?P<mark>['\"`])(?P<text>.+?)(?P=mark)", re.DOTALL)
 _WORD = re.compile(r"[^\s'\"]+")
 _PEM_LINE = 64
 _TELLING = 4
-"""Length from which a part of a secret tells something."""
+"""Shortest fragment of a secret that is considered revealing."""
 _PROSE = re.compile(r"\w*")
-"""What stands in a line of its own, and may be a word of the message: BEGIN, else."""
+"""A line that is a single word, such as BEGIN or else. It could also be an ordinary word of the message."""
 
 
 def secrets_of(holder: object) -> Iterator[str]:
-    """The secrets in a dataclass, and in those that it holds: what their `repr` leaves out.
+    """Yield the secrets in a dataclass and its nested dataclasses, which are the fields excluded from `repr`.
 
-    Bytes are told in base64, by the lines of PEM (RFC 7468, section 2).
+    Bytes are yielded as base64 in PEM-length lines (RFC 7468, section 2).
     """
     if not is_dataclass(holder):
         return
@@ -42,11 +43,10 @@ def secrets_of(holder: object) -> Iterator[str]:
 
 
 def without(message: str, secrets: Collection[str]) -> str:
-    """A message without secrets that it quotes whole.
+    """Mask every complete occurrence of a secret in a message.
 
     Args:
-        message: what somebody else says.
-        secrets: in every form that may occur in it; none is empty.
+        secrets: Every form in which a secret may occur. None may be empty.
     """
     for each in sorted(secrets, key=len, reverse=True):
         message = message.replace(each, _MASK)
@@ -54,12 +54,12 @@ def without(message: str, secrets: Collection[str]) -> str:
 
 
 def without_quotations(message: str, texts: Collection[str]) -> str:
-    """A message without what it quotes of texts that people write: what begins with a quotation mark and is a part of
-    one, their lines, and the strings in them. All else of it stays, for whoever is to mend the text.
+    """Mask the parts of a message that quote user-written code, and keep the rest for debugging.
+
+    Masked are fragments of the code that follow a quote character, whole lines of the code, and its string literals.
 
     Args:
-        message: what somebody else says.
-        texts: programs or queries, in any language.
+        sources: Programs or queries, in any language.
     """
     lines = {line.strip() for text in texts for line in text.splitlines()}
     strings = {found["text"] for text in texts for found in _STRING.finditer(text)}
@@ -75,20 +75,17 @@ def without_quotations(message: str, texts: Collection[str]) -> str:
 
 
 def _common(quoted: str, texts: Collection[str]) -> int:
-    """How many characters a message quotes of a text, in whole words."""
+    """Return the length of the longest prefix of `quoted` that occurs in a source, cut at a word boundary."""
     too_many = bisect_left(range(1, len(quoted) + 1), True, key=lambda n: all(quoted[:n] not in each for each in texts))
     rest = re.match(r"\w*", quoted[too_many:])
     return len(re.sub(r"\w*\Z", "", quoted[:too_many])) if rest and rest[0] else too_many
 
 
 def without_parts(message: str, secrets: Collection[str]) -> str:
-    """A message without any word that a secret contains, too: for those who quote what they were sent, and cut it.
+    """Mask the secrets in a message, and also every word that is part of a secret.
 
-    Not for others: an ordinary word that is missing tells that the secret contains it.
-
-    Args:
-        message: what somebody else says.
-        secrets: as above.
+    Use this only for servers that quote their input truncated. Elsewhere, masking an ordinary word would reveal that
+    the secret contains it.
     """
 
     def mask(word: re.Match[str]) -> str:

@@ -1,6 +1,6 @@
-"""From a resource to the object that it stands for: reads parents and ProviderConfig, puts names and account together.
+"""Resolve a resource to the identities it manages, by reading its parents and its ProviderConfig.
 
-Names alone count: a parent need not be ready, but it must be there.
+Only names are needed, so a parent must exist but does not have to be ready.
 """
 
 from __future__ import annotations
@@ -33,10 +33,7 @@ from freehold.kube.objects import Object
 T = TypeVar("T")
 
 Get = Callable[[GroupResource, str, str], Awaitable[Object | None]]
-"""Reads a resource by path, namespace and name; None when there is none.
-
-Raises `freehold.kube.errors.ApiError` when there is no answer.
-"""
+"""Reads a resource by type, namespace and name. Returns None if it does not exist and raises `ApiError` on failure."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,10 +41,7 @@ class Provider:
     """The ProviderConfig of a resource.
 
     Attributes:
-        namespace: its namespace.
-        name: its name.
-        spec: its spec.
-        account: the account that a log-in has proven; None before.
+        account: Account verified by a login, or None before the first login.
     """
 
     namespace: str
@@ -57,25 +51,23 @@ class Provider:
 
     @classmethod
     def of(cls, found: Object) -> Provider:
-        """Read a ProviderConfig.
+        """Parse a ProviderConfig.
 
         Raises:
-            pydantic.ValidationError: this release can't read its spec.
+            pydantic.ValidationError: This release cannot parse the spec.
         """
         told = found.status.get("account")
         account = Account(key=told["key"], name=told["name"]) if told else None
-        # One serves many resources; parents are many, and their models take more memory than their manifests.
+        # Cache this model, since many resources share it. Parents are too numerous, and their models too large.
         return cls(found.namespace, found.name, found.parsed(ProviderConfigSpec), account)
 
 
 @dataclass(frozen=True, slots=True)
 class Resolved:
-    """What a resource stands for.
+    """A resource whose references were all resolved.
 
     Attributes:
-        kind: its kind.
-        provider: the ProviderConfig that it uses.
-        names: the object or the slots that it stands for.
+        names: Name of the object, or the bindings, that the resource manages.
     """
 
     kind: Kind
@@ -84,12 +76,12 @@ class Resolved:
 
     @property
     def parts(self) -> tuple[str, ...]:
-        """Stored name parts of its object, outermost first; none where it fills slots."""
+        """Exact name parts of the object, outermost first. Empty for a binding kind."""
         return next((name.parts for name in self.names if isinstance(name, Name)), ())
 
     @property
     def identities(self) -> tuple[Identity, ...] | None:
-        """What it stands for in the account, each once and sorted; None while the account isn't proven."""
+        """Sorted, unique identities, or None until the account is verified."""
         account = self.provider.account
         if account is None:
             return None
@@ -98,12 +90,11 @@ class Resolved:
 
 @dataclass(frozen=True, slots=True)
 class Unresolved:
-    """Something that a resource refers to isn't there, or isn't what it should be.
+    """A reference that points to a missing or invalid resource.
 
     Attributes:
-        requested: what was asked for.
-        why: what is wrong with it.
-        provider: the ProviderConfig that the resource uses, if that was found.
+        problem: Description that follows the reference in a message.
+        provider: The resource's ProviderConfig, if it was found.
     """
 
     requested: Requested
@@ -121,7 +112,7 @@ class _Stop(Exception):
 
 
 def live(kube: Kube) -> Get:
-    """Reads from the API server itself."""
+    """Return a getter that reads directly from the API server."""
 
     async def get(path: GroupResource, namespace: str, name: str) -> Object | None:
         try:
@@ -133,17 +124,11 @@ def live(kube: Kube) -> Get:
 
 
 async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> Resolved | Unresolved:
-    """Find what a resource stands for.
-
-    Args:
-        kind: its kind.
-        namespace: its namespace.
-        spec: its spec.
-        get: how parents and ProviderConfig are read.
+    """Resolve the ProviderConfig of a resource and the names that it manages.
 
     Raises:
-        InvalidName: the resource or a parent has a name that Snowflake can't store.
-        ApiError: a read failed.
+        InvalidName: The resource or a parent has a name that is invalid in Snowflake.
+        ApiError: A read failed.
     """
     provider = None
     try:
@@ -154,18 +139,13 @@ async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> 
 
 
 async def astray(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> str | None:
-    """What a resource refers to that should lie beside its object, and lies in another schema, for people; None where
-    there is no such thing, or that can't be told yet.
+    """Return an error message if a reference that must stay in the object's schema points to another schema.
 
-    Args:
-        kind: its kind.
-        namespace: its namespace.
-        spec: its spec.
-        get: how resources are read.
+    References that cannot be resolved yet are skipped.
 
     Raises:
-        InvalidName: a name is one that Snowflake can't store.
-        ApiError: a read failed.
+        InvalidName: A name is invalid in Snowflake.
+        ApiError: A read failed.
     """
     asked = [each for each in references_of(spec, namespace) if each.beside]
     own = await resolve(kind, namespace, spec, get) if asked else None
@@ -181,15 +161,10 @@ async def astray(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> s
 
 
 async def provider_of_spec(namespace: str, spec: SnowflakeSpec, get: Get) -> Provider | Unresolved:
-    """Find the ProviderConfig of a resource.
-
-    Args:
-        namespace: its namespace.
-        spec: its spec.
-        get: how the ProviderConfig is read.
+    """Resolve only the ProviderConfig of a resource.
 
     Raises:
-        ApiError: a read failed.
+        ApiError: A read failed.
     """
     try:
         return await _provider(namespace, spec, get)
@@ -198,13 +173,7 @@ async def provider_of_spec(namespace: str, spec: SnowflakeSpec, get: Get) -> Pro
 
 
 async def stands_for(resource: Object, identity: Identity, get: Get) -> bool | None:
-    """Whether a resource claims an identity; None when that can't be told.
-
-    Args:
-        resource: any resource that may hold claims.
-        identity: the identity.
-        get: how parents and ProviderConfig are read.
-    """
+    """Return whether a resource claims an identity, or None if that cannot be determined."""
     if utility := UTILITIES.get(resource.kind):
         return await _claims(utility, resource, identity, get)
     kind = KINDS.get(resource.key.kind)
@@ -228,16 +197,10 @@ def _covers(declared: Identity, identity: Identity) -> bool:
 
 
 async def account_of(utility: Utility, spec: Model, namespace: str, get: Get) -> Account | Unresolved:
-    """The account that the identities of a utility's resource lie in.
-
-    Args:
-        utility: its declaration.
-        spec: its spec.
-        namespace: its namespace.
-        get: how the resource is read that stands for the account.
+    """Resolve the account that contains the identities of a custom kind's resource.
 
     Raises:
-        ApiError: a read failed.
+        ApiError: A read failed.
     """
     if utility.account is None:
         return Account(key=KUBERNETES, name="Kubernetes")
@@ -250,7 +213,7 @@ async def account_of(utility: Utility, spec: Model, namespace: str, get: Get) ->
 
 
 def account_by(found: Object) -> Account:
-    """The account that a resource stands for. Another resource of the same name is another account."""
+    """Return the account that a resource represents. Recreating the resource yields a different account."""
     name = f"{found.namespace}/{found.name}"
     return Account(key=f"{name}/{found.uid}", name=name)
 
@@ -301,13 +264,13 @@ def _read(requested: Requested, parse: Callable[[], T]) -> T:
 
 
 _MOST_FAULTS = 5
-"""That are described of a manifest: whoever mends these is told of the others."""
+"""Validation errors listed in one message. The rest are only counted."""
 _TOO_MANY = 1000
-"""Faults that take longer to read than a request may."""
+"""Above this count, formatting the errors would take longer than a request may."""
 
 
 def describe(error: ValidationError) -> str:
-    """What is wrong with a manifest, in one line."""
+    """Format validation errors as one line."""
     if error.error_count() > _TOO_MANY:
         return f"{error.error_count()} faults"
     faults = error.errors(include_url=False, include_context=False, include_input=False)

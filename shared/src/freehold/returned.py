@@ -1,4 +1,4 @@
-"""What a function or procedure returns: one value of a type, or the columns of a table."""
+"""Parsing and comparison of the return types of functions and procedures."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ class Returned:
 
     @property
     def ddl(self) -> Sql:
-        """After RETURNS."""
+        """The DDL that follows RETURNS."""
         if self.type is not None:
             return sql.words(self.type.ddl)
         columns = (sql.join((sql.identifier(name), sql.words(type_.ddl))) for name, type_ in self.columns)
@@ -43,10 +43,10 @@ class Returned:
 
 
 def parse(text: str) -> Returned:
-    """Read what a person writes: names without quotes are folded to upper case, as in SQL.
+    """Parse a user-provided return type. Unquoted column names are converted to uppercase, as in SQL.
 
     Raises:
-        InvalidDataType: it is neither a type nor TABLE (<column> <type>, ...) with different names.
+        InvalidDataType: The string is neither a data type nor TABLE (<column> <type>, ...) with unique names.
     """
     table = _TABLE.fullmatch(text)
     if table is None:
@@ -70,7 +70,7 @@ def _column(text: str) -> tuple[str, DataType]:
 
 
 def read(text: str) -> Returned | None:
-    """Read what Snowflake prints, names as they are stored; None where that can't be told."""
+    """Parse a return type reported by Snowflake, keeping the case of column names. Return None on failure."""
     table = _TABLE.fullmatch(text)
     if table is None:
         return Returned(datatypes.read(text))
@@ -80,7 +80,7 @@ def read(text: str) -> Returned | None:
 
 
 def _printed(text: str) -> tuple[str, DataType] | None:
-    """A name may hold blanks, and be printed without quotes: what follows it is the longest type that there is."""
+    """Split a column at the longest suffix that is a known type, because the name may contain unquoted spaces."""
     for at in (each.start() for each in re.finditer(" ", text)):
         found = datatypes.read(text[at:])
         if found.known:
@@ -89,7 +89,7 @@ def _printed(text: str) -> tuple[str, DataType] | None:
 
 
 def matches(desired: Returned, live: Returned) -> bool:
-    """Whether what is returned is what a spec asks for. What the spec doesn't write is left to the account."""
+    """Return True if the observed return type satisfies the desired one, allowing for account defaults."""
     if desired.type is not None and live.type is not None:
         return datatypes.matches(desired.type, live.type)
     return (
@@ -102,7 +102,7 @@ def matches(desired: Returned, live: Returned) -> bool:
 
 
 def _listed(text: str) -> Iterator[str]:
-    """The items of a list; commas in quotes and parentheses don't count."""
+    """Split at commas that are outside quotes and parentheses."""
     item, depth, more = "", 0, False
     for piece in _PIECES.findall(text):
         depth += (piece == "(") - (piece == ")")

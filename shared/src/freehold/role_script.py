@@ -1,7 +1,7 @@
-"""The role that Freehold works as: the statements that make one which may do what kinds take, and no more. Pure.
+"""Generator for the SQL script that creates a least-privilege role for Freehold.
 
-Rules: "Access control privileges" in Snowflake's documentation. What the role creates it owns, and may change, grant
-and drop without a further privilege; what others own it needs privileges on.
+The role owns the objects that it creates and can alter, grant and drop them without further privileges. It needs
+explicit privileges on objects of other roles ("Access control privileges" in the Snowflake documentation).
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from freehold.sql import Sql
 
 
 class Absence(StrEnum):
-    """How the role proves that an object is gone, which is what lets go of a resource that is deleted."""
+    """Method by which the role proves that an object is absent, which is required to finalize a deleted resource."""
 
     RESOLVE_ALL = "resolve-all"
     MANAGE_GRANTS = "manage-grants"
@@ -45,11 +45,10 @@ _COSTS = {
 
 @dataclass(frozen=True, slots=True)
 class Granting:
-    """A statement of the script.
+    """A GRANT statement of the script.
 
     Attributes:
-        statement: the statement.
-        why: what it is for, for people.
+        purpose: Printed as a comment after the statement.
     """
 
     statement: Sql
@@ -65,15 +64,12 @@ def grants(
     schemas: Sequence[tuple[str, str]] = (),
     warehouse: str | None = None,
 ) -> Iterator[Granting]:
-    """What a role gets.
+    """Yield the grants that the role needs to manage the given kinds. All names are case-sensitive.
 
     Args:
-        kinds: what it is to work on.
-        role: its stored name.
-        absence: how it proves that something is gone.
-        databases: stored names of databases of other roles that it is to create in.
-        schemas: likewise schemas, each with its database.
-        warehouse: stored name of the one that its sessions use.
+        databases: Databases owned by other roles in which the role creates objects.
+        schemas: (database, schema) pairs owned by other roles in which the role creates objects.
+        warehouse: Warehouse that the role's sessions use.
     """
     wanted = tuple(kinds)
     for privilege, why in _reasons(wanted).items():
@@ -93,14 +89,7 @@ def grants(
 
 
 def text(statements: Iterable[Granting], role: str, absence: Absence, user: str | None = None) -> Iterator[str]:
-    """The lines of the script.
-
-    Args:
-        statements: what the role gets.
-        role: its stored name.
-        absence: how it proves that something is gone.
-        user: stored name of the user that works as it.
-    """
+    """Yield the lines of the script. If `user` is given, the role is granted to that user."""
     named = sql.identifier(role)
     yield "-- The role that Freehold works as. Run this as ACCOUNTADMIN, who alone may grant some of it; again at will."
     yield from (f"-- {line}" for line in _COSTS[absence])
@@ -114,12 +103,12 @@ def text(statements: Iterable[Granting], role: str, absence: Absence, user: str 
 
 
 def on_account(privileges: Sequence[str], role: str) -> Sql:
-    """The statement that gives a role, by its stored name, privileges on the account."""
+    """Build the statement that grants account privileges to a role."""
     return _grant(privileges, sql.words("ACCOUNT"), role)
 
 
 def required(kind: Kind) -> frozenset[str]:
-    """The privileges on the account that a kind takes whichever of its fields are set."""
+    """Return the account privileges that a kind needs regardless of which fields are set."""
     return frozenset(privilege for privilege, _ in _needs(kind) if not kind.privileges.get(privilege))
 
 
@@ -133,7 +122,7 @@ def _needs(kind: Kind) -> Iterator[tuple[str, str]]:
 
 
 def _reasons(kinds: Iterable[Kind]) -> dict[str, str]:
-    """Privileges on the account, each with what it is for."""
+    """Map each needed account privilege to its purpose."""
     found: dict[str, dict[str, list[str]]] = {}
     for kind in kinds:
         for privilege, what in _needs(kind):

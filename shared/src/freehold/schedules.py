@@ -1,6 +1,6 @@
-"""Schedules of tasks, alerts and replication: an interval, or a cron expression with its time zone.
+"""Parse the schedules of tasks, alerts and replication: an interval, or a cron expression with a time zone.
 
-Rules: SCHEDULE in "CREATE TASK" of Snowflake's SQL reference.
+See SCHEDULE under "CREATE TASK" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -16,27 +16,27 @@ _CRON = re.compile(
 _SECONDS = {"H": 3600, "M": 60, "S": 1}
 
 SHORTEST, LONGEST = 10, 8 * 86_400
-"""Seconds between which an interval lies."""
+"""Inclusive bounds of an interval."""
 
 
 class InvalidSchedule(ValueError):
-    """A text that is no schedule."""
+    """The string is not a valid schedule."""
 
 
 @dataclass(frozen=True, slots=True)
 class Interval:
-    """Run after run, so many seconds apart."""
+    """A schedule with a fixed interval between runs."""
 
     seconds: int
 
 
 @dataclass(frozen=True, slots=True)
 class Cron:
-    """At certain times.
+    """A cron schedule.
 
     Attributes:
-        fields: minute, hour, day of month, month and day of week, in upper case.
-        zone: name of the time zone. Which ones there are is Snowflake's to say.
+        fields: Minute, hour, day of month, month and day of week, in uppercase.
+        zone: Name of the time zone. Only Snowflake checks that it exists.
     """
 
     fields: tuple[str, ...]
@@ -45,14 +45,14 @@ class Cron:
 
 @dataclass(frozen=True, slots=True)
 class _Field:
-    """A field of a cron expression.
+    """Syntax of one field of a cron expression.
 
     Attributes:
-        name: for people.
-        low: its lowest number.
-        high: its highest number.
-        words: what may stand for numbers, from the lowest on.
-        last: what may stand for the last of a month, as a pattern.
+        name: Name used in error messages.
+        low: Minimum value.
+        high: Maximum value.
+        aliases: Names for consecutive values, starting at `low`.
+        last: Pattern of the "last of the month" syntax, if the field has one.
     """
 
     name: str
@@ -67,7 +67,7 @@ class _Field:
                 raise InvalidSchedule(f"{text!r} is no {self.name} of a cron expression")
 
     def _is_range(self, item: str) -> bool:
-        """Whether it is `*`, a number or a range, each perhaps with a step."""
+        """Return True if the item is `*`, a number or a range, with an optional step."""
         span, slash, step = item.partition("/")
         if slash and not (step.isascii() and step.isdigit() and int(step)):
             return False
@@ -93,10 +93,10 @@ _FIELDS = (
 
 
 def parse(text: str) -> Interval | Cron:
-    """Read a schedule; two that mean the same are equal.
+    """Parse a schedule. Equivalent schedules compare equal.
 
     Raises:
-        InvalidSchedule: it is none.
+        InvalidSchedule: The schedule is malformed or out of range.
     """
     if interval := _INTERVAL.fullmatch(text):
         return _interval(interval, text)
@@ -112,10 +112,10 @@ def parse(text: str) -> Interval | Cron:
 
 
 def check_fields(text: str) -> None:
-    """Check the five fields of a cron expression as cron itself has them: nothing stands for the last of a month.
+    """Validate a standard five-field cron expression, which has no "last of the month" syntax.
 
     Raises:
-        InvalidSchedule: they are none.
+        InvalidSchedule: The expression is malformed.
     """
     fields = text.upper().split()
     if len(fields) != len(_FIELDS):

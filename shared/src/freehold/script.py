@@ -1,7 +1,7 @@
-"""A text of several SQL statements that people write: split, and judged by the words that count.
+"""Splitting of user-provided SQL scripts into statements, and keyword-based checks on them.
 
-The judgement is a guard rail against mistakes, and no boundary: a procedure that is called may do anything. The
-boundary is the role that the statements run as.
+The checks guard against mistakes and are not a security boundary, because a called procedure can do anything. The
+boundary is the role that runs the statements.
 """
 
 from __future__ import annotations
@@ -17,23 +17,23 @@ from freehold.identity import digest
 from freehold.sql import Sql
 
 MOST = 100
-"""Statements in a text: what has run is remembered of each."""
+"""Maximum number of statements in a script. Progress is recorded for each statement."""
 
 _TRANSACTION = frozenset({"", ";", "TRANSACTION", "WORK", "NAME"})
-"""What follows a BEGIN that begins a transaction, and no block."""
+"""Tokens after BEGIN that indicate a transaction instead of a block."""
 _CONTROLS = frozenset({"IF", "FOR", "WHILE", "LOOP", "REPEAT"})
-"""What follows an END that ends neither BEGIN nor CASE."""
+"""Tokens after END that indicate a control structure instead of BEGIN or CASE."""
 _LEADS = frozenset({"", ";", "BEGIN", "THEN", "ELSE", "DO", "LOOP", "REPEAT"})
-"""What a block inside a block follows."""
+"""Tokens that can precede a nested block."""
 
 _READING = frozenset({"DESC", "DESCRIBE", "LIST", "LS", "SELECT", "SHOW", "WITH"})
 _DESTRUCTIVE: tuple[tuple[str, ...], ...] = (
     *(("DROP",), ("TRUNCATE",), ("DELETE",), ("REMOVE",), ("RM",)),
     *(("OR", "REPLACE"), ("INSERT", "OVERWRITE"), ("EXECUTE", "IMMEDIATE")),
 )
-"""Words that lose something, or may: nobody sees what EXECUTE IMMEDIATE runs."""
+"""Keyword sequences that may destroy data. EXECUTE IMMEDIATE is included because its SQL cannot be inspected."""
 _OF_PRIVILEGES = frozenset({"GRANT", "REVOKE"})
-"""Statements in which these words are names of privileges."""
+"""Statements in which the destructive keywords are privilege names."""
 
 _SESSION = "it changes a session that other resources use: set useRole or context"
 _SINGLE = "each statement commits by itself: write one BEGIN ... END block"
@@ -50,7 +50,7 @@ _REFUSED: Mapping[tuple[str, ...], str] = {
     ("PUT",): _FILES,
     ("GET",): _FILES,
 }
-"""Beginnings of statements that are never run, and why."""
+"""Statement prefixes that are always rejected, with the reason."""
 
 _VERBS = frozenset({
     *("ALTER", "BEGIN", "CALL", "COMMENT", "COPY", "CREATE", "DECLARE", "DELETE", "DROP", "EXECUTE", "GRANT", "INSERT"),
@@ -60,12 +60,12 @@ _VERBS = frozenset({
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """What an installation lets people run.
+    """The installation's restrictions on SQL scripts.
 
     Attributes:
-        enabled: whether it runs anything.
-        allowed: words that a statement may begin with; empty for any.
-        denied: words one after the other that no statement may hold, such as `DROP DATABASE`.
+        enabled: Scripts may run at all.
+        allowed: Keywords that a statement may start with. Empty allows all.
+        denied: Keyword sequences that no statement may contain, such as `DROP DATABASE`.
     """
 
     enabled: bool = False
@@ -74,11 +74,11 @@ class Policy:
 
     @classmethod
     def of(cls, allowed: str, denied: str, *, enabled: bool) -> Self:
-        """From lists with commas between their items."""
+        """Build a policy from comma-separated lists."""
         return cls(enabled, frozenset(_items(allowed)), tuple(_items(denied)))
 
     def refusals(self, text: str) -> Iterator[str]:
-        """What it doesn't let a text of sound statements do, for people."""
+        """Yield a message for each policy violation in a well-formed script."""
         for number, each in enumerate(statements(text), 1):
             if self.allowed and (not each.words or each.words[0] not in self.allowed):
                 yield f"statement {number} begins with none of the words that this installation allows"
@@ -89,12 +89,12 @@ class Policy:
 
 @dataclass(frozen=True, slots=True)
 class Statement:
-    """One statement of a text. What it says is shown to nobody: there may be secrets in it.
+    """One statement of a script. Its text may contain secrets and is never displayed.
 
     Attributes:
-        text: as written, without what separates it from others.
-        words: its keywords and bare names, in upper case; neither strings, quoted names nor comments.
-        hash: of what it means, the same for each way to write it.
+        text: The source text, without the separator.
+        words: Keywords and unquoted identifiers, in uppercase.
+        hash: Hash of the normalized tokens, which is independent of formatting.
     """
 
     text: str = field(repr=False)
@@ -103,31 +103,26 @@ class Statement:
 
     @property
     def verb(self) -> str:
-        """What it does, in a word that is safe to show."""
+        """The leading keyword if it is safe to display, otherwise STATEMENT."""
         return self.words[0] if self.words and self.words[0] in _VERBS else "STATEMENT"
 
     @property
     def sql(self) -> Sql:
-        """As it is sent."""
+        """The statement to execute, with its text redacted for display."""
         return Sql(self.text, self.verb, (self.text,))
 
 
 def statements(text: str) -> tuple[Statement, ...]:
-    """The statements of a text, in their order.
+    """Split a script into its statements.
 
     Raises:
-        InvalidBody: where one ends is uncertain.
+        InvalidBody: A statement boundary is ambiguous.
     """
     return tuple(_statement(text, each) for each in _split(bodies.read(text)))
 
 
 def faults(text: str, *, allow_destructive: bool) -> Iterator[str]:
-    """Why a text isn't run, for people.
-
-    Args:
-        text: of the statements.
-        allow_destructive: whether its author knows that it loses something.
-    """
+    """Yield the script's validation errors. `allow_destructive` permits statements that may destroy data."""
     try:
         found = statements(text)
     except InvalidBody as error:
@@ -147,7 +142,7 @@ def faults(text: str, *, allow_destructive: bool) -> Iterator[str]:
 
 
 def reading_faults(text: str) -> Iterator[str]:
-    """Why a text isn't one statement that only reads, for people."""
+    """Yield validation errors unless the SQL is exactly one read-only statement."""
     try:
         found = statements(text)
     except InvalidBody as error:
@@ -162,7 +157,7 @@ def reading_faults(text: str) -> Iterator[str]:
 
 
 def _items(listed: str) -> Iterator[str]:
-    """The items of a list, in upper case and with single blanks."""
+    """Split a comma-separated list, converting each item to uppercase with single spaces."""
     yield from filter(None, (" ".join(each.upper().split()) for each in listed.split(",")))
 
 
@@ -173,7 +168,6 @@ def _destructive(statement: Statement) -> str:
 
 
 def _holds(words: Sequence[str], wanted: Sequence[str]) -> bool:
-    """Whether words stand one after the other among others."""
     return any(tuple(words[at : at + len(wanted)]) == tuple(wanted) for at in range(len(words)))
 
 
@@ -188,12 +182,12 @@ def _statement(text: str, tokens: Sequence[Token]) -> Statement:
 
 
 def _pairs(tokens: Sequence[Token]) -> Iterator[tuple[str, Token]]:
-    """Each token with the text before it; empty before the first."""
+    """Pair each token with the text of the previous one, which is empty for the first token."""
     return zip(("", *(each.text for each in tokens)), tokens, strict=False)
 
 
 def _split(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:
-    """The tokens of each statement: a semicolon ends one, except in a block of Snowflake Scripting."""
+    """Yield the tokens of each statement. A semicolon inside a Snowflake Scripting block does not end it."""
     current: list[Token] = []
     block = _Block()
     for at, token in enumerate(tokens):
@@ -213,11 +207,11 @@ def _split(tokens: Sequence[Token]) -> Iterator[Sequence[Token]]:
 
 @dataclass(slots=True)
 class _Block:
-    """Whether what is read lies in a block.
+    """Tracks whether the current token is inside a scripting block.
 
     Attributes:
-        depth: how many BEGIN and CASE wait for their END.
-        declaring: whether a DECLARE waits for its BEGIN.
+        depth: Number of BEGIN and CASE keywords without a matching END.
+        declaring: A DECLARE has not been followed by its BEGIN yet.
     """
 
     depth: int = 0
@@ -228,13 +222,7 @@ class _Block:
         return self.declaring or self.depth > 0
 
     def read(self, before: Sequence[Token], token: Token, following: str) -> None:
-        """Read a token of a statement.
-
-        Args:
-            before: what was read of it so far.
-            token: the next one.
-            following: text of the one after it.
-        """
+        """Update the state for `token`, given the statement's earlier tokens and the text of the next one."""
         if token.kind != "word":
             return
         last = before[-1].text if before else ""

@@ -1,7 +1,7 @@
-"""What can be granted on and owned: every type of object that GRANT knows, with all that it says of each.
+"""Table of the object types that GRANT supports.
 
-Rules: "GRANT <privileges> ... TO ROLE", "GRANT OWNERSHIP" and "Access control privileges" in Snowflake's SQL reference.
-Fields of the kinds, privileges and what is read from SHOW GRANTS derive from this table.
+Spec fields, privilege validation and SHOW GRANTS parsing are derived from it. Sources: "GRANT <privileges> ... TO
+ROLE", "GRANT OWNERSHIP" and "Access control privileges" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from enum import StrEnum
 
 
 class Inside(StrEnum):
-    """What objects of a type lie in."""
+    """The container of an object type."""
 
     ACCOUNT = "account"
     DATABASE = "database"
@@ -21,18 +21,17 @@ class Inside(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class SecurableType:
-    """A type of object.
+    """An object type that can be granted on or owned.
 
     Attributes:
-        words: how GRANT calls it.
-        privileges: those that can be granted on it, besides CREATE ones; None where nobody says which.
-        inside: what its objects lie in.
-        shown: how SHOW GRANTS calls it, where those aren't the same words.
-        granted: whether privileges on it can be granted, besides OWNERSHIP.
-        owned: whether its ownership can be transferred.
-        in_bulk: whether privileges can be granted on all objects in a database or schema.
-        in_future: whether privileges can be granted on objects that are yet to come.
-        owned_in_future: whether these can have an owner beforehand.
+        keyword: Name of the type in GRANT.
+        privileges: Grantable privileges, excluding CREATE privileges. None if they are not documented.
+        show_name: Name of the type in SHOW GRANTS, if it differs from `keyword`.
+        grantable: Privileges other than OWNERSHIP can be granted.
+        transferable: Ownership can be transferred.
+        supports_all: Privileges can be granted with ON ALL.
+        supports_future: Privileges can be granted with ON FUTURE.
+        supports_future_ownership: Ownership can be granted with ON FUTURE.
     """
 
     words: str
@@ -47,7 +46,7 @@ class SecurableType:
 
     @property
     def plural(self) -> str:
-        """How ON ALL and ON FUTURE call its objects."""
+        """Name of the type in ON ALL and ON FUTURE."""
         return f"{self.words[:-1]}IES" if self.words.endswith("Y") and self.words[-2] != "A" else f"{self.words}S"
 
 
@@ -55,7 +54,7 @@ _ON_TABLES = (
     "APPLYBUDGET", "DELETE", "DELETE ERROR TABLE", "EVOLVE SCHEMA", "INSERT", "REBUILD", "REFERENCES", "SELECT",
     "SELECT ERROR TABLE", "TRUNCATE", "UPDATE",
 )  # fmt: skip
-"""On views those of tables are accepted as well, and do nothing."""
+"""Table privileges. Views also accept them, without effect."""
 _ON_CONTAINERS = ("APPLYBUDGET", "EXECUTE AUTO CLASSIFICATION", "MANAGE GRANTS", "MODIFY", "MONITOR", "USAGE")
 _REPLICATED = ("MODIFY", "MONITOR", "REPLICATE")
 _RUN = ("APPLYBUDGET", "MONITOR", "OPERATE")
@@ -153,25 +152,25 @@ _IN_SCHEMAS = (
 )
 
 SECURABLES = {each.words: each for each in (*_IN_ACCOUNT, *_IN_DATABASES, *_IN_SCHEMAS)}
-"""All types of objects by their words."""
+"""All securable types by keyword."""
 
 _PLURALS = {each.plural: each for each in SECURABLES.values()}
 
 
 def of_plural(plural: str) -> SecurableType:
-    """The type whose objects ON ALL and ON FUTURE call by these words.
+    """Return the type with the given ON ALL or ON FUTURE name.
 
     Raises:
-        KeyError: there is none.
+        KeyError: There is no such type.
     """
     return _PLURALS[plural]
 
 
 def words(found: Iterable[SecurableType]) -> tuple[str, ...]:
-    """The words of types of objects, sorted."""
+    """Return the sorted keywords of the types."""
     return tuple(sorted(each.words for each in found))
 
 
 def plurals(found: Iterable[SecurableType]) -> tuple[str, ...]:
-    """What ON ALL and ON FUTURE call the objects of types, sorted."""
+    """Return the sorted ON ALL and ON FUTURE names of the types."""
     return tuple(sorted(each.plural for each in found))

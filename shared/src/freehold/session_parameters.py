@@ -1,16 +1,14 @@
-"""The session parameters that are Freehold's own, which a ProviderConfig may not set."""
-
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
 FIXED: Mapping[str, object] = {
-    "QUOTED_IDENTIFIERS_IGNORE_CASE": False,  # true would fold the names that we quote
+    "QUOTED_IDENTIFIERS_IGNORE_CASE": False,  # True would uppercase quoted names
     "TIMEZONE": "UTC",
     "ABORT_DETACHED_QUERY": True,
     "CLIENT_TELEMETRY_ENABLED": False,
 }
-"""What they are in every session."""
+"""Parameters that have the same value in every session."""
 
 TIMEOUT = "STATEMENT_TIMEOUT_IN_SECONDS"
 TAG = "QUERY_TAG"
@@ -19,15 +17,15 @@ ROWS = "ROWS_PER_RESULTSET"
 RESERVED = FIXED.keys() | {
     TIMEOUT,
     TAG,
-    # They change what statements do, or how much of an answer arrives: what is missing there would pass for gone.
+    # These change what statements do or truncate results. A missing row would look like a dropped object.
     "AUTOCOMMIT",
     "MULTI_STATEMENT_COUNT",
     ROWS,
     "SIMULATED_DATA_SHARING_CONSUMER",
 }
-"""Parameters that Freehold sets, or that would make it misread the account."""
+"""Parameters that a ProviderConfig must not set, because Freehold sets them or depends on their defaults."""
 
 
 def refused(names: Iterable[str]) -> list[str]:
-    """The names that may not be set, in whatever case they are written."""
+    """Return the reserved names among `names`, sorted. The comparison is case-insensitive."""
     return sorted(name for name in names if name.upper() in RESERVED)

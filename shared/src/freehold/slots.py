@@ -1,7 +1,7 @@
-"""Slots: what is set on objects rather than created, written as SQL reads it, so that one thing has one spelling.
+"""Builders and parsers for bindings: grants and other settings that are applied to objects instead of created.
 
-A grant is its privilege, securable and grantee; ownership, an attached policy or a tag's value is the place alone, for
-it can hold one value at a time, whatever that is.
+A binding is written in SQL syntax and has exactly one spelling. A grant is identified by its privilege, securable and
+grantee. Ownership, a policy attachment and a tag value hold one value at a time, so their identity excludes the value.
 """
 
 from __future__ import annotations
@@ -14,12 +14,12 @@ from freehold.identifiers import InvalidName
 from freehold.identity import Name, Slot
 
 Phrase = tuple[str | Name, ...]
-"""A part of a slot: a securable (`ON TABLE "T"`) or a grantee (`TO ROLE "R"`)."""
+"""A part of a binding, such as a securable (`ON TABLE "T"`) or a grantee (`TO ROLE "R"`)."""
 
 ACCOUNT: Phrase = ("ACCOUNT",)
 """The account itself."""
 INHERITED = "INHERITED"
-"""First word of a grant that a container hands down to its objects."""
+"""Leading keyword of a grant that objects inherit from their container."""
 
 _SAME_TYPE: Mapping[str, str] = {
     "ICEBERG TABLE": "TABLE",
@@ -27,40 +27,40 @@ _SAME_TYPE: Mapping[str, str] = {
     "MATERIALIZED VIEW": "VIEW",
     "VOLUME": "EXTERNAL VOLUME",
 }
-"""Object types that GRANT knows by the word of another one. In bulk (ON ALL, ON FUTURE) they are types of their own."""
+"""Object types that GRANT treats as another type. ON ALL and ON FUTURE keep them distinct."""
 _SAME_PRIVILEGE: Mapping[str, str] = {"ALL": "ALL PRIVILEGES", "CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
-"""Privileges by the name that they have by now (for listings: behaviour change 1926 in Snowflake's documentation)."""
+"""Canonical names of privileges (for listings, see behavior change 1926 in the Snowflake documentation)."""
 _JOINTS = frozenset({"ON", "TO", "IN", "OF"})
-"""What joins the parts of a slot, and can stand in none of them."""
+"""Keywords that join the parts of a binding and must not appear inside a part."""
 
 
 def of(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) -> Phrase:
-    """An object: `TABLE "DB"."S"."T"`.
+    """Build the part for one object: `TABLE "DB"."S"."T"`.
 
     Args:
-        object_type: its SQL words; any spelling that means the same gives the same.
-        parts: its stored name parts, outermost first.
-        arguments: argument types of a function or procedure, by `datatypes.signature`.
+        object_type: SQL keywords of the type. Synonyms are normalized.
+        parts: Exact name parts, outermost first.
+        arguments: Signature of a function or procedure.
 
     Raises:
-        InvalidName: it can't be written so.
+        InvalidName: The type or name is invalid.
     """
     words = _type(object_type)
     return (_SAME_TYPE.get(words, words), Name(parts, arguments))
 
 
 def all_in(plural: str, container: Phrase) -> Phrase:
-    """All objects of a type that a container holds at the time: `ALL TABLES IN SCHEMA "DB"."S"`."""
+    """Build the part for all existing objects of a type: `ALL TABLES IN SCHEMA "DB"."S"`."""
     return _joined(f"ALL {_type(plural)} IN", container)
 
 
 def future_in(plural: str, container: Phrase) -> Phrase:
-    """All objects of a type that a container will hold: `FUTURE TABLES IN SCHEMA "DB"."S"`."""
+    """Build the part for future objects of a type: `FUTURE TABLES IN SCHEMA "DB"."S"`."""
     return _joined(f"FUTURE {_type(plural)} IN", container)
 
 
 def future_in_database(slot: Slot) -> tuple[str, str] | None:
-    """Plural and stored name of the database, of a slot on what `future_in` made of these; None of all others."""
+    """Return (plural type, database name) for a database-level future grant, or None for other bindings."""
     match slot.phrase:
         case (str(words), Name((database,)), *_) if found := re.search(r" ON FUTURE (.+) IN DATABASE$", words):
             return found[1], database
@@ -68,17 +68,17 @@ def future_in_database(slot: Slot) -> tuple[str, str] | None:
 
 
 def inherited_in(plural: str, container: Phrase) -> Phrase:
-    """All objects of a type that a container holds and will hold, for `grant`."""
+    """Build the part for all existing and future objects of a type, for use with `grant`."""
     return _joined(INHERITED, all_in(plural, container))
 
 
 def is_inherited(name: Name | Slot) -> bool:
-    """Whether it is a grant on what `inherited_in` made."""
+    """Return True if the name is a grant on a part built by `inherited_in`."""
     return isinstance(name, Slot) and str(name.phrase[0]).startswith(f"{INHERITED} ")
 
 
 def grant(privilege: str, securable: Phrase, grantee: Phrase) -> Slot:
-    """`SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`; INHERITED stands before the privilege."""
+    """Build `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`. INHERITED moves in front of the privilege."""
     first, _, rest = str(securable[0]).partition(" ")
     if first == INHERITED:
         privilege, securable = f"{INHERITED} {privilege}", (rest, *securable[1:])
@@ -86,36 +86,33 @@ def grant(privilege: str, securable: Phrase, grantee: Phrase) -> Slot:
 
 
 def privilege_words(text: str) -> str:
-    """A privilege as slots have it: any spelling that means the same gives the same."""
+    """Return the canonical spelling of a privilege."""
     words = _words(text)
     return _SAME_PRIVILEGE.get(words, words)
 
 
 def ownership(securable: Phrase) -> Slot:
-    """`OWNERSHIP ON TABLE "DB"."S"."T"`: there is one owner at a time."""
+    """Build `OWNERSHIP ON TABLE "DB"."S"."T"`. The owner is omitted because there is only one at a time."""
     return Slot(_joined("OWNERSHIP ON", securable))
 
 
 def owned(slot: Slot) -> Phrase:
-    """What a slot that `ownership` made is about."""
+    """Return the securable of a binding built by `ownership`."""
     first, *rest = slot.phrase
     return (str(first).removeprefix("OWNERSHIP ON "), *rest)
 
 
 def assignment(role: Phrase, grantee: Phrase) -> Slot:
-    """`ROLE "A" TO USER "U"`."""
+    """Build `ROLE "A" TO USER "U"`."""
     return Slot(_joined(*role, "TO", grantee))
 
 
 @dataclass(frozen=True, slots=True)
 class Granted:
-    """What a grant says.
+    """A parsed privilege grant.
 
     Attributes:
-        privilege: its words.
-        securable: what it is on.
-        grantee_type: words of who has it, such as `DATABASE ROLE`.
-        grantee: who that is.
+        grantee_type: SQL keywords of the grantee's type, such as `DATABASE ROLE`.
     """
 
     privilege: str
@@ -125,12 +122,12 @@ class Granted:
 
     @property
     def parts(self) -> tuple[str, ...]:
-        """Stored name parts of the object or container that it is on; none of the account."""
+        """Name parts of the securable object or container. Empty for the account."""
         return next((each.parts for each in self.securable if isinstance(each, Name)), ())
 
     @property
     def on(self) -> tuple[str, Name]:
-        """Words and name of the object that it is on, where it is on one."""
+        """Type and name of the securable. Raises ValueError if it has no name."""
         match self.securable:
             case (str(words), Name() as name):
                 return words, name
@@ -138,7 +135,7 @@ class Granted:
 
 
 def granted(slot: Slot) -> Granted:
-    """What a slot says that `grant` made."""
+    """Parse a binding built by `grant`."""
     match slot.phrase:
         case (str(first), Name() as securable, str(to), Name() as grantee):
             privilege, _, words = first.partition(" ON ")
@@ -152,13 +149,11 @@ def granted(slot: Slot) -> Granted:
 
 @dataclass(frozen=True, slots=True)
 class Assigned:
-    """What an assignment says.
+    """A parsed role assignment.
 
     Attributes:
-        role_type: words of the role, such as `DATABASE ROLE`.
-        role: which role it is.
-        holder_type: words of who has it.
-        holder: who that is.
+        role_type: SQL keywords of the role's type, such as `DATABASE ROLE`.
+        grantee_type: SQL keywords of the grantee's type.
     """
 
     role_type: str
@@ -168,7 +163,7 @@ class Assigned:
 
 
 def assigned(slot: Slot) -> Assigned:
-    """What a slot says that `assignment` made."""
+    """Parse a binding built by `assignment`."""
     match slot.phrase:
         case (str(role_type), Name() as role, str(words), Name() as holder):
             return Assigned(role_type, role, words.removeprefix("TO "), holder)
@@ -176,7 +171,7 @@ def assigned(slot: Slot) -> Assigned:
 
 
 def taken_from(slot: Slot) -> Slot:
-    """A grant or an assignment as REVOKE reads it: `SELECT ON TABLE "T" FROM ROLE "R"`."""
+    """Convert a grant or assignment to REVOKE syntax: `SELECT ON TABLE "T" FROM ROLE "R"`."""
     *before, words, grantee = slot.phrase
     if not isinstance(words, str):
         raise TypeError(f"not a slot that ends with a grantee: {slot}")
@@ -187,18 +182,18 @@ def taken_from(slot: Slot) -> Slot:
 
 
 def attachment(policy_type: str, holder: Phrase) -> Slot:
-    """`NETWORK POLICY OF USER "U"`, `NETWORK POLICY OF ACCOUNT`, `MASKING POLICY OF TABLE "T" COLUMN "C"`."""
+    """Build a policy attachment: `NETWORK POLICY OF ACCOUNT`, `MASKING POLICY OF TABLE "T" COLUMN "C"`."""
     return Slot(_joined(f"{_type(policy_type)} OF", holder))
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """What something is set on.
+    """The object or column that a policy or tag is set on.
 
     Attributes:
-        type: its words, such as `TABLE`.
-        name: its name; None of the account.
-        column: the column of a table or view that is meant; None for all of it.
+        type: SQL keywords of the type, such as `TABLE`.
+        name: None for the account.
+        column: Column of a table or view, or None for the whole object.
     """
 
     type: str
@@ -207,7 +202,7 @@ class Place:
 
 
 def holder(slot: Slot) -> Place:
-    """What an attachment, or the value of a tag, is set on."""
+    """Return the object or column that a policy attachment or tag value is set on."""
     if isinstance(slot.phrase[-1], str):
         return Place(_after_joint(slot.phrase[-1]))
     *before, words, name = slot.phrase
@@ -219,13 +214,13 @@ def holder(slot: Slot) -> Place:
 
 
 def _after_joint(words: str) -> str:
-    """The type of object at the end of `MASKING POLICY OF TABLE` or `ON WAREHOUSE`."""
+    """Return the object type at the end of `MASKING POLICY OF TABLE` or `ON WAREHOUSE`."""
     kept = words.split()
     return " ".join(kept[max(at for at, word in enumerate(kept) if word in _JOINTS) + 1 :])
 
 
 def tag(slot: Slot) -> Name:
-    """The tag whose value is in a slot."""
+    """Return the tag of a binding built by `tag_value`."""
     match slot.phrase:
         case ("TAG", Name() as name, *_):
             return name
@@ -233,28 +228,26 @@ def tag(slot: Slot) -> Name:
 
 
 def column(relation: Phrase, name: str) -> Phrase:
-    """`TABLE "DB"."S"."T" COLUMN "C"`."""
+    """Build the part for a column: `TABLE "DB"."S"."T" COLUMN "C"`."""
     return (*relation, "COLUMN", Name((name,)))
 
 
 def tag_value(tag: tuple[str, str, str], holder: Phrase) -> Slot:
-    """`TAG "DB"."S"."T" ON TABLE "DB"."S"."X" COLUMN "C"`."""
+    """Build `TAG "DB"."S"."T" ON TABLE "DB"."S"."X" COLUMN "C"`."""
     return Slot(_joined("TAG", Name(tag), "ON", holder))
 
 
 def constraint(type_: str, name: str, table: Phrase) -> Slot:
-    """`PRIMARY KEY "PK" ON TABLE "DB"."S"."T"`: each table has a name space of its own for all types of them."""
+    """Build `PRIMARY KEY "PK" ON TABLE "DB"."S"."T"`. Constraints of all types share one namespace per table."""
     return Slot(_joined(_words(type_), Name((name,)), "ON", table))
 
 
 @dataclass(frozen=True, slots=True)
 class Constrained:
-    """What a constraint is.
+    """A parsed table constraint.
 
     Attributes:
-        type: its words, such as `FOREIGN KEY`.
-        name: its stored name.
-        table: the table.
+        type: SQL keywords of the type, such as `FOREIGN KEY`.
     """
 
     type: str
@@ -263,7 +256,7 @@ class Constrained:
 
 
 def constrained(slot: Slot) -> Constrained:
-    """What a slot says that `constraint` made."""
+    """Parse a binding built by `constraint`."""
     match slot.phrase:
         case (str(words), Name((name,)), "ON TABLE", Name() as table):
             return Constrained(words, name, table)
@@ -271,7 +264,7 @@ def constrained(slot: Slot) -> Constrained:
 
 
 def _joined(*pieces: str | Name | Phrase) -> Phrase:
-    """One phrase, with keywords that meet made one piece."""
+    """Concatenate parts, merging adjacent keywords into one string."""
     joined: list[str | Name] = []
     for piece in pieces:
         for each in piece if isinstance(piece, tuple) else (piece,):
@@ -283,12 +276,12 @@ def _joined(*pieces: str | Name | Phrase) -> Phrase:
 
 
 def _type(text: str) -> str:
-    """A type of object; SHOW writes it with underscores."""
+    """Normalize an object type, which SHOW returns with underscores."""
     return _words(text.replace("_", " "))
 
 
 def _words(text: str) -> str:
-    """Keywords in upper case with single blanks between them."""
+    """Convert keywords to uppercase with single spaces. Raises InvalidName if they are empty or contain a connector."""
     words = text.upper().split()
     if not words or not _JOINTS.isdisjoint(words):
         raise InvalidName(f"not a privilege or type of object: {text!r}")

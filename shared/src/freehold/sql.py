@@ -1,7 +1,7 @@
-"""The one place where SQL text is made: fragments that know how to quote themselves, joined into statements.
+"""Build SQL statements from safely quoted fragments.
 
-A `Sql` is built from templates written in code, quoted identifiers and escaped literals; no other module pastes SQL.
-Each fragment carries a second form for people, in which secrets are masked.
+A `Sql` is composed of templates written in code, quoted identifiers and escaped literals. No other module concatenates
+SQL. Each fragment also has a redacted form in which secrets are masked.
 """
 
 from __future__ import annotations
@@ -19,13 +19,13 @@ MASK = "'***'"
 
 @dataclass(frozen=True, slots=True)
 class Sql:
-    """A piece of SQL.
+    """A SQL fragment or statement.
 
     Attributes:
-        text: what is sent.
-        shown: what logs, events and conditions may show; equal to `text` unless it holds a secret.
-        secrets: the values that are masked in `shown`.
-        unquotable: texts of people in it, which may hold secrets: nobody is told what a server quotes of them.
+        text: SQL that is sent to the server.
+        redacted: SQL for logs, Events and conditions. Equal to `text` unless that contains a secret.
+        secrets: Values that are masked in `redacted`.
+        sensitive_sources: User-written code that may contain secrets. It is masked where the server quotes it.
     """
 
     text: str = field(repr=False)
@@ -37,7 +37,7 @@ class Sql:
         return self.shown
 
     def redact(self, message: str) -> str:
-        """A server's message about this statement without its secrets: servers quote what they refuse, whole or cut."""
+        """Remove this statement's secrets from a server message, which may quote them in full or truncated."""
         message = redaction.without_parts(
             message, {form for value in self.secrets for form in (value, _escaped(value))}
         )
@@ -45,37 +45,37 @@ class Sql:
 
 
 def words(text: LiteralString | str) -> Sql:
-    """Keywords, operators, a property's name: text that a declaration in code wrote."""
+    """Return unescaped SQL, such as keywords, operators or property names. The text must come from code."""
     return Sql(text, text)
 
 
 def identifier(*parts: str) -> Sql:
-    """A name, always double-quoted, outermost part first."""
+    """Return a double-quoted name from its parts, outermost first."""
     return words(qualified(parts))
 
 
 def named(name: Name | Slot) -> Sql:
-    """What an identity names, which prints itself as SQL reads it: every name in it in double quotes."""
+    """Return the SQL form of an identity's name or binding, with all names double-quoted."""
     return words(str(name))
 
 
 def literal(value: str, *, secret: bool = False) -> Sql:
-    """A string literal. In single quotes Snowflake takes the backslash as an escape ("String constants")."""
+    """Return a single-quoted string literal. Snowflake treats backslashes in it as escapes ("String constants")."""
     text = f"'{_escaped(value)}'"
     return Sql(text, MASK, (value,) if value else ()) if secret else words(text)
 
 
 def literal_in_line(value: str) -> Sql:
-    """A string literal whose line breaks and tabs are escape sequences."""
+    """Return a string literal with line breaks and tabs written as escape sequences."""
     text = literal(value).text
     return words(text.replace("\r", r"\r").replace("\n", r"\n").replace("\t", r"\t"))
 
 
 def dollar_quoted(value: str) -> Sql:
-    """A string literal in $$, in which nothing is an escape.
+    """Return a $$-quoted string literal, which has no escapes.
 
     Raises:
-        ValueError: the value would end it.
+        ValueError: The value would end the literal early.
     """
     if "$$" in value or value.endswith("$"):
         raise ValueError("a text in $$ can't hold $$")
@@ -83,30 +83,28 @@ def dollar_quoted(value: str) -> Sql:
 
 
 def source(text: str) -> Sql:
-    """The source of a function or procedure, as the string that ends a statement. It is shown to nobody, since people
-    write secrets into sources."""
+    """Return the body of a function or procedure as a literal. It is masked, because users put secrets in code."""
     ends = "$$" in text or text.startswith("$") or text.endswith("$")
     return Sql((literal(text) if ends else dollar_quoted(text)).text, MASK, unquotable=(text,))
 
 
 def unquotable(fragment: Sql, *, shown: bool = True) -> Sql:
-    """A fragment that nobody is told of by what a server quotes of it.
+    """Mark a user-written fragment so that it is masked where the server quotes it.
 
     Args:
-        fragment: a text of people.
-        shown: whether what is sent may be shown.
+        visible: False to mask the fragment in the redacted form too.
     """
     return replace(fragment, shown=fragment.shown if shown else MASK, unquotable=(fragment.text,))
 
 
 def masked(fragment: Sql, value: str) -> Sql:
-    """A fragment whose text is shown to nobody, since it is a secret value."""
+    """Mark a fragment as containing the secret `value`, and mask the whole fragment."""
     return Sql(fragment.text, MASK, (value,) if value else ())
 
 
 def like(name: str) -> Sql:
-    """The pattern of SHOW ... LIKE that finds a stored name. It may find others: rows are filtered by exact name."""
-    # A backslash may or may not be an escape in SHOW ... LIKE, "_" matches it either way.
+    """Return a SHOW ... LIKE pattern for an exact name. It may match other names, so callers must filter the rows."""
+    # A backslash may or may not be an escape in SHOW ... LIKE. "_" matches it either way.
     return literal(name.replace("\\", "_"))
 
 
@@ -119,14 +117,14 @@ def boolean(value: bool) -> Sql:
 
 
 def join(parts: Iterable[Sql], separator: LiteralString | str = " ") -> Sql:
-    """Fragments one after the other."""
+    """Concatenate fragments with a separator."""
     pieces = tuple(parts)
     text, shown = separator.join([p.text for p in pieces]), separator.join([p.shown for p in pieces])
     return Sql(text, shown, *_withheld(pieces))
 
 
 def sql(template: LiteralString, **parts: Sql) -> Sql:
-    """A statement from a template in code: `sql("DROP {type} {name}", type=words("TABLE"), name=identifier("T"))`."""
+    """Fill a template written in code: `sql("DROP {type} {name}", type=keywords("TABLE"), name=identifier("T"))`."""
     return Sql(
         template.format(**{key: part.text for key, part in parts.items()}),
         template.format(**{key: part.shown for key, part in parts.items()}),

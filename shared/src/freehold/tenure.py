@@ -1,4 +1,8 @@
-"""Tenure: the partition, and its epoch, by which a pass may work. It goes with a task, whoever is called by it."""
+"""Context variables of the current task: its fencing token and its priority.
+
+The fencing token names the shard and epoch under which a reconcile may act. The priority lets user-initiated work go
+ahead of periodic resyncs wherever both wait. Shared work has the highest priority of the tasks that wait for it.
+"""
 
 from __future__ import annotations
 
@@ -10,11 +14,11 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class Tenure:
-    """One member's unbroken hold on a partition.
+    """One replica's uninterrupted ownership of a shard.
 
     Attributes:
-        partition: its number.
-        epoch: as `placement.Seat` has it.
+        partition: Shard number.
+        epoch: Epoch at which the replica took the shard. See `ShardOwner`.
     """
 
     partition: int
@@ -25,13 +29,13 @@ _present: ContextVar[Tenure | None] = ContextVar("freehold_tenure", default=None
 
 
 def present() -> Tenure | None:
-    """The tenure of the present task; None where it works for no partition in particular."""
+    """Return the fencing token of the current task, or None if the task is not tied to a shard."""
     return _present.get()
 
 
 @contextmanager
 def under(tenure: Tenure) -> Iterator[None]:
-    """Let the present task work by a tenure while the context is open."""
+    """Set the fencing token of the current task for the duration of the context."""
     token = _present.set(tenure)
     try:
         yield

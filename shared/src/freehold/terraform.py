@@ -1,10 +1,3 @@
-"""Manifests that adopt the objects in a Terraform state. Pure.
-
-The input is the output of `terraform show -json` (https://developer.hashicorp.com/terraform/internals/json-format) for
-the provider snowflakedb/snowflake. Attributes are matched to a kind's fields by name. Leaving one out is safe, because
-a field that is not set is unmanaged.
-"""
-
 from __future__ import annotations
 
 import re
@@ -43,7 +36,7 @@ TYPES = {
     "snowflake_view": "View",
     "snowflake_warehouse": "Warehouse",
 }
-"""The kind of each supported resource type."""
+"""Freehold kind for each supported Terraform resource type."""
 
 _RENAMED = {
     "account_role_name": "accountRole",
@@ -70,19 +63,19 @@ _INTERNAL = re.compile(
     r"|schema_evolution_record"
     r"|always_apply\w*|strict_privilege_management|initially_suspended|drop_public_schema_on_creation"
 )
-"""Attributes that are computed, steer the provider, or matter only at creation."""
+"""Attributes that are computed, configure the provider, or apply only at creation."""
 
 _OMITTED = re.compile(
     r"\w*password|rsa_public_key\w*|days_to_expiry|mins_to_\w+|disable_mfa"
     r"|default|identity|replication|on_conflict|data_metric_\w+|(masking|projection|aggregation|row_access)_policy"
 )
-"""Credentials, values that would restart a countdown, and blocks that our field of the same name spells otherwise."""
+"""Credentials, values that would restart a countdown, and blocks whose structure differs from our field's."""
 
 _QUALIFIED = re.compile(
     r"\w*database_role_name|(schema|object)_name|\w*in_schema|on_(schema|table|view|tag|function)"
     r"|\w+_network_rule_list|masking_policies"
 )
-"""Attributes that hold dotted names. The provider keeps the case of a part without quotes, where we would fold it."""
+"""Attributes that contain qualified names. The provider preserves the case of unquoted parts, unlike Freehold."""
 
 _DOTTED = re.compile(r'((?:"[^"]*"|[^"(])*)(.*)', re.DOTALL)
 _PART = re.compile(r'(?:"[^"]*")+|[^.]+')
@@ -95,9 +88,8 @@ class Instance:
     """One instance of a Terraform resource.
 
     Attributes:
-        address: what `terraform state rm` takes.
-        type: its resource type.
-        values: its attributes.
+        address: Resource address, as accepted by `terraform state rm`.
+        values: Attribute values.
     """
 
     address: str
@@ -106,7 +98,7 @@ class Instance:
 
 
 def instances(module: Mapping[str, Any]) -> Iterator[Instance]:
-    """The Snowflake resources of a module and its child modules, without data sources and deposed objects."""
+    """Yield the Snowflake resources of a module and its children, skipping data sources and deposed objects."""
     for each in module.get("resources", ()):
         if each["mode"] == "managed" and each["type"].startswith("snowflake_") and "deposed_key" not in each:
             yield Instance(each["address"], each["type"], each["values"])
@@ -115,7 +107,7 @@ def instances(module: Mapping[str, Any]) -> Iterator[Instance]:
 
 
 def names(found: Sequence[Instance]) -> list[str]:
-    """A Kubernetes name for each instance, made of its address and unique within its kind."""
+    """Derive a Kubernetes name from the address of each instance. Names are unique within a kind."""
     keys = [(TYPES.get(each.type), _slug(each)) for each in found]
     counts = Counter(keys)
     return [
@@ -130,10 +122,10 @@ def _slug(instance: Instance) -> str:
 
 
 def convert(instance: Instance) -> tuple[Kind, dict[str, Any], list[str]]:
-    """The kind, the spec that adopts the object and never drops it, and the attributes that the spec leaves out.
+    """Return the kind, the spec and the omitted attributes. The spec adopts the object and never drops it.
 
     Raises:
-        ValueError: the type is not supported, or the instance is a grant that can't be expressed in full.
+        ValueError: The type is unsupported, or the instance is a grant that cannot be fully expressed.
     """
     if instance.type not in TYPES:
         raise ValueError(f"{instance.type} is not supported")
@@ -146,7 +138,7 @@ def convert(instance: Instance) -> tuple[Kind, dict[str, Any], list[str]]:
 
 
 def _declared(kind: Kind, values: Mapping[str, Any], omitted: list[str]) -> Iterator[tuple[str, Any]]:
-    """The attributes without inherited parameters: the state has effective values, which a manifest would pin."""
+    """Yield attributes except inherited parameters. The state has their effective values, which a spec would pin."""
     levels = {key: rows[0]["level"] for block in values.get("parameters") or () for key, rows in block.items() if rows}
     parameters = {each.attribute for each in kind.fields if each.facts.source.startswith("param")}
     for key, value in values.items():
@@ -175,7 +167,7 @@ def _block(values: Mapping[str, Any], node: Mapping[str, Any], path: str, omitte
 
 
 def _unset(key: str, value: Any, field: Mapping[str, Any]) -> bool:
-    """Whether a value is one that the provider stores for an attribute that the configuration does not set."""
+    """Return True if the value is the provider's placeholder for an attribute that is not configured."""
     if value is False:
         return key != "nullable"
     if value == 0:

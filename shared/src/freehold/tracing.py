@@ -1,6 +1,6 @@
-"""Spans of OpenTelemetry, where its environment variables name a collector; elsewhere nothing, not even an import.
+"""OpenTelemetry tracing. It is imported and enabled only if the environment names a collector.
 
-No span holds a message, SQL text or a value: who may read traces need not be who may read resources.
+Spans never contain messages, SQL or field values, because readers of traces may not be allowed to read resources.
 """
 
 from __future__ import annotations
@@ -18,31 +18,31 @@ if TYPE_CHECKING:
 _ENDPOINTS = ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT")
 
 _GOODBYE = 3.0
-"""Seconds that the last spans may take at the end of a process."""
+"""Time allowed for exporting the remaining spans at exit."""
 
 _log = logging.getLogger(__name__)
 _tracer: Tracer | None = None
 
 
 class Span(Protocol):
-    """A piece of work."""
+    """A traced operation."""
 
     def set_attribute(self, key: str, value: str) -> None:
-        """Tell something that wasn't known at its beginning."""
+        """Set an attribute that was not known when the span started."""
 
 
 class _Untraced:
     def set_attribute(self, key: str, value: str) -> None:
-        """Tell nobody."""
+        """Do nothing."""
 
 
 _UNTRACED = nullcontext(_Untraced())
 
 
 def wanted(environment: Mapping[str, str]) -> bool:
-    """Whether a collector is named and nothing says that no traces are wanted.
+    """Return True if a collector is configured and tracing is not disabled.
 
-    Source: OpenTelemetry specification, "Environment Variable Specification".
+    See "Environment Variable Specification" in the OpenTelemetry specification.
     """
     off = (
         environment.get("OTEL_SDK_DISABLED", "").lower() == "true" or environment.get("OTEL_TRACES_EXPORTER") == "none"
@@ -52,17 +52,17 @@ def wanted(environment: Mapping[str, str]) -> bool:
 
 @contextmanager
 def exported(service: str) -> Iterator[None]:
-    """Send spans to the collector that the environment names, if any, while the context is open.
+    """Export spans to the configured collector, if any, for the duration of the context.
 
     Args:
-        service: name of the process, unless OTEL_SERVICE_NAME says another.
+        service: Service name. OTEL_SERVICE_NAME overrides it.
     """
-    global _tracer  # noqa: PLW0603  # one for the process, as the environment is
+    global _tracer  # noqa: PLW0603  # process-wide, like the environment
     if not wanted(os.environ):
         yield
         return
     try:
-        # Here, since who wants no traces doesn't pay for the imports, in time or memory.
+        # Import lazily, to save time and memory when tracing is off.
         from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter  # noqa: PLC0415
         from opentelemetry.sdk.trace import TracerProvider  # noqa: PLC0415
         from opentelemetry.sdk.trace.export import BatchSpanProcessor  # noqa: PLC0415
@@ -78,22 +78,22 @@ def exported(service: str) -> Iterator[None]:
         yield
     finally:
         _tracer = None
-        # It would wait for half a minute for a collector that is gone.
+        # Shutdown would block for 30 seconds if the collector is unreachable.
         end = threading.Thread(target=provider.shutdown, daemon=True)
         end.start()
         end.join(_GOODBYE)
 
 
 def span(name: str, attributes: Mapping[str, str]) -> AbstractContextManager[Span]:
-    """A span for as long as the context is open, below the one that is open in this task.
+    """Return a context manager for a child of the current task's span.
 
     Args:
-        name: what is done, of few different values.
-        attributes: of what, by the names of OpenTelemetry's semantic conventions where it has some.
+        name: Low-cardinality name of the operation.
+        attributes: Keys should follow the OpenTelemetry semantic conventions where those apply.
     """
     if _tracer is None:
         return _UNTRACED
-    # The text of an exception may tell what is none of the reader's business.
+    # Exception messages may contain sensitive data.
     return _tracer.start_as_current_span(
         name, attributes=attributes, record_exception=False, set_status_on_exception=False
     )

@@ -1,4 +1,4 @@
-"""Turns: of all who want to do the same thing one does it at a time, and leaves a note for the next."""
+"""Named locks. Each lock has an annotation that its holder can leave for the next holder."""
 
 from __future__ import annotations
 
@@ -11,37 +11,37 @@ from typing import Protocol
 from weakref import WeakValueDictionary
 
 Heed = Callable[[str], None]
-"""Is told the note whenever it is read; raises when the turn isn't wanted any more."""
+"""Called with the annotation each time it is read. It raises to stop waiting for the lock."""
 
 
 @dataclass(slots=True)
 class Turn:
-    """What one may do alone for a while.
+    """An acquired lock.
 
     Attributes:
-        note: what the one before has left; what it is in the end is left for the next.
+        annotation: Value left by the previous holder. Its value at release is stored for the next holder.
     """
 
     note: str
 
 
 class Turns(Protocol):
-    """Where turns are taken."""
+    """A provider of named locks."""
 
     @property
     def now(self) -> datetime:
-        """The time, the same for all who take turns here."""
+        """The current time, on a clock shared by all users of these locks."""
 
     def turn(self, name: str, heed: Heed) -> AbstractAsyncContextManager[Turn]:
-        """Wait for a turn and have it.
+        """Wait for a lock and hold it for the duration of the context.
 
         Args:
-            name: of what is done, in the characters of a DNS label.
-            heed: what it raises is raised here, and no turn taken.
+            name: Name of the lock, using only characters that are valid in a DNS label.
+            check: If it raises, the exception propagates and the lock is not acquired.
         """
 
     async def note(self, name: str) -> str:
-        """The latest note, empty where there is none; nobody is waited for."""
+        """Return the current annotation of a lock without waiting for the lock, or "" if there is none."""
 
 
 def _local_time() -> datetime:
@@ -49,25 +49,21 @@ def _local_time() -> datetime:
 
 
 class LocalTurns:
-    """Turns among the tasks of one process."""
+    """Locks shared by the tasks of one process."""
 
     def __init__(self, clock: Callable[[], datetime] = _local_time) -> None:
-        """
-        Args:
-            clock: the time.
-        """
         self._clock = clock
         self._notes: dict[str, str] = {}
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
     @property
     def now(self) -> datetime:
-        """The time."""
+        """The current time."""
         return self._clock()
 
     @asynccontextmanager
     async def turn(self, name: str, heed: Heed) -> AsyncIterator[Turn]:
-        """As `Turns.turn` has it."""
+        """See `Locks.lock`."""
         async with self._locks.setdefault(name, asyncio.Lock()):
             turn = Turn(await self.note(name))
             heed(turn.note)
@@ -79,5 +75,5 @@ class LocalTurns:
                     self._notes[name] = turn.note
 
     async def note(self, name: str) -> str:
-        """As `Turns.note` has it."""
+        """See `Locks.read_annotation`."""
         return self._notes.get(name, "")

@@ -1,6 +1,3 @@
-"""What CREATE alone says and no query tells, such as where a sequence starts: it is compared with what was last
-applied, for nothing else shows that a manifest asks for another object. What leaves a spec stays as it is. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
@@ -17,14 +14,7 @@ from freehold.observation import UNKNOWN
 def differences(
     kind: Kind, spec: SnowflakeSpec, tracked: Collection[str], unsent: Collection[str]
 ) -> Iterator[Difference]:
-    """What a spec says otherwise than the one that the object was made of; nothing where that isn't remembered.
-
-    Args:
-        kind: the kind.
-        spec: what is wanted.
-        tracked: names of what was ever sent.
-        unsent: names of what may not have been sent yet.
-    """
+    """Yield diffs for write-only fields that changed since creation. Untracked fields are skipped."""
     for place, name in fingerprint.unseen(kind, spec).items():
         read, _ = kind.unseen[place]
         another = name not in tracked and any(each.partition("=")[0] == name.partition("=")[0] for each in tracked)
@@ -34,7 +24,7 @@ def differences(
 
 
 def changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[tuple[SpecField, object, object]]:
-    """The same between two specs: (field, old value, new value)."""
+    """Yield (field, old value, new value) for each write-only field that differs between two specs."""
     before, after = fingerprint.unseen(kind, old), fingerprint.unseen(kind, new)
     for place, (read, _) in kind.unseen.items():
         if read(new) is not None and before[place] != after[place]:

@@ -1,8 +1,3 @@
-"""Urgency: what somebody has just asked for goes ahead of what is looked at without a reason, wherever both wait.
-
-It goes with a task, whoever is called by it. What several tasks wait for is as urgent as the most urgent of them.
-"""
-
 from __future__ import annotations
 
 import math
@@ -14,18 +9,18 @@ from dataclasses import dataclass
 
 @dataclass(slots=True, eq=False)
 class Urgency:
-    """How urgent something is.
+    """Priority and tenant of a unit of work.
 
     Attributes:
-        rank: what is lower goes first; 0 is what nothing is known of.
-        tenant: the namespace that it is done for; those of one rank take turns.
+        rank: Lower ranks are served first. Work of unknown priority has rank 0.
+        tenant: Namespace that the work is done for. Tenants of equal rank are served in rotation.
     """
 
     rank: float = 0
     tenant: str = ""
 
     def raise_to(self, other: Urgency) -> None:
-        """Be as urgent as another at least."""
+        """Adopt the rank and tenant of `other` if it has a higher priority."""
         if other.rank < self.rank:
             self.rank, self.tenant = other.rank, other.tenant
 
@@ -35,13 +30,13 @@ _present: ContextVar[Urgency] = ContextVar("freehold_urgency")
 
 
 def present() -> Urgency:
-    """The urgency of the present task."""
+    """Return the priority of the current task."""
     return _present.get(_UNKNOWN)
 
 
 @contextmanager
 def ranked(rank: float, tenant: str = "") -> Iterator[None]:
-    """Let what the present task does have a rank and a tenant while the context is open."""
+    """Set the rank and tenant of the current task for the duration of the context."""
     token = _present.set(Urgency(rank, tenant))
     try:
         yield
@@ -50,7 +45,7 @@ def ranked(rank: float, tenant: str = "") -> Iterator[None]:
 
 
 def shared() -> tuple[Urgency, Context]:
-    """The urgency of what is nobody's own, as long as nobody waits for it, and a context for a task that has it."""
+    """Return the lowest priority and a task context that uses it. Tasks that wait for the shared work raise it."""
     urgency, context = Urgency(math.inf), Context()
     context.run(_present.set, urgency)
     return urgency, context

@@ -1,4 +1,4 @@
-"""What no statement can hold, told from a spec alone. Admission and the reconciler ask the same function."""
+"""Static validation of specs and spec changes, shared by admission and the reconciler."""
 
 from __future__ import annotations
 
@@ -13,17 +13,12 @@ from freehold.kinds.spec_fields import properties
 
 
 def faults(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
-    """What is wrong with a spec, one sentence each, for people.
-
-    Args:
-        kind: the kind.
-        spec: of that kind.
-    """
+    """Return the spec's validation errors, one message each."""
     return (*_of_fields("spec", spec), *kind.faults(spec)) or tuple(_with_nul("spec", spec))
 
 
 def _with_nul(place: str, value: object) -> Iterator[str]:
-    """Texts of any field with the character at which some reader of a statement may take it to end."""
+    """Yield an error for each string that contains NUL, which a parser could take as the end of the statement."""
     if isinstance(value, str):
         if "\0" in value:
             yield f"{place}: it holds a NUL character: take that out"
@@ -37,12 +32,7 @@ def _with_nul(place: str, value: object) -> Iterator[str]:
 
 
 def faults_of_referred(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
-    """What is wrong with names that references stand for, as it would be if they were written out.
-
-    Args:
-        kind: the kind.
-        spec: with its references resolved.
-    """
+    """Validate the names that references resolved to, as if the spec contained them directly."""
     referring = {each.facts.instead_of: each for each in kind.fields if getattr(spec, each.attribute) is not None}
     found: list[str] = []
     for each in kind.fields:
@@ -73,7 +63,7 @@ def _of_value(place: str, value: object, check: Callable[[Any], object] | None) 
 
 @cache
 def _fields(model: type[Model]) -> tuple[tuple[str, str, Callable[[Any], object] | None], ...]:
-    """(attribute, name in the manifest, check) of every field that has one or holds models with fields of their own."""
+    """Return (attribute, manifest name, check) for each field that has a check or can hold models."""
     checks = {each.attribute: each.facts.check for each in properties(model)}
     found = []
     for attribute, info in model.model_fields.items():
@@ -84,7 +74,7 @@ def _fields(model: type[Model]) -> tuple[tuple[str, str, Callable[[Any], object]
 
 
 def _values(place: str, value: object) -> Iterator[tuple[str, object]]:
-    """A value with its place, or each of a list with its own."""
+    """Yield (path, value) for the value, or for each element if it is a list."""
     if isinstance(value, list):
         yield from ((f"{place}[{index}]", each) for index, each in enumerate(value))
     else:

@@ -1,6 +1,8 @@
-"""The decision about a request: who owns the object, and what Freehold's controllers would refuse later.
+"""Admission checks: who owns an object, and whether the controllers would reject the resource later.
 
-A clean yes may rest on watched copies of parents. Whatever else comes out is decided once more on live reads.
+A request may be allowed based on cached parent resources. Any other result is confirmed with live reads.
+
+`freehold claims explain` and `freehold plan` run the same checks on live reads, without writing anything.
 """
 
 from __future__ import annotations
@@ -42,7 +44,7 @@ from freehold_webhook.utilities import Utilities
 from freehold_webhook.views import Seen, Unnameable, View, view
 
 BUDGET = 3.0
-"""Seconds for a decision; the API server waits 5."""
+"""Time limit of one decision. The API server waits 5 seconds."""
 
 _RESOURCES = {
     (resource.path.group, resource.kind)
@@ -54,16 +56,12 @@ _log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """A resource that is created or updated.
+    """The creation or update of a resource.
 
     Attributes:
-        kind: its kind.
-        asker: who would hold its claims.
-        new: its spec.
-        old: its spec so far; None when it is created, or can't be read: then it is judged as if it were new.
-        annotations: of the resource.
-        dry_run: whether nothing may be written.
-        stalled: whether the controller has refused the old spec, so that the object isn't as that says.
+        requester: The resource, as the holder of its claims.
+        old: Previous spec. None on creation, or if that spec is unreadable and the resource is treated as new.
+        stalled: True if the controller rejected the old spec, so the object does not match it.
     """
 
     kind: Kind
@@ -76,7 +74,7 @@ class Change:
 
 
 class Admission:
-    """Decides about requests, remembering nothing."""
+    """Stateless validator for admission requests."""
 
     def __init__(
         self,
@@ -91,17 +89,18 @@ class Admission:
         disabled: Collection[str] = (),
         budget: float = BUDGET,
     ) -> None:
-        """
+        """Initialize the validator.
+
         Args:
-            store: claims, and live reads.
-            copies: reads parents and ProviderConfigs where they may be behind.
-            allowed_hosts: what ProviderConfigs may point to, as `freehold.login_policy` takes it.
-            workload_identity_namespaces: which may log in as Freehold's own workload, likewise.
-            allowed_privileged_roles: what resources may work with, as `freehold.permissions.check` takes it.
-            conflict_detail: what is told of an owner.
-            statements: what the installation lets people run; anything by default.
-            disabled: kinds that the installation has switched off.
-            budget: seconds for a decision.
+            store: Provides claims and live reads.
+            cached_get: Reads parents and ProviderConfigs from a cache, which may be stale.
+            allowed_hosts: Hosts that ProviderConfigs may use. See `LoginPolicy`.
+            workload_identity_namespaces: Namespaces that may log in with Freehold's workload identity.
+            allowed_privileged_roles: Privileged roles that resources may use.
+            conflict_detail: How much a conflict message reveals about the owner.
+            statement_policy: Restricts the SQL in SQLStatements. Unrestricted by default.
+            disabled_kinds: Kinds that are disabled in this installation.
+            timeout: Time limit of one decision, in seconds.
         """
         self._store = store
         self._copies = copies
@@ -113,7 +112,7 @@ class Admission:
         self._utilities = Utilities(store, conflict_detail, statements or Policy(), self._allowed_privileged_roles)
 
     async def review(self, request: Request) -> Verdict:
-        """Decide about a request, in time and without raising."""
+        """Decide on a request within the time limit. Never raises."""
         started = time.monotonic()
         if request.object is None or (request.group, request.kind) not in _RESOURCES or request.sub_resource:
             return ALLOWED
@@ -138,7 +137,7 @@ class Admission:
         except ApiError as error:
             verdict = undecided(Cause.NO_ANSWER, messages.not_checked(asker, str(error)))
         except Exception as error:
-            # A fault of ours must be seen, but not by stopping everybody's work.
+            # Log our own bugs, but do not let them block every user.
             _log.exception("a request could not be decided")
             verdict = undecided(Cause.FAULT, messages.not_checked(asker, f"internal error {error!r}"))
         if verdict.outcome is not Outcome.ALLOWED and _pauses(request):
@@ -156,7 +155,7 @@ class Admission:
             return provider_configs.decide(self._login_policy, asker.namespace, new, old)
         declared = UTILITIES.get(request.kind) or KINDS[request.kind]
         if old is None and await self._store.get(declared.resource.path, asker.namespace, asker.name):
-            # The API server itself will answer that it exists.
+            # The API server will return AlreadyExists itself.
             return ALLOWED
         if isinstance(declared, Utility):
             return await self._utilities.decide(declared, new, old, asker, dry_run=request.dry_run)
@@ -172,7 +171,7 @@ class Admission:
             return denied(Cause.INVALID, "; ".join(faults))
         if unreachable := self._unreachable(change, change.new) - self._unreachable(change, change.old):
             return denied(Cause.DISABLED, min(unreachable))
-        # What is wrong may not even be readable enough to be compared.
+        # An invalid spec may be impossible to compare.
         old = None if faults or faults_before else change.old
         if old and (another := recreation.another(kind, old, change.new)):
             return denied(Cause.IDENTITY_CHANGED, another)
@@ -180,33 +179,33 @@ class Admission:
             spec_hash = fingerprint.spec_hash(kind, change.new)
             if not recreation.ordered(change.annotations, spec_hash):
                 return denied(Cause.IMMUTABLE_FIELD, recreation.refusal(fixed, spec_hash))
-        # What can't be put into a statement is refused here, and not by a condition.
+        # Deny values that cannot be written in SQL now, instead of reporting them in a condition later.
         planning.check_create(kind, change.new, change.old)
         views = await self._views(change, self._copies)
         verdict = await self._claim(change, *views)
         if verdict.outcome is not Outcome.ALLOWED:
-            # Claims and their holders were read live; what was computed from copies must hold live as well.
+            # Claims and holders were read live, but the specs were resolved from the cache. Confirm those too.
             live = await self._views(change, self._store.get)
             if live != views:
                 verdict = await self._claim(change, *live)
-        # What was wrong before is warned of: whoever pauses or gives up the resource must not be held up.
+        # Existing errors are only warnings, so that the resource can still be paused or released.
         idle = planning.ineffective(kind, old, change.new) if old and not change.stalled else ()
         return verdict.warn(*map(messages.recreated, fixed), *faults, *idle, *planning.advice(kind, change.new))
 
     def _unreachable(self, change: Change, spec: SnowflakeSpec | None) -> set[str]:
-        """What is said of a spec's references to disabled kinds."""
+        """Return a message for each reference to a disabled kind."""
         asked = references_of(spec, change.asker.namespace) if spec and self._disabled else ()
         return {switches.unreachable(to.kind, to.namespace, to.name) for to in asked if to.kind in self._disabled}
 
     async def _views(self, change: Change, get: Get) -> tuple[Seen | None, Seen]:
-        """What the resource stood for, and will stand for."""
+        """Resolve the old spec, if there is one, and the new spec."""
         look = partial(view, change.kind, change.asker.namespace, get=get, live=self._store.get)
         return await look(change.old) if change.old else None, await look(change.new)
 
     async def _claim(self, change: Change, before: Seen | None, after: Seen) -> Verdict:
-        """Check the allow-lists, and claim what a change adds to the resource's objects."""
+        """Check the allowlists, then claim the identities that the change adds."""
         if isinstance(after, Unnameable):
-            # What could not be named before stands for nothing: it may be paused or mended step by step.
+            # A name that was already invalid identifies no object. Allow pausing or fixing the resource in steps.
             return ALLOWED.warn(after.why) if after == before else denied(Cause.INVALID, after.why)
         if isinstance(after, Unresolved):
             return self._without_provider(change, after)
@@ -215,9 +214,9 @@ class Admission:
         if forbidden := self._forbidden(after):
             if had is None or forbidden != self._forbidden(had):
                 return denied(forbidden.reason, forbidden.message)
-            # It was so before, as above.
+            # This change did not introduce the violation, so only warn.
             verdict = verdict.warn(forbidden.message)
-        # After the allow-lists: of what may not be referred to, not even the absence is told.
+        # Check this after the allowlists, so that a forbidden reference does not reveal whether its target exists.
         if isinstance(after.resolved, Unresolved):
             return undecided(Cause.DEPENDENCY, messages.not_there_yet(str(after.resolved)))
         if stray := await self._astray(change, change.new):
@@ -239,32 +238,32 @@ class Admission:
         return claimed.warn(*verdict.warnings) if claimed.outcome is Outcome.ALLOWED else claimed
 
     async def _astray(self, change: Change, spec: SnowflakeSpec) -> str | None:
-        """What a spec refers to that lies elsewhere than it must."""
+        """Return an error message if the spec refers to an object outside the required schema, or None."""
         try:
             return await astray(change.kind, change.asker.namespace, spec, self._store.get)
         except ValueError:
-            # What has no name, or can't be read, is told by itself.
+            # Invalid names and unreadable specs are reported by other checks.
             return None
 
     def _without_provider(self, change: Change, missing: Unresolved) -> Verdict:
-        """The verdict about a resource whose ProviderConfig isn't there yet, or can't be read.
+        """Return the result for a resource whose ProviderConfig is missing or unreadable.
 
-        It may come further down in the same manifest, and nobody applies again what was denied. What the resource owns
-        stays its own meanwhile: the controllers stop where the ProviderConfig turns out to be closed to it, or to lead
-        to another account.
+        The resource is not denied. The ProviderConfig may follow in the same manifest, and denied resources are not
+        applied again. The resource keeps its claims meanwhile. The controllers stop if the ProviderConfig turns out to
+        forbid the resource or to point to another account.
         """
         wanted, why = missing.requested, str(missing)
         if wanted.namespace != change.asker.namespace:
-            # What is wrong with another namespace's is for those who run it.
+            # Do not reveal details of a ProviderConfig in another namespace.
             why = f"{wanted} doesn't exist yet, or can't be read"
         return undecided(Cause.DEPENDENCY, messages.not_there_yet(why))
 
     async def _pinned(self, asker: Holder, had: View, account: Account) -> ClaimSpec | None:
-        """The claim to what a resource owns in another account, and would leave behind there."""
+        """Return a claim for an object that the resource would leave behind in its previous account, or None."""
         was = had.provider.account
         if was is None or was.key == account.key or not had.claimed:
             return None
-        # They are asked for together: one tells of all.
+        # The claims of a resource are acquired together, so checking one is enough.
         found = await self._store.read(min(had.claimed).hash)
         return found.spec if found and found.spec.holder.same(asker) and found.spec.telling else None
 
@@ -279,18 +278,18 @@ class Admission:
 
 
 def _moves(new: Object, old: Object | None) -> bool:
-    """Whether a resource gets another ProviderConfig, with whose rights its object would be dropped."""
+    """Return True if providerRef changes. The new ProviderConfig's privileges would be used to drop the object."""
     return old is not None and new.spec.get("providerRef") != old.spec.get("providerRef")
 
 
 def _pauses(request: Request) -> bool:
-    """Whether an update does nothing but pause the resource: nothing is sent for it then, whatever its spec says."""
+    """Return True if the update only pauses the resource. No statements are sent for it then, whatever its spec."""
     new, old = request.object, request.old
     return new is not None and old is not None and new.spec == {**old.spec, "paused": True}
 
 
 def _readable(kind: Kind, resource: Object) -> SnowflakeSpec | None:
-    """The spec of a resource; None when this release can't read it, which must not keep anybody from mending it."""
+    """Parse the spec, or return None if this release cannot read it. An unreadable spec must remain fixable."""
     try:
         return resource.parsed(kind.spec)
     except ValidationError:

@@ -1,9 +1,3 @@
-"""Certificates that the webhook makes for itself: an authority that clients trust, and the leaf that it signs. Pure.
-
-Both live in the data of one Secret. `maintained` says what that data should be now, so that however many replicas ask,
-a compare-and-set on the Secret decides whose answer counts.
-"""
-
 from __future__ import annotations
 
 import ipaddress
@@ -24,21 +18,21 @@ from cryptography.hazmat.primitives.serialization import (
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 BUNDLE = "ca.crt"
-"""What clients trust: the authority, and those before it as long as something that they signed may be served."""
+"""Secret key of the trusted CAs: the current one, and earlier ones whose certificates may still be served."""
 AUTHORITY_KEY = "ca.key"
 LEAF, LEAF_KEY = "tls.crt", "tls.key"
 
 AUTHORITY_LIFETIME = timedelta(days=3650)
 AUTHORITY_RENEWAL = timedelta(days=180)
-"""How long before its end an authority is replaced: it outlives every leaf that it signs."""
+"""Time before expiry at which the CA is replaced. It outlives every leaf certificate that it signs."""
 LEAF_LIFETIME = timedelta(days=90)
 LEAF_RENEWAL = timedelta(days=30)
-"""How long before its end a leaf is replaced."""
+"""Time before expiry at which the leaf certificate is replaced."""
 
 SKEW = timedelta(hours=1)
-"""How far clocks may be apart: certificates are valid from this long before they are made."""
+"""Tolerated clock skew. Certificates are backdated by this much."""
 SETTLING = timedelta(hours=1)
-"""How long a new authority is only trusted before it signs: until then, every API server has learnt of it."""
+"""Time for which a new CA is trusted before it signs a renewal, so that every API server has loaded it."""
 
 CURVE = ec.SECP256R1()
 
@@ -57,15 +51,14 @@ class _Signed:
 
 
 def maintained(data: Data, names: Sequence[str], now: datetime) -> dict[str, bytes]:
-    """What the Secret should hold: what it holds, but for what is missing, unusable or due to be replaced.
+    """Return the desired Secret data, replacing only entries that are missing, unusable or due for renewal.
 
-    Without the leaf a new one is made by the same authority; without the authority's key a new authority is, and the
-    old one's leaf is served until API servers trust the new one.
+    A missing leaf certificate is reissued by the same CA. If the CA key is missing, a new CA is created, and the old
+    leaf is served until the API servers trust the new CA.
 
     Args:
-        data: what it holds; what can't be read counts as missing.
-        names: DNS names and addresses that clients connect to.
-        now: the time.
+        data: Current Secret data. Unparsable entries count as missing.
+        names: DNS names and IP addresses that clients connect to.
     """
     trusted = [each for each in _certificates(data.get(BUNDLE)) if each.not_valid_after_utc > now]
     authority = _signed(trusted[:1], data.get(AUTHORITY_KEY))
@@ -87,7 +80,7 @@ def maintained(data: Data, names: Sequence[str], now: datetime) -> dict[str, byt
 
 
 def _serves(leaf: _Signed, trusted: Sequence[x509.Certificate], names: Sequence[str], now: datetime) -> bool:
-    """Whether clients that trust these authorities would take the leaf for all of these names."""
+    """Return True if clients that trust these CAs would accept the leaf for all of the names."""
     return (
         leaf.certificate.not_valid_after_utc > now
         and {_name(each) for each in names} <= _names(leaf.certificate)
@@ -112,7 +105,7 @@ def _names(certificate: x509.Certificate) -> set[x509.GeneralName]:
 
 def _new_authority(now: datetime) -> _Signed:
     key = ec.generate_private_key(CURVE)
-    # Named by the moment: clients that trust two of them tell them apart.
+    # The timestamp in the name lets clients that trust two CAs distinguish them.
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"freehold-webhook {now:%Y-%m-%dT%H:%M:%SZ}")])
     builder = (
         _builder(subject, subject, key.public_key(), AUTHORITY_LIFETIME, now)
@@ -181,7 +174,7 @@ def _certificates(pem: bytes | None) -> list[x509.Certificate]:
 
 
 def _signed(certificates: Sequence[x509.Certificate], pem: bytes | None) -> _Signed | None:
-    """The first certificate with its key; None where either is missing or they don't belong together."""
+    """Pair the first certificate with the key. Return None if either is missing or they do not match."""
     try:
         key = load_pem_private_key(pem or b"", None)
     except (ValueError, TypeError, UnsupportedAlgorithm):

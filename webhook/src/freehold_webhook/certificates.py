@@ -1,5 +1,3 @@
-"""The certificate that admission is served with: what metrics tell of it, and whether the API server trusts it."""
-
 from __future__ import annotations
 
 import ssl
@@ -10,19 +8,18 @@ from freehold_webhook.metrics import CERTIFICATE_EXPIRY, CERTIFICATE_FAILURES
 
 
 class Certificates(ServingCertificate):
-    """The webhook's pair."""
+    """The webhook's serving certificate, with metrics and a trust check."""
 
     def __init__(self, folder: Path) -> None:
-        """As the base class has it."""
         super().__init__(folder)
-        CERTIFICATE_EXPIRY.set_function(lambda: self.expiry.timestamp())  # noqa: PLW0108  # a renewal replaces it
+        CERTIFICATE_EXPIRY.set_function(lambda: self.expiry.timestamp())  # noqa: PLW0108  # renewal changes it
 
     def why_not_trusted(self, bundle: str, server_name: str) -> str | None:
-        """Why a client that trusts `bundle` would refuse our certificate; None when it wouldn't.
+        """Return the reason a client would reject this certificate, or None if it would accept it.
 
         Args:
-            bundle: certificates of the trusted authorities, PEM.
-            server_name: the name that the client connects to.
+            bundle: CA certificates that the client trusts, as PEM.
+            server_name: Name that the client connects to.
         """
         client = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         try:
@@ -38,7 +35,7 @@ class Certificates(ServingCertificate):
 
 
 def _handshake(client: ssl.SSLContext, server: ssl.SSLContext, server_name: str) -> None:
-    """A TLS handshake without a network."""
+    """Perform a TLS handshake in memory."""
     to_client, to_server = ssl.MemoryBIO(), ssl.MemoryBIO()
     ends = [
         client.wrap_bio(to_client, to_server, server_hostname=server_name),

@@ -1,4 +1,4 @@
-"""Claiming what a request asks for: etcd decides who owns it, and whoever asks second is told of the first."""
+"""Acquire claims during admission. etcd picks the owner, and a later requester gets a conflict."""
 
 from __future__ import annotations
 
@@ -26,15 +26,13 @@ async def claim(
     *,
     dry_run: bool,
 ) -> Verdict:
-    """Have all of several identities, or none.
+    """Acquire the claims for all identities, or for none of them.
 
     Args:
-        store: the claims.
-        identities: what is asked for, in one account.
-        account_name: ORGANIZATION.ACCOUNT, for people.
-        asker: who asks.
-        detail: what is told of an owner.
-        dry_run: read the same, write nothing.
+        identities: Identities to claim, all in one account.
+        account_name: Display name of the account, ORGANIZATION.ACCOUNT.
+        detail: How much a conflict message reveals about the owner.
+        dry_run: Perform the same reads, but write nothing.
     """
     asked = [new_claim(each, account_name, asker) for each in identities]
     outcome = await acquire_all(store, asked, dry_run=dry_run)

@@ -1,4 +1,4 @@
-"""The process `freehold-webhook`: its options, its start and its end."""
+"""Entry point of `freehold-webhook`: options, startup and shutdown."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ def run(
     log_level: LogLevel = "info",
     log_format: LogFormat = logs.Format.JSON,
 ) -> None:
-    """Refuse a second owner of anything in Snowflake or PostgreSQL while it is being applied."""
+    """Run the admission webhook, which rejects a second owner for any Snowflake or PostgreSQL object."""
     logs.configure(log_level, log_format)
     namespace, _, secret = self_managed_secret.partition("/")
     if self_managed_secret and not (namespace and secret):
@@ -119,7 +119,7 @@ async def serve(
     budget: float,
     drain: float,
 ) -> None:
-    """Serve until SIGTERM or SIGINT. The arguments are the options of `run`."""
+    """Serve until SIGTERM or SIGINT. The arguments correspond to the options of `run`."""
     async with Kube.from_environment() as kube, asyncio.TaskGroup() as background:
         parents = Parents(kube, disabled)
         readiness = Readiness(kube, configuration_name)
@@ -150,7 +150,7 @@ async def serve(
             tasks += [background.create_task(each) for each in (certificates.watch(), readiness.run(certificates))]
             async with server.serve(port, certificates, host=endpoints.bind_address):
                 await _told_to_stop()
-                # Callers learn only by and by that we are no longer ready; until then they are answered.
+                # Readiness changes take time to propagate, so keep serving for a while.
                 server.draining = True
                 await asyncio.sleep(drain)
         for task in tasks:
@@ -158,7 +158,7 @@ async def serve(
 
 
 async def _told_to_stop() -> None:
-    """Wait for SIGTERM or SIGINT, which before this end the process at once."""
+    """Wait for SIGTERM or SIGINT. Until this is called, they terminate the process immediately."""
     stop = asyncio.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         asyncio.get_running_loop().add_signal_handler(number, stop.set)

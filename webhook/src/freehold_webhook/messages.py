@@ -1,5 +1,3 @@
-"""What admission says, written for the person at kubectl: one line that ends in what to do."""
-
 from __future__ import annotations
 
 from freehold.claims import Account, ClaimSpec, Holder
@@ -7,32 +5,21 @@ from freehold.recreation import FORCE_NEW_ANNOTATION
 
 
 def not_checked(asker: Holder, why: str) -> str:
-    """What could not be checked.
-
-    Args:
-        asker: the resource that is applied.
-        why: what is missing.
-    """
+    """Format the warning that ownership could not be checked for a resource."""
     return f"not checked whether {asker} may own its object: {why}"
 
 
 def not_there_yet(why: str) -> str:
-    """What could not be checked of whatever refers to something. It doesn't name who does, for kubectl prints what is
-    said in the same words once a command: a platform that is applied at once is warned of each thing that comes later.
+    """Format the warning that a dependency is missing.
 
-    Args:
-        why: what is missing, and from where.
+    The message does not name the referring resource. kubectl prints identical warnings once per command, so applying
+    many resources at once yields one warning per missing dependency.
     """
     return f"{why}; until that changes, what refers to it isn't checked"
 
 
 def pinned(claim: ClaimSpec, account: Account) -> str:
-    """What a resource owns in one account, and would leave behind there.
-
-    Args:
-        claim: its claim.
-        account: the account that it is pointed to.
-    """
+    """Format the denial for a resource that would move to `account` and leave its object behind."""
     owned = claim.identity
     return (
         f"{claim.holder} owns {owned.fqn} in account {owned.account.name} ({owned.account.key}), and providerRef would "
@@ -41,9 +28,5 @@ def pinned(claim: ClaimSpec, account: Account) -> str:
 
 
 def recreated(change: str) -> str:
-    """What becomes of the object for the sake of a change that was ordered.
-
-    Args:
-        change: the change.
-    """
+    """Format the warning that a confirmed change drops and recreates the object."""
     return f"{change}: the object is dropped and created again, as {FORCE_NEW_ANNOTATION} orders"

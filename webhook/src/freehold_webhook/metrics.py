@@ -1,5 +1,3 @@
-"""What the webhook counts and times."""
-
 from __future__ import annotations
 
 from prometheus_client import Counter, Gauge, Histogram

@@ -1,4 +1,4 @@
-"""What resources refer to, at hand: ProviderConfigs and the kinds that contain others are watched."""
+"""The webhook's cache of ProviderConfigs and parent kinds."""
 
 from __future__ import annotations
 
@@ -20,14 +20,10 @@ _METADATA = frozenset({"name", "namespace", "resourceVersion"})
 
 
 class Parents:
-    """Copies of parents and ProviderConfigs. They may be behind, so a refusal must not rest on them."""
+    """Cache of parents and ProviderConfigs. It may be stale, so a denial must not be based on it."""
 
     def __init__(self, kube: Kube, disabled: Collection[str] = ()) -> None:
-        """
-        Args:
-            kube: client.
-            disabled: kinds that aren't watched.
-        """
+        """Create the cache. Kinds in `disabled` are not watched."""
         self._live = live(kube)
         self._reflectors = {
             path: Reflector(kube, path, keep=partial(needed, fields=fields))
@@ -36,28 +32,27 @@ class Parents:
         }
 
     async def run(self) -> None:
-        """Keep the copies up to date until cancelled."""
+        """Keep the cache up to date until canceled."""
         async with asyncio.TaskGroup() as tasks:
             for reflector in self._reflectors.values():
                 tasks.create_task(reflector.run())
 
     def hanging(self) -> str | None:
-        """Why the copies are no longer kept up to date, for a cause that a restart mends; None otherwise."""
+        """Return an error if a watch hangs and the process needs a restart, or None."""
         return hanging(self._reflectors.values())
 
     async def get(self, path: GroupResource, namespace: str, name: str) -> Object | None:
-        """A copy, or what the API server has when there is none."""
+        """Return an object from the cache, falling back to a live read."""
         reflector = self._reflectors.get(path)
         copy = reflector.store.get((namespace, name)) if reflector else None
         return copy or await self._live(path, namespace, name)
 
 
 def needed(received: Object, fields: Collection[str] | None = None) -> Object:
-    """What identities and allow-lists are computed from: there may be many parents, with much in spec and status.
+    """Trim an object to the data that identities and allowlists need. Parents can be numerous and large.
 
     Args:
-        received: a parent or ProviderConfig.
-        fields: what of its spec; None for all.
+        fields: Spec fields to keep, or None for all.
     """
     metadata = {key: received.metadata[key] for key in _METADATA & received.metadata.keys()}
     spec = received.spec if fields is None else {key: value for key, value in received.spec.items() if key in fields}
@@ -66,7 +61,7 @@ def needed(received: Object, fields: Collection[str] | None = None) -> Object:
 
 
 def naming(kind: Kind) -> frozenset[str]:
-    """The spec fields of a kind that the names of what lies in it rest on, and those that it can't be read without."""
+    """Return the spec fields that determine the names of a kind's children or are required to parse the spec."""
     required = {info.alias or name for name, info in kind.spec.model_fields.items() if info.is_required()}
     return frozenset(required.union(each.name for each in kind.fields if each.facts.change is Change.IDENTITY))
 

@@ -1,5 +1,3 @@
-"""The decision about a ProviderConfig: whether it may lead where it does."""
-
 from __future__ import annotations
 
 from pydantic import ValidationError
@@ -12,22 +10,16 @@ from freehold_webhook.review import ALLOWED, Cause, Verdict, denied
 
 
 def decide(policy: LoginPolicy, namespace: str, new: Object, old: Object | None) -> Verdict:
-    """Decide about a ProviderConfig that is created or updated.
-
-    Args:
-        policy: what the installation allows.
-        namespace: of the ProviderConfig.
-        new: as it is to be.
-        old: as it was; None when it is created.
+    """Check a created or updated ProviderConfig against the login policy. `old` is None on creation.
 
     Raises:
-        ValidationError: this release can't read it.
+        ValidationError: This release cannot read the spec.
     """
     spec = new.parsed(ProviderConfigSpec)
     if forbidden := login_policy.check(policy, namespace, spec):
         if old is None or forbidden != _forbidden_before(policy, namespace, old):
             return denied(Cause(forbidden.reason), forbidden.message)
-        # It was so before: whoever mends it step by step must not be held up.
+        # The violation is not new. Only warn, so that it can be fixed in steps.
         return ALLOWED.warn(forbidden.message, *permissions.advice(spec))
     unread = filter(None, (confirmation.fault(new.annotations),))
     return ALLOWED.warn(*permissions.advice(spec), *unread)

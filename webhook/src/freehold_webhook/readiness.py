@@ -1,4 +1,4 @@
-"""Readiness: whether the API server, with the bundle that it was given, would accept the certificate that we serve."""
+"""Webhook readiness. A replica is ready if the configured caBundle verifies the certificate that it serves."""
 
 from __future__ import annotations
 
@@ -15,34 +15,26 @@ from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS, Object
 from freehold_webhook.certificates import Certificates
 
 INTERVAL = (1.0, 15.0)
-"""Seconds between two looks: while not ready, and while ready."""
+"""Interval between checks while not ready and while ready."""
 
 _log = logging.getLogger(__name__)
 
 
 class Readiness:
-    """Knows whether this process should be asked.
+    """Tracks whether this replica should receive requests.
 
     Attributes:
-        why_not: what is missing, for the probe; None when ready.
+        error: Reason the replica is not ready, or None.
     """
 
     def __init__(self, kube: Kube, configuration: str) -> None:
-        """
-        Args:
-            kube: client.
-            configuration: name of our ValidatingWebhookConfiguration.
-        """
+        """Track the ValidatingWebhookConfiguration named `configuration`."""
         self._kube = kube
         self._configuration = configuration
         self.why_not: str | None = "there is no certificate to serve yet"
 
     async def run(self, certificates: Certificates) -> None:
-        """Look at our configuration again and again, until cancelled.
-
-        Args:
-            certificates: what we serve.
-        """
+        """Check the certificate against the webhook configuration periodically until canceled."""
         while True:
             await self._look(certificates)
             await asyncio.sleep(INTERVAL[self.why_not is None])
@@ -55,7 +47,7 @@ class Readiness:
         except NotFound:
             self.why_not = f"there is no ValidatingWebhookConfiguration {self._configuration}"
         except ApiError as error:
-            # That tells nothing: who was ready stays so, or admission would be skipped after an API server's restart.
+            # A ready replica stays ready. Otherwise admission would be skipped after an API server restart.
             if self.why_not is not None:
                 self.why_not = f"the webhook configuration can't be read: {error}"
         if self.why_not != before:
@@ -63,12 +55,7 @@ class Readiness:
 
 
 def why_not_trusted(configuration: Object, certificates: Certificates) -> str | None:
-    """Why the API server would refuse our certificate; None when it wouldn't.
-
-    Args:
-        configuration: a ValidatingWebhookConfiguration.
-        certificates: what we serve.
-    """
+    """Return the reason the API server would reject the certificate under a ValidatingWebhookConfiguration, or None."""
     for webhook in configuration.raw.get("webhooks") or ():
         client = webhook["clientConfig"]
         bundle = base64.b64decode(client.get("caBundle") or "").decode()
@@ -81,11 +68,7 @@ def why_not_trusted(configuration: Object, certificates: Certificates) -> str | 
 
 
 def server_name(client: Mapping[str, Any]) -> str:
-    """The name that the API server verifies our certificate for.
-
-    Args:
-        client: clientConfig of a webhook.
-    """
+    """Return the name that the API server verifies the certificate for, given a webhook's clientConfig."""
     if service := client.get("service"):
         return f"{service['name']}.{service['namespace']}.svc"
     return urlsplit(client["url"]).hostname or ""

@@ -1,4 +1,4 @@
-"""AdmissionReview (admission.k8s.io/v1): what the API server asks, and what it is answered."""
+"""Parse AdmissionReview requests (admission.k8s.io/v1) and build the responses."""
 
 from __future__ import annotations
 
@@ -16,30 +16,26 @@ from freehold.resolve import describe
 API_VERSION = "admission.k8s.io/v1"
 
 LONGEST = 1024
-"""Bytes of a message or warning: the API server drops warnings that exceed its own limits, and people don't read on."""
+"""Size limit of a message or warning. The API server drops oversized warnings, and long messages go unread."""
 
 Operation = Literal["CREATE", "UPDATE", "DELETE", "CONNECT"]
 
 
 class MalformedReview(ValueError):
-    """A body that is no AdmissionReview; an API server never sends one."""
+    """The body is not an AdmissionReview. An API server never sends such a request."""
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """The request that is to be admitted.
+    """The request under review.
 
     Attributes:
-        uid: of this review.
-        operation: what is done to the object.
-        group: API group of the object.
-        kind: kind of the object.
-        namespace: namespace of the object.
-        sub_resource: empty for the object itself.
-        user: who asks the API server.
-        dry_run: whether nothing must be written.
-        object: the object as it would be stored; None on DELETE.
-        old: the object as it is stored; None on CREATE.
+        uid: UID of the review.
+        sub_resource: Empty for the object itself.
+        user: Name of the user who sent the request to the API server.
+        dry_run: True if the webhook must not write anything.
+        object: The object as it would be stored. None on DELETE.
+        old: The currently stored object. None on CREATE.
     """
 
     uid: str
@@ -55,17 +51,19 @@ class Request:
 
 
 class Outcome(Enum):
-    """What became of a request."""
+    """Outcome of an admission request."""
 
     ALLOWED = "allowed"
     DENIED = "denied"
     UNDECIDED = "undecided"
-    """Something could not be checked; whether that admits or denies is the installation's choice."""
+    """A check could not be completed. The installation decides whether this admits or denies the request."""
 
 
 class Cause(StrEnum):
-    """Why a request isn't simply allowed, in one word for programs. What a ProviderConfig or the installation doesn't
-    allow has the words of `freehold.permissions` beside these, and all mean what they mean in conditions."""
+    """Machine-readable reason why a request was denied or left undecided.
+
+    Allowlist violations use the reasons from the allowlist checks. All reasons mean the same as in conditions.
+    """
 
     NONE = ""
     CONFLICT = "ConflictDetected"
@@ -83,13 +81,11 @@ class Cause(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """The answer to a request.
+    """Result of an admission review.
 
     Attributes:
-        outcome: how it was decided.
-        cause: why, in a word for programs: one of `Cause`, or a reason of `freehold.permissions`.
-        message: why it is denied, or what was not checked.
-        warnings: what the user should know beside.
+        cause: A `Cause`, or the reason from an allowlist check.
+        message: Reason for the denial, or a description of the incomplete check.
     """
 
     outcome: Outcome
@@ -98,7 +94,7 @@ class Verdict:
     warnings: tuple[str, ...] = ()
 
     def warn(self, *warnings: str) -> Verdict:
-        """The same with further warnings; what is said once isn't said again."""
+        """Return a copy with additional warnings, without duplicates."""
         return replace(self, warnings=tuple(dict.fromkeys((*self.warnings, *warnings)))) if warnings else self
 
 
@@ -114,7 +110,7 @@ def undecided(cause: str, message: str) -> Verdict:
 
 
 class _Wire(BaseModel):
-    """A part of the review: what is looked at must have its type, the rest may be anything."""
+    """Base of the wire models. Declared fields are checked strictly and all others are ignored."""
 
     model_config = ConfigDict(strict=True)
 
@@ -145,7 +141,7 @@ def _stored(raw: Any) -> Object:
 
 
 _Stored = Annotated[Object, PlainValidator(_stored)]
-"""Kept as it came: checked, and not copied."""
+"""An object that is validated but kept as received, without copying."""
 
 
 class _Request(_Wire):
@@ -167,10 +163,10 @@ class _Review(_Wire):
 
 
 def read(body: bytes) -> Request:
-    """The request in an AdmissionReview.
+    """Parse the request in an AdmissionReview.
 
     Raises:
-        MalformedReview: the body is none.
+        MalformedReview: The body is not an AdmissionReview.
     """
     try:
         request = _Review.model_validate(orjson.loads(body)).request
@@ -193,13 +189,7 @@ def read(body: bytes) -> Request:
 
 
 def answer(request: Request, verdict: Verdict, *, strict: bool) -> bytes:
-    """The AdmissionReview that answers a request.
-
-    Args:
-        request: the request.
-        verdict: how it was decided.
-        strict: whether what could not be checked is denied.
-    """
+    """Return the AdmissionReview response as JSON. If `strict` is true, an undecided request is denied."""
     refusals, warnings = [], list(verdict.warnings)
     match verdict.outcome, strict:
         case Outcome.DENIED, _:
@@ -210,7 +200,7 @@ def answer(request: Request, verdict: Verdict, *, strict: bool) -> bytes:
             warnings.append(f"{verdict.message}. Freehold decides later: see the condition Ready")
     response: dict[str, Any] = {"uid": request.uid, "allowed": not refusals}
     if refusals:
-        # 403 as from RBAC: kubectl would repeat a 409 by itself, and print a 422 as a schema violation.
+        # Use 403, like RBAC. kubectl would retry a 409 and print a 422 as a schema violation.
         response["status"] = {"code": 403, "reason": "Forbidden", "message": _line(refusals[0])}
     if warnings:
         response["warnings"] = [_line(warning) for warning in warnings]
@@ -218,7 +208,7 @@ def answer(request: Request, verdict: Verdict, *, strict: bool) -> bytes:
 
 
 def _line(text: str) -> str:
-    """One line of printable text: a warning travels in an HTTP header, and anything may be in a name."""
+    """Reduce a string to one printable line. Warnings are sent in HTTP headers, and names may contain anything."""
     line = " ".join(text.split())
     printable = line if line.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in line)
     return shortened(printable, LONGEST)

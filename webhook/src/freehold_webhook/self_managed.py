@@ -1,7 +1,8 @@
-"""Certificates without cert-manager: replicas share a Secret, keep it fresh, and have its authority trusted.
+"""Self-signed webhook certificates, for installations without cert-manager.
 
-Whichever replica finds something due makes it and writes the Secret by compare-and-set; the others take what the first
-one has written. Trust comes before use: a leaf is served only once the webhook configuration has the bundle for it.
+All replicas share one Secret that holds a CA and the leaf certificate it signed. Any replica may rotate them. It writes
+the Secret by compare-and-set, so the first write wins and the others use its result. A leaf is served only after its CA
+bundle is in the webhook configuration.
 """
 
 from __future__ import annotations
@@ -20,21 +21,22 @@ from freehold_webhook.authority import BUNDLE, LEAF, LEAF_KEY, maintained
 from freehold_webhook.readiness import server_name
 
 INTERVAL = (1.0, 15.0)
-"""Seconds between two rounds: after a failure, and after all was well."""
+"""Interval between syncs after a failure and after a success."""
 
 _log = logging.getLogger(__name__)
 
 
 class SelfManaged:
-    """One replica's part in keeping the certificates of all."""
+    """Rotates the shared certificates and installs them on this replica."""
 
     def __init__(self, kube: Kube, configuration: str, secret: tuple[str, str], folder: Path) -> None:
-        """
+        """Create a rotator.
+
         Args:
-            kube: client; its server's clock is what lifetimes are judged by, for that server checks them.
-            configuration: name of our ValidatingWebhookConfiguration.
-            secret: namespace and name of the Secret, which the chart makes without content.
-            folder: where the pair that is to be served is put, as a mounted Secret would be.
+            kube: Expiry is judged by this API server's clock, because that server verifies the certificate.
+            configuration: Name of the ValidatingWebhookConfiguration.
+            secret: Namespace and name of the Secret, which the chart creates empty.
+            directory: Receives the serving key pair, in the layout of a mounted Secret.
         """
         self._kube = kube
         self._configuration = configuration
@@ -45,21 +47,17 @@ class SelfManaged:
         self._complaint = ""
 
     async def run(self, established: asyncio.Event) -> None:
-        """Keep the certificates fresh until cancelled.
-
-        Args:
-            established: is set once there is a pair to serve.
-        """
+        """Sync periodically until canceled. `established` is set once there is a key pair to serve."""
         while True:
             if well := await self._try():
                 established.set()
             await asyncio.sleep(INTERVAL[well])
 
     async def maintain(self) -> None:
-        """One round: renew what is due, have it trusted, put it where it is served from.
+        """Rotate the certificates if they are due, publish the CA bundle, and write the serving files.
 
         Raises:
-            ApiError: something could not be read or written; what was served so far stays.
+            ApiError: A read or write failed. The current certificate remains in use.
         """
         configuration = await self._kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, self._configuration)
         data = await self._agreed(sorted({server_name(each["clientConfig"]) for each in _webhooks(configuration)}))
@@ -74,7 +72,7 @@ class SelfManaged:
         except NotFound as error:
             complaint = f"{error}: it comes with the chart, apply that again"
         except Conflict:
-            # Another replica, or a helm upgrade, was faster: the next round sees what it wrote.
+            # Another replica or a helm upgrade wrote first. The next sync reads its result.
             return False
         except ApiError as error:
             complaint = str(error)
@@ -84,10 +82,10 @@ class SelfManaged:
         return not complaint
 
     async def _agreed(self, names: Sequence[str]) -> Mapping[str, bytes]:
-        """The content of the Secret once nothing is due in it."""
+        """Rotate the certificates in the Secret if necessary and return its data."""
         secret = await self._kube.get(SECRETS, self._secret, self._namespace)
         stored = {key: base64.b64decode(value) for key, value in (secret.raw.get("data") or {}).items()}
-        # One that was made again gets back what is served and trusted; one that was emptied is to get something new.
+        # Restore the current certificates into a recreated Secret. An emptied Secret gets new ones.
         remade = not stored and secret.uid != self._uid
         wanted = maintained(self._known if remade else stored, names, self._kube.server_time)
         if wanted != stored:

@@ -1,4 +1,4 @@
-"""The HTTPS server that the API server calls: POST /validate."""
+"""The webhook's HTTPS server, which handles POST /validate, and its metrics."""
 
 from __future__ import annotations
 
@@ -18,41 +18,36 @@ from freehold_webhook.review import MalformedReview, Request, answer, read
 PATH = "/validate"
 
 LARGEST_REVIEW = 16 * 2**20
-"""Bytes; an API server takes objects of 3 MiB, and a review holds two."""
+"""Size limit of a request body. The API server accepts objects of 3 MiB, and a review contains two."""
 
 _log = logging.getLogger(__name__)
 
 
 class Server:
-    """Answers admission reviews.
+    """Serves admission reviews.
 
     Attributes:
-        draining: whether connections are closed after their next answer, so that callers go elsewhere.
+        draining: If true, each connection is closed after its next response, so that callers move to other replicas.
     """
 
     def __init__(self, admission: Admission, *, strict: bool) -> None:
-        """
-        Args:
-            admission: decides.
-            strict: whether what could not be checked is denied.
-        """
+        """Create a server. If `strict` is true, undecided requests are denied."""
         self._admission = admission
         self._strict = strict
         self.draining = False
 
     @asynccontextmanager
     async def serve(self, port: int, certificates: Certificates, *, host: str | None = None) -> AsyncIterator[int]:
-        """Serve while the context is open; requests in flight are answered before it closes.
+        """Serve for the duration of the context, and finish in-flight requests on exit.
 
         Args:
-            port: where to listen; 0 for a free port.
-            certificates: for TLS.
-            host: address to listen on; by default all.
+            port: Port to listen on, or 0 for any free port.
+            host: Address to listen on. Defaults to all.
 
         Yields:
-            The port.
+            The bound port.
         """
-        # One path needs no router, middleware or signals, which took a tenth of each answer.
+        # A single path needs no router, middleware or signals, which cost a tenth of the response time.
         received = partial(web.BaseRequest, loop=asyncio.get_running_loop(), client_max_size=LARGEST_REVIEW)
         server = web.Server(self._validate, request_factory=received, access_log=None)
         runner = web.ServerRunner(server, shutdown_timeout=10.0)
@@ -72,7 +67,7 @@ class Server:
             _log.warning("a request is refused: %s", error)
             return web.Response(status=400, text=f"{error}\n")
         except OSError as error:
-            # The API server hangs up when its own client does, or its time limit is over.
+            # The API server disconnects when its own client does or when its timeout expires.
             _log.info("a request was broken off: %s", error)
             return web.Response(status=400)
         with tracing.span("admission", _about(request)) as span:
@@ -85,7 +80,6 @@ class Server:
 
 
 def _about(request: Request) -> Mapping[str, str]:
-    """What a span tells of a request."""
     return {
         "freehold.kind": request.kind,
         "freehold.operation": request.operation,

@@ -1,5 +1,8 @@
-"""The decision about a utility: what its declaration says of the spec, what its ProviderConfig allows or what it rests
-on calls for, and who has what it claims."""
+"""Admission checks for ProviderConfigs and custom kinds.
+
+A ProviderConfig is checked against the login policy. A custom kind is checked against its own validation rules, the
+allowlists of its ProviderConfig, its parent resource and existing claims.
+"""
 
 from __future__ import annotations
 
@@ -27,13 +30,13 @@ from freehold_webhook.review import ALLOWED, Cause, Outcome, Verdict, denied, un
 
 @dataclass(frozen=True, slots=True)
 class Utilities:
-    """Decides about resources of utilities.
+    """Validates resources of custom kinds.
 
     Attributes:
-        store: claims, and live reads.
-        detail: what is told of an owner.
-        policy: what the installation lets people run.
-        allowed_privileged_roles: what resources may work with, as `freehold.permissions.check` takes it.
+        store: Provides claims and live reads.
+        detail: How much a conflict message reveals about the owner.
+        policy: Restricts the SQL in SQLStatements.
+        allowed_privileged_roles: Privileged roles that resources may use.
     """
 
     store: ClaimStore
@@ -44,18 +47,11 @@ class Utilities:
     async def decide(
         self, utility: Utility, new: Object, old: Object | None, asker: Holder, *, dry_run: bool
     ) -> Verdict:
-        """Decide about a resource.
-
-        Args:
-            utility: its declaration.
-            new: the resource as it would be stored.
-            old: as it is stored; None when it is created.
-            asker: who would hold its claims.
-            dry_run: whether nothing may be written.
+        """Validate a resource and acquire its claims. `old` is None on creation.
 
         Raises:
-            pydantic.ValidationError: this release can't read its spec.
-            ApiError: the API server doesn't answer.
+            pydantic.ValidationError: This release cannot read the spec.
+            ApiError: An API request failed.
         """
         spec, before = new.parsed(utility.resource.spec), _readable(utility, old)
         faults = self._faults(utility, spec)
@@ -69,17 +65,17 @@ class Utilities:
         if verdict.outcome is Outcome.ALLOWED:
             claimed = await self._claimed(utility, spec, before, asker, dry_run=dry_run)
             verdict = claimed.warn(*verdict.warnings)
-        # What was wrong before is warned of: whoever mends it step by step must not be held up.
+        # Existing errors are only warnings, so that they can be fixed in steps.
         return verdict.warn(*faults, *utility.advice(spec))
 
     async def _founded(
         self, utility: Utility, basis: Basis, spec: Model, before: Model | None, asker: Holder
     ) -> Verdict:
-        """Hold a spec to what it rests on."""
+        """Validate a spec against its parent resource."""
         requested, resource = basis.of(spec, asker.namespace), _key(asker)
         found = await self.store.get(basis.path, requested.namespace, requested.name)
         if found is None and not basis.required:
-            # Whether anything waits for it shows by what is claimed.
+            # The claim check decides whether the resource has to wait for the parent.
             return ALLOWED
         if found is None:
             if before is None:
@@ -89,7 +85,7 @@ class Utilities:
             return denied(Cause.INVALID, admission.going(requested))
         try:
             faults = basis.faults(spec, resource, found)
-            # Who isn't let in may change what it has, but not take further names from those who are.
+            # A resource that the parent rejects may still be edited, but must not claim more names.
             had = utility.claims(before, resource, "") if before else ()
             more = any(each not in had for each in utility.claims(spec, resource, ""))
             if faults and (before is None or more or faults != basis.faults(before, resource, found)):
@@ -116,7 +112,7 @@ class Utilities:
 
     def _faults(self, utility: Utility, spec: Model) -> tuple[str, ...]:
         faults = utility.faults(spec)
-        # Of what isn't sound, nothing else can be told.
+        # The statement policy can only be checked on a valid spec.
         return faults or utility.refusals(spec, self.policy)
 
     async def _permitted(self, utility: Utility, spec: Model, before: Model | None, asker: Holder) -> Verdict:
@@ -144,7 +140,7 @@ class Utilities:
 
 
 def _claims(utility: Utility, spec: Model, asker: Holder) -> object:
-    """What a spec claims, and where, before the account is known."""
+    """Return the account reference and claims of a spec, comparable without resolving the account."""
     where = utility.account.of(spec, asker.namespace) if utility.account else None
     return where, utility.claims(spec, _key(asker), "")
 

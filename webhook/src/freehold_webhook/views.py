@@ -1,5 +1,3 @@
-"""What a spec of a resource stands for, as admission sees it."""
-
 from __future__ import annotations
 
 from dataclasses import dataclass
@@ -15,13 +13,12 @@ from freehold.resolve import Get, Provider, Resolved, Unresolved, resolve
 
 @dataclass(frozen=True, slots=True)
 class View:
-    """What one spec of a resource stands for.
+    """A spec, resolved to its ProviderConfig and the objects it manages.
 
     Attributes:
-        provider: its ProviderConfig.
-        usage: what it wants of that.
-        resolved: its objects, as far as they are known.
-        claimed: the objects that it claims; none while the account isn't proven.
+        usage: The spec's use of the ProviderConfig, which the allowlists are checked against.
+        resolved: The objects, or the reference that could not be resolved.
+        claimed: Identities to claim. Empty until the account is verified.
     """
 
     provider: Provider
@@ -32,11 +29,7 @@ class View:
 
 @dataclass(frozen=True, slots=True)
 class Unnameable:
-    """Snowflake can't have an object of the name that a spec gives it.
-
-    Attributes:
-        why: for people.
-    """
+    """The spec gives its object a name that is not valid in Snowflake."""
 
     why: str
 
@@ -45,17 +38,14 @@ Seen = View | Unresolved | Unnameable
 
 
 async def view(kind: Kind, namespace: str, spec: SnowflakeSpec, *, get: Get, live: Get) -> Seen:
-    """See what a spec stands for.
+    """Resolve a spec to its ProviderConfig and the objects it manages.
 
     Args:
-        kind: of the resource.
-        namespace: of the resource.
-        spec: its own, or the one that it had.
-        get: reads parents and ProviderConfigs.
-        live: reads namespaces, which nobody watches.
+        get: Reads parents and ProviderConfigs.
+        live: Reads namespaces, which are not cached.
 
     Raises:
-        ApiError: a read failed.
+        ApiError: A read failed.
     """
     try:
         resolved = await resolve(kind, namespace, spec, get)

@@ -1,5 +1,3 @@
-"""The process `freehold-account`."""
-
 from __future__ import annotations
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
@@ -9,5 +7,5 @@ from freehold_controllers.controller import start
 
 
 def main() -> None:
-    """Entry point."""
+    """Run the `freehold-account` controller."""
     start(Domain.ACCOUNT, {PROVIDER_CONFIG.path: ProviderConfigs}, sweeps=True)

@@ -1,7 +1,10 @@
-"""ProviderConfigs: log in, prove the account, keep the proof. Everybody else uses them only as they were verified here.
+"""ProviderConfig reconciler, which verifies the login and account and protects the credentials.
 
-A refused credential is not tried again before it, or the ProviderConfig, changes: whoever was refused, the log-in guard
-knows it.
+Other reconcilers use a ProviderConfig only in the state verified here. The login guard keeps a rejected credential from
+being retried until the credential or the ProviderConfig changes.
+
+Finalizers protect the Secret, and the RoleBinding that allows reading it, while they are in use. Otherwise deleting a
+namespace would remove both before its Snowflake objects could be dropped.
 """
 
 from __future__ import annotations
@@ -52,30 +55,26 @@ from freehold_controllers.runtime.work import Done, Forget, Hold, Result, Unfini
 _log = logging.getLogger(__name__)
 
 _UNTOLD: Verdicts = {IN_USE: None}
-"""What a log-in tells nothing of."""
+"""Keeps the InUse condition, which a login does not affect."""
 
 _FOLLOWED = 5
-"""Users whose end is waited for at a time."""
+"""Number of dependent resources to watch, and name in the status, while deletion is blocked."""
 
 
 class ProviderConfigs:
     """Reconciles ProviderConfigs."""
 
     def __init__(self, services: Services) -> None:
-        """
-        Args:
-            services: the outside world.
-        """
         self._services = services
         self._in_use = InUse(services.kube, services.manager, services.namespace)
         self._faults: dict[Key, str | None] = {}
 
     async def __call__(self, key: Key, _not_before: float) -> Result:
-        """Work on one ProviderConfig, which takes looks of its own.
+        """Reconcile one ProviderConfig. `_not_before` is ignored, because no shared observations are used.
 
         Raises:
-            Unfinished: it can't be verified, for a cause that may go by itself; its status says so.
-            ApiError: the API server doesn't let us.
+            RetryableError: A retry may succeed. The failure is already reported in the status.
+            ApiError: A request to the API server failed.
         """
         services = self._services
         services.following.forget(key)
@@ -87,13 +86,13 @@ class ProviderConfigs:
         self._tell_fault(found)
         if found.deleting:
             return await self._let_go(found)
-        # From now on it stays until nothing needs it any more.
+        # The finalizer blocks deletion while other resources use the ProviderConfig.
         if not services.read_only:
             found = await finalizer.add(services.kube, PROVIDER_CONFIG.path, found, services.manager)
         return await self._verify(found)
 
     def _tell_fault(self, found: Object) -> None:
-        """Tell once of a confirmation that can't be read: admission isn't asked about annotations alone."""
+        """Record one Event for an invalid confirmation annotation. The webhook skips annotation-only changes."""
         fault = confirmation.fault(found.annotations)
         if fault and fault != self._faults.get(found.key):
             self._services.tell(found, Reason.VALIDATION_FAILED, fault, type_="Warning")
@@ -104,12 +103,12 @@ class ProviderConfigs:
         version = before.secret_resource_version
         try:
             secret, settings = await services.providers.settings(found.key, found)
-            # Before the first log-in: whatever that makes possible needs it in the end to be taken back.
+            # Protect the Secret before the first login. Objects created with it need it again to be dropped.
             found, secret, beside = await self._hold(found, secret)
             before, version = status_of(found), secret.version
             facts = await services.snowflake.verify(replace(settings, revision=revision(found, secret)))
         except CircuitOpen as error:
-            # Who is known not to answer isn't asked, so that nothing new is known but that.
+            # No login was attempted, so keep the existing conditions.
             await self._write(found, {READY: None, SYNCED: None, STALLED: None, **beside}, before)
             return Hold(timedelta(seconds=error.retry_in))
         except (ConfigurationError, SnowflakeError) as error:
@@ -138,7 +137,7 @@ class ProviderConfigs:
                 f"would be stuck then. Make a RoleBinding {BINDING} in namespace {found.namespace} that binds the "
                 "ClusterRole of this name, of the present chart, to the controllers"
             )
-            # Whatever of it was done, is known by the status as it is now.
+            # Read the resource again, because its status may have been written before the failure.
             live = await self._services.kube.get(PROVIDER_CONFIG.path, found.name, found.namespace)
             return live, secret, {**_UNTOLD, CREDENTIALS_HELD: Verdict("False", Reason.NOT_HELD, message)}
 
@@ -156,10 +155,10 @@ class ProviderConfigs:
         stop, verdict = stop_for(error, found.name), Verdict("False", reason, str(error))
         verdicts = {READY: verdict, SYNCED: verdict, **beside}
         if version == before.secret_resource_version and stays_ready(stop, found):
-            # What has been verified is as good as it was: the service, or the way to it, has only failed to say so.
+            # A transient service or network failure does not invalidate the earlier verification.
             verdicts[READY] = None
         new = before.model_copy(update={"secret_resource_version": version})
-        # A grant is made in Snowflake, of which nothing tells us.
+        # Grants in Snowflake cannot be watched, so retry if the role is not granted.
         if reason in PASSING or isinstance(error, RoleNotGranted):
             await self._write(found, verdicts, new, trace)
             raise Unfinished(str(error), slowly=stop.slowly)
@@ -171,7 +170,7 @@ class ProviderConfigs:
         if cause := services.snowflake.breakers.cause(f"{found.namespace}/{found.name}"):
             verdicts = {**verdicts, CIRCUIT_OPEN: Verdict("True", Reason.CIRCUIT_OPEN, cause)}
         for verdict in filter(None, verdicts.values()):
-            # Several conditions may say the same.
+            # Conditions can share a message. Record it once.
             if verdict.message not in told:
                 told.add(verdict.message)
                 note = f"{verdict.message} ({trace})" if trace else verdict.message
@@ -181,7 +180,7 @@ class ProviderConfigs:
         await status.write(services.kube, PROVIDER_CONFIG.path, found, new, services.manager)
 
     async def _let_go(self, found: Object) -> Done | Hold:
-        """Remove the finalizer once nothing uses the ProviderConfig. Until then a mended credential is taken up."""
+        """Remove the finalizer once the ProviderConfig is unused. Until then, keep verifying changed credentials."""
         services = self._services
         users = sorted([each async for each in self._users(found)])
         if not users:
@@ -193,7 +192,7 @@ class ProviderConfigs:
         try:
             await services.providers.settings(found.key, found)
         except ConfigurationError:
-            # The Secret may go first, as with a whole namespace: who has logged in can do without.
+            # The Secret may already be gone, as in a namespace deletion. Cached logins keep working.
             return Done(resync=SLOW)
         return await self._verify(found)
 
@@ -222,7 +221,11 @@ class ProviderConfigs:
                     yield each.key
 
     async def _resources(self, kind: str) -> Iterable[Object]:
-        """All of a kind; of a disabled one those that can't go without their ProviderConfig, once it is enabled."""
+        """Return all resources of a kind.
+
+        For a disabled kind, return only those with finalizers. They need the ProviderConfig once the kind is enabled
+        again.
+        """
         if kind in self._services.disabled:
             with suppress(NotServed):
                 listed = await self._services.kube.list_all(DECLARED[kind].resource.path)
@@ -237,7 +240,7 @@ class ProviderConfigs:
 def _verified(before: ProviderConfigStatus, facts: AccountFacts, version: str | None) -> ProviderConfigStatus:
     account = VerifiedAccount(key=facts.key, name=facts.name, region=facts.region, locator=facts.locator)
     update = {
-        # Written once: what is claimed hangs on its key. A log-in that ends in another account has failed before.
+        # Set only once, because claims depend on the account key. A login to another account fails earlier.
         "account": before.account or account,
         "user": facts.user,
         "role": facts.role,

@@ -1,8 +1,3 @@
-"""What the life of a PostgresCluster needs to know of whatever runs its servers.
-
-Class, claim, ownership, conditions and deletion are the same for all provisioners, and reach one through this alone.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping
@@ -18,22 +13,25 @@ from freehold_controllers.postgres.services import Services
 from freehold_controllers.runtime.work import Result
 
 Step = Callable[[Pass], Awaitable[None]]
-"""Sees to one part of a cluster and says so in its condition; raises `Undone` where it can't."""
+"""Reconciles one part of a cluster and sets its condition. Raises `ReconcileError` on failure."""
 
 
 @dataclass(frozen=True, slots=True)
 class Provisioner:
-    """An operator that runs PostgreSQL.
+    """Adapter for an operator that runs PostgreSQL.
+
+    The logic for classes, claims, ownership, conditions and deletion is shared by all provisioners and uses only this
+    interface.
 
     Attributes:
-        name: for people.
-        path: type of its one object for a cluster, which has the cluster's name; the data lives as long as that.
-        parts: type and name of all else that it may need for a cluster.
-        steps: of a pass in their order, by the condition that each is about.
-        observe: notes in the status what it says of the cluster, and answers with what that means; None where there
-            is no object of ours.
-        databases: sees to the PostgresDatabases that name a cluster; takes what comes next for the cluster's own sake,
-            and answers with what does.
+        name: Display name.
+        resource_type: Type of the operator's cluster object. It has the PostgresCluster's name, and deleting it deletes
+            the data.
+        children: Returns the type and name of every other object that a cluster may need.
+        steps: Reconcile steps in order, keyed by condition type.
+        observe: Records the operator's view in the status and returns the health, or None if we own no cluster object.
+        reconcile_databases: Reconciles the PostgresDatabases of a cluster. Takes the cluster's own result and returns
+            the combined result.
     """
 
     name: str

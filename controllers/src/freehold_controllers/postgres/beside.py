@@ -1,4 +1,4 @@
-"""What lies beside the CloudNativePG Cluster: poolers, backups, object storage, and the ConfigMap for applications."""
+"""Reconcile steps for the superuser Secret, poolers, backups, ConfigMap and one-time operations."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ POOLER, BACKUP, CONFIG_MAP = "PoolerReady", "BackupReady", "ConfigMapsReady"
 
 
 async def object_store(run: Pass) -> None:
-    """See to the object storage that backups go to or are read from. Its type comes with Barman's plugin.
+    """Reconcile the ObjectStore used for backups and restores. Its CRD comes with the Barman Cloud plugin.
 
     Raises:
-        Undone: it can't be had.
+        ReconcileError: The plugin is missing, or the ObjectStore cannot be written.
     """
     wanted = backups.object_store(run.wanted, run.owner)
     run.follow(DEFINITIONS.kind, OBJECT_STORES.definition, "")
     if wanted is None:
-        # While the servers archive to it, its loss would have their volumes fill up with the log.
+        # Deleting it while the instances still archive to it would fill their volumes with WAL.
         if not (run.live and cnpg_cluster.archives(run.live)):
             with suppress(NotServed):
                 await run.objects.clear(OBJECT_STORES, run.names.object_store, run.owner, retained=True)
@@ -52,10 +52,10 @@ async def object_store(run: Pass) -> None:
 
 
 async def pool(run: Pass) -> None:
-    """See to the poolers.
+    """Reconcile the Poolers.
 
     Raises:
-        Undone: they can't be as declared, or aren't there yet.
+        ReconcileError: A Pooler cannot be written, has failed or is not ready.
     """
     live = owned(run)
     wanted = poolers.desired(run.wanted, run.owner)
@@ -81,10 +81,10 @@ async def pool(run: Pass) -> None:
 
 
 async def back_up(run: Pass) -> None:
-    """See to the schedules of backups.
+    """Reconcile the ScheduledBackups.
 
     Raises:
-        Undone: they can't be as declared.
+        ReconcileError: A schedule cannot be written, the ObjectStore is not ready, or WAL archiving fails.
     """
     owned(run)
     wanted = backups.schedules(run.wanted, run.owner)
@@ -106,10 +106,10 @@ async def back_up(run: Pass) -> None:
 
 
 async def connect(run: Pass) -> None:
-    """See to the ConfigMap by which applications find the cluster.
+    """Reconcile the ConfigMap with the cluster's endpoints.
 
     Raises:
-        Undone: it can't be had.
+        ReconcileError: The ConfigMap cannot be written, or the server certificate does not exist yet.
     """
     wanted = connection.config_map(run.wanted, run.owner, run.superuser_secret, owned(run))
     made = await run.objects.bring_about(CONFIG_MAPS, wanted, connection.FIELDS, by_owner(run.owner))
@@ -125,11 +125,10 @@ async def connect(run: Pass) -> None:
 async def _bring_about(
     run: Pass, path: GroupResource, wanted: Collection[Mapping[str, Any]], fields: Struct, names: Collection[str]
 ) -> list[Object]:
-    """Have all objects of a type be as they are to be, and none of the other names be there. What is wrong with one
-    keeps no other from it.
+    """Ensure the desired objects of one type, and delete our objects with any other name in `names`.
 
     Raises:
-        Undone: of some, something is.
+        ReconcileError: At least one object failed. The others were still processed.
     """
     there, faults = [], []
     for each in wanted:

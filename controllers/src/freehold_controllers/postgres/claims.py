@@ -1,4 +1,4 @@
-"""The claims of this domain: who a resource is as their holder, and the proof that what it stands for is its own."""
+"""Acquire and release the claims of PostgreSQL resources, and record proof of ownership."""
 
 from __future__ import annotations
 
@@ -16,27 +16,24 @@ from freehold_controllers.postgres.services import Services
 
 
 def holder_of(path: GroupResource, found: Object) -> Holder:
-    """A resource as the holder of claims."""
+    """Return the claim holder that identifies a resource."""
     return Holder(group=path.group, kind=path.kind, namespace=found.namespace, name=found.name, uid=found.uid)
 
 
 def reference(claim: Claim) -> dict[str, str]:
-    """A claim as an owner of objects."""
+    """Return an owner reference to a claim."""
     return {"apiVersion": CLAIM.path.api_version, "kind": CLAIM.kind, "name": claim.name, "uid": claim.uid}
 
 
 async def hold(services: Services, asker: Key, holder: Holder, identity: Identity, account_name: str) -> Claim:
-    """The claim to an object.
+    """Return the holder's claim on an identity, acquiring it if necessary.
 
     Args:
-        services: the outside world.
-        asker: who is woken when its holder goes.
-        holder: who asks for it.
-        identity: the object.
-        account_name: what the object lies in, for people.
+        requester: On conflict, the key to enqueue when the current holder changes or is deleted.
+        account_name: Display name of the account that contains the object.
 
     Raises:
-        Undone: another resource holds it.
+        ReconcileError: Another resource holds the claim.
     """
     claim = await services.store.read(identity.hash)
     if claim is not None and claim.spec.holder.same(holder):
@@ -53,16 +50,10 @@ async def hold(services: Services, asker: Key, holder: Holder, identity: Identit
 
 
 async def prove(services: Services, claim: Claim, live: Object, how: Literal["created", "adopted"]) -> Claim:
-    """Keep in a claim that an object of Kubernetes' own is its holder's.
-
-    Args:
-        services: the outside world.
-        claim: the claim.
-        live: the object.
-        how: how it came to be the holder's.
+    """Record in the claim that its holder owns a Kubernetes object, and return the stored claim.
 
     Raises:
-        Conflict: the claim changed meanwhile.
+        Conflict: The claim changed concurrently.
     """
     evidence = claim.spec.evidence
     if evidence is not None and evidence.uid == live.uid:
@@ -73,14 +64,13 @@ async def prove(services: Services, claim: Claim, live: Object, how: Literal["cr
 
 
 async def release_within(services: Services, server: str) -> None:
-    """Delete the claims to databases and roles that were retained in a cluster, and have gone with it.
+    """Delete the claims on retained databases and roles of a deleted cluster.
 
     Args:
-        services: the outside world.
-        server: uid of the provisioner's cluster, which is gone.
+        cluster_uid: UID of the provisioner's deleted cluster object.
 
     Raises:
-        Conflict: a claim changed meanwhile.
+        Conflict: A claim changed concurrently.
     """
     for claim in [each async for page in services.store.pages() for each in page if proven_on(each.spec, server)]:
         await services.store.delete(claim)

@@ -1,4 +1,4 @@
-"""PostgresClusterClasses: whether each can be used, and by how many clusters it is. One in use isn't let go."""
+"""Validate PostgresClusterClasses, count their clusters and block deletion while they are in use."""
 
 from __future__ import annotations
 
@@ -19,24 +19,20 @@ VALID, INVALID, DELETING = "Valid", "Invalid", "Deleting"
 """Phases."""
 
 _NAMED = 5
-"""Clusters that are named while a class is held."""
+"""Maximum number of blocking clusters listed in a message."""
 
 
 class Classes:
     """Reconciles PostgresClusterClasses."""
 
     def __init__(self, services: Services) -> None:
-        """
-        Args:
-            services: the outside world.
-        """
         self._services = services
 
     async def __call__(self, key: Key, _not_before: float) -> Result:
-        """Work on one class.
+        """Reconcile one class.
 
         Raises:
-            ApiError: the API server doesn't let us.
+            ApiError: An API request failed.
         """
         services = self._services
         try:
@@ -44,7 +40,7 @@ class Classes:
         except NotFound:
             return Forget()
         if not found.deleting:
-            # Before its users are counted: one that comes later finds it held.
+            # Add the finalizer before counting, so that clusters created later are protected too.
             found = await finalizer.add(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
         users = sorted(f"{each.namespace}/{each.name}" for each in await clusters_of(services.kube, found.name))
         if found.deleting and not users:

@@ -1,5 +1,3 @@
-"""CloudNativePG as a provisioner."""
-
 from freehold.postgres import wanted
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold_controllers.postgres import beside, provisioner, requests, superuser

@@ -1,4 +1,4 @@
-"""One pass over a cluster: what it goes by, and what it has found so far."""
+"""State of one PostgresCluster reconcile, and the interface to the provisioner."""
 
 from __future__ import annotations
 
@@ -18,19 +18,15 @@ from freehold_controllers.postgres.services import Services
 
 
 class Pass:
-    """A pass over a cluster. Its steps fill it in, one after the other.
+    """State of one PostgresCluster reconcile, filled in by successive steps.
 
     Attributes:
-        services: the outside world.
-        objects: what is made for clusters and databases.
-        owner: the PostgresCluster, as the owner of what is made for it; with its claim once that is held.
-        names: of what is made for it.
-        report: what is told in the end.
-        claim: the claim to its CloudNativePG Cluster.
-        effective: what its spec and its class come to; None where they come to nothing.
-        superuser_secret: name of the Secret with the superuser's password.
-        live: the CloudNativePG Cluster; None where there is none.
-        changed: whether this pass has asked anything new of its servers.
+        owner: The PostgresCluster as the owner of child objects. Includes the claim once it is acquired.
+        claim: The claim on the CloudNativePG Cluster.
+        effective: The spec merged with its class, or None if they are not resolved or are invalid.
+        superuser_secret: Name of the Secret with the superuser password.
+        live: The CloudNativePG Cluster, or None if it does not exist.
+        changed: True if this reconcile changed the Cluster or its parameters.
     """
 
     claim: Claim
@@ -48,7 +44,7 @@ class Pass:
 
     @property
     def found(self) -> Object:
-        """The PostgresCluster, as it was read or written last."""
+        """The PostgresCluster as last read or written."""
         return self.report.found
 
     @property
@@ -57,54 +53,55 @@ class Pass:
 
     @property
     def spec(self) -> PostgresClusterSpec:
-        """The spec of the PostgresCluster.
+        """The parsed spec.
 
         Raises:
-            ValidationError: it can't be used.
+            ValidationError: The spec is invalid.
         """
         return self.found.parsed(PostgresClusterSpec)
 
     @property
     def evidence(self) -> str | None:
-        """uid of the CloudNativePG Cluster that is proven to be its own."""
+        """UID of the CloudNativePG Cluster recorded in the claim, or None."""
         return self.claim.spec.evidence.uid if self.claim.spec.evidence else None
 
     @property
     def wanted(self) -> Effective:
-        """What its spec and its class come to, in steps that come after finding that out."""
+        """`effective`, for steps that run after it is resolved."""
         if self.effective is None:
             raise RuntimeError("a step was taken before it was known what the cluster comes to")
         return self.effective
 
     @property
     def ours(self) -> Object | None:
-        """`live`, where its owner references say that it is this very resource's."""
+        """`live` if its owner references point to this resource, otherwise None."""
         return self.live if self.live is not None and placing.belongs(self.live, self.owner) else None
 
     @property
     def title(self) -> Title:
-        """By what `live` is ours, or may become so."""
+        """The rules for checking and taking ownership of `live`."""
         adopts, restores = self.spec.adoption_policy == "adopt", ownership.restores(self.found, self.live)
         return by_evidence(self.owner, self.evidence, adopts=adopts, restores=restores)
 
     async def prove(self, live: Object, *, taken_over: bool = False) -> None:
-        """Keep in the claim that a Cluster with our owner reference is ours.
+        """Record in the claim that we own a Cluster that has our owner reference.
 
         Args:
-            live: the Cluster.
-            taken_over: whether this pass has found it to be nobody's.
+            adopted: True if this reconcile adopted the Cluster.
 
         Raises:
-            Conflict: the claim changed meanwhile.
+            Conflict: The claim changed concurrently.
         """
-        # Its age tells where the pass that took it over has died.
+        # A Cluster older than the resource was adopted, even if that reconcile crashed before recording it.
         older = live.created and self.found.created and live.created < self.found.created
         self.claim = await claims.prove(
             self.services, self.claim, live, "adopted" if taken_over or older else "created"
         )
 
     def follow(self, kind: str, name: str, namespace: str | None = None) -> None:
-        """Have the cluster woken by changes of something, in its own namespace by default. To be said before that is
-        read."""
+        """Enqueue the cluster when an object changes. Call this before reading the object.
+
+        The namespace defaults to that of the cluster.
+        """
         topic = Key(kind, self.found.namespace if namespace is None else namespace, name)
         self.services.following.follow(self.key, topic)

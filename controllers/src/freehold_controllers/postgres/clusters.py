@@ -1,7 +1,7 @@
-"""PostgresClusters: one pass over a cluster and all that belongs to it.
+"""Reconciler for PostgresClusters and their child objects.
 
-A pass reads what it goes by live, does what is lacking, and tells at its end. A crash between any two of its steps is
-made up for by the next pass, which looks again. What one step can't do keeps no other from its work.
+Each reconcile uses uncached reads, applies the missing changes and then writes the status. The next reconcile recovers
+from a crash between any two steps. A failed step does not block the other steps.
 """
 
 from __future__ import annotations
@@ -36,21 +36,16 @@ class Clusters:
     """Reconciles PostgresClusters."""
 
     def __init__(self, services: Services, provisioner: Provisioner) -> None:
-        """
-        Args:
-            services: the outside world.
-            provisioner: what runs their servers.
-        """
         self._services = services
         self._provisioner = provisioner
         self._objects = Objects(services.kube, services.manager)
 
     async def __call__(self, key: Key, _not_before: float) -> Result:
-        """Work on one cluster, and then on its databases.
+        """Reconcile a cluster and then its databases.
 
         Raises:
-            Unfinished: something isn't as declared, for a cause that may go by itself; its status says so.
-            ApiError: the API server doesn't let us.
+            RetryableError: A step failed for a possibly transient cause, which the status reports.
+            ApiError: An API request failed.
         """
         try:
             result = await self._cluster(key)
@@ -103,10 +98,10 @@ class Clusters:
         return self._tell(run)
 
     async def _prepare(self, run: Pass) -> None:
-        """Find out what the cluster is to be, and see that it is ours to make.
+        """Resolve the effective spec, add the finalizer, acquire the claim and check ownership.
 
         Raises:
-            Undone: it can't be made as it is, or what makes it isn't there.
+            ReconcileError: The resource is invalid, paused or in conflict, or its class or provisioner is missing.
         """
         run.live = await self._provisioned(run)
         run.effective = await self._effective(run)
@@ -117,7 +112,7 @@ class Clusters:
         holder = claims.holder_of(CLUSTERS, run.found)
         run.claim = await claims.hold(self._services, run.key, holder, identity, KUBERNETES.capitalize())
         run.owner = replace(run.owner, claim=claims.reference(run.claim))
-        # Before anything is made for a Cluster that is somebody else's.
+        # Check now, so that no child objects are created for a foreign Cluster.
         if run.live is not None and (judgement := run.title.judge(run.live)).ownership is Ownership.TAKEN:
             raise Undone("OwnedByOther", judgement.why)
 
@@ -152,7 +147,7 @@ class Clusters:
         return merged
 
     def _tell(self, run: Pass) -> Standing | None:
-        """Put together what was found: whether the cluster can be used, and whether it is as declared."""
+        """Set the phase and the Available, Converged and Ready conditions, and return the cluster's health."""
         report, stands = run.report, self._provisioner.observe(run)
         report.say(AVAILABLE, _available(stands))
         undone = _undone(run, self._provisioner.steps)
@@ -161,7 +156,7 @@ class Clusters:
             report.say(CONVERGED, Verdict(holds=True, reason="Converged", message=message))
             report.note(converged_generation=run.found.generation)
         elif undone is None or (undone.passes and stands is not None and not stands.settled):
-            # What waits for the servers says less than these do.
+            # The cluster's health is more informative than a step that is waiting for it.
             report.say(CONVERGED, _unsettled(stands))
         else:
             report.say(CONVERGED, undone)
@@ -188,7 +183,7 @@ def _unsettled(stands: Standing | None) -> Verdict:
 
 
 def _undone(run: Pass, steps: Iterable[str]) -> Verdict | None:
-    """What of our own work isn't done: the first trouble, else the first wait. Roles are their tenants' concern."""
+    """Return the first failed step condition, else the first waiting one. Roles are reported by their databases."""
     said = (run.report.verdicts.get(type_) for type_ in (CONVERGED, *steps))
     return min((each for each in said if each and not each.holds), key=lambda each: each.passes, default=None)
 

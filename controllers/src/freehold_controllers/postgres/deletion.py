@@ -1,4 +1,4 @@
-"""How a PostgresCluster goes: with its servers and their data, or leaving them behind for whoever comes next."""
+"""Finalize a PostgresCluster: delete its instances and data, or retain them for later adoption."""
 
 from __future__ import annotations
 
@@ -19,21 +19,16 @@ from freehold_controllers.postgres.objects import Undone, refusals
 from freehold_controllers.reconciler import finalizer
 
 _NAMED = 5
-"""PostgresDatabases that are named while they hold a cluster."""
+"""Maximum number of blocking PostgresDatabases listed in a message."""
 
 
 async def let_go(run: Pass, provisioner: Provisioner) -> bool:
-    """Take the next steps of a deletion.
+    """Advance the deletion and return True once the finalizer is removed.
 
-    Args:
-        run: the pass.
-        provisioner: what runs its servers.
-
-    Returns:
-        Whether the resource is let go; else it is woken when there is more to do.
+    If this returns False, a watch event triggers the next reconcile.
 
     Raises:
-        Undone: something is in the way.
+        ReconcileError: Deletion is blocked.
     """
     run.report.note(phase="Deleting")
     if run.found.spec.get("paused"):
@@ -45,12 +40,12 @@ async def let_go(run: Pass, provisioner: Provisioner) -> bool:
         claimed, run.claim, run.owner = True, claim, replace(run.owner, claim=claims.reference(claim))
     drops = await _drops(run)
     served = await _look(run, provisioner, needed=drops and claimed and run.evidence is not None)
-    # By its references, not by the claim: what an earlier resource of the name has retained was never this one's.
+    # Use owner references, not the claim: this resource never owned a Cluster that a predecessor retained.
     if drops and run.ours:
         await run.objects.drop(provisioner.path, run.ours)
         return False
     if claimed and run.ours:
-        # A crash may have come before the proof, by which it is taken back one day.
+        # A crash may have prevented recording ownership, which is needed to reclaim the Cluster later.
         await run.prove(run.ours)
     if not drops:
         with refusals("what is retained"):
@@ -64,10 +59,10 @@ async def let_go(run: Pass, provisioner: Provisioner) -> bool:
 
 
 async def _require_unused(run: Pass) -> None:
-    """Wait until no PostgresDatabase is on the cluster: what these have made would go without them.
+    """Block deletion while PostgresDatabases use the cluster, because their data would be deleted with it.
 
     Raises:
-        Undone: some are.
+        ReconcileError: The cluster is in use.
     """
     found = await databases_on(run.services.kube, run.key)
     users = [f"{each.namespace}/{each.name}" for each in found if await _uses(each, run)]
@@ -77,7 +72,10 @@ async def _require_unused(run: Pass) -> None:
 
 
 async def _uses(databases: Object, run: Pass) -> bool:
-    """One that was never let in holds nothing: anybody, anywhere, can name a cluster and write our finalizer."""
+    """Return True if a PostgresDatabase is in the cluster's namespace or holds a claim on the cluster.
+
+    The reference and finalizer are not enough, because any user in any namespace can write both.
+    """
     if databases.namespace == run.found.namespace:
         return True
     if finalizer.FINALIZER not in databases.finalizers:
@@ -87,17 +85,18 @@ async def _uses(databases: Object, run: Pass) -> bool:
 
 
 async def _drops(run: Pass) -> bool:
-    """Whether the data is to go. Whoever deletes the kind's definition, and all its resources with it, means none."""
+    """Return True if the data must be deleted. Deleting the CRD, and with it all resources, never deletes data."""
     asked = run.found.spec.get("clusterDeletionPolicy") == "Delete" and not abandoned(run.found.annotations)
     return asked and not (await run.services.kube.get(DEFINITIONS, CLUSTERS.definition)).deleting
 
 
 async def _look(run: Pass, provisioner: Provisioner, *, needed: bool) -> bool:
-    """Read the provisioner's object; answers with whether its type is served. One that can't be read and is to stay
-    does: the claim is its second owner.
+    """Read the provisioner's cluster object into `ctx.live`. Return False if its type is not served.
+
+    An unreadable object is still retained safely, because the claim is its second owner.
 
     Raises:
-        Undone: it isn't, and the object is needed.
+        ReconcileError: The type is not served and `required` is set.
     """
     path = provisioner.path
     run.follow(DEFINITIONS.kind, path.definition, "")
@@ -115,7 +114,7 @@ async def _look(run: Pass, provisioner: Provisioner, *, needed: bool) -> bool:
 
 
 async def _leave_behind(run: Pass, provisioner: Provisioner) -> None:
-    """Take our mark off all that is ours, so that it outlives us and works on."""
+    """Remove our ownership from all child objects so that they keep working after the resource is deleted."""
     names, resources = run.names, run.report.before.resources
     published = resources.super_user_secret_ref if resources else None
     secret = published.name if published else names.superuser_secret
@@ -131,5 +130,5 @@ async def _get(run: Pass, path: GroupResource, name: str) -> Object | None:
     try:
         return await run.objects.get(path, name, run.owner.namespace)
     except NotServed:
-        # Without its type there is none of it.
+        # No object can exist without its CRD.
         return None

@@ -1,8 +1,3 @@
-"""kopf's HTTP session: it notices a cut network as ours does, and tells what each list had.
-
-kopf keeps no copies, so it says nothing of what was deleted before it had to list anew, nor that it has done so.
-"""
-
 from __future__ import annotations
 
 import asyncio
@@ -23,19 +18,21 @@ from freehold.kube.transport import in_cluster, url_of
 from freehold_controllers.postgres.routing import WATCHED
 
 Listed = Callable[[GroupResource, str | None, Collection[Key]], None]
-"""(type, namespace or None for all, every object there) of a list that is complete."""
+"""Receives the type, namespace (None for all) and object keys of each completed list."""
 
 _UNAUTHORIZED_AGAIN = 1.0
-"""Seconds until credentials are read again. kopf takes each new session for new ones, and would try it at once."""
+"""Delay before rereading credentials after a 401. kopf treats each session as new credentials and retries at once."""
 
 
 async def login(listed: Listed, namespaces: Collection[str], **arguments: Any) -> kopf.AiohttpSession | None:
-    """A session with the cluster that `Transport.from_environment` finds; None where there is none.
+    """Return a kopf session for the same cluster as `Transport.from_environment`, or None if none is configured.
+
+    The session uses our connector, which detects dead connections.
 
     Args:
-        listed: told of lists, before kopf gets their last page.
-        namespaces: the only ones that are watched; none means all.
-        arguments: those that kopf gives to a log-in handler.
+        on_list: Called for each completed list, before kopf receives the last page.
+        namespaces: Namespaces to watch. Empty means all.
+        kwargs: Arguments that kopf passes to a login handler.
     """
     found = (kopf.login_with_service_account if in_cluster() else kopf.login_with_kubeconfig)(**arguments)
     if found is None:
@@ -51,11 +48,14 @@ async def login(listed: Listed, namespaces: Collection[str], **arguments: Any) -
 
 
 class _Lists:
-    """Reads along, page by page, and counts the lists and watches that are refused or reach no server."""
+    """Middleware that reports the contents of each list and counts failed lists and watches.
+
+    kopf has no cache. It reports neither a relist nor the objects that were deleted before it.
+    """
 
     def __init__(self, server: str, namespaces: Collection[str], listed: Listed) -> None:
         root = URL(server).path.rstrip("/")
-        # None last, since it is the one for types without a namespace, which have one URL.
+        # None comes last so that it wins for cluster-scoped types, which have a single URL.
         scopes = ((path, namespace) for path in WATCHED for namespace in (*namespaces, None))
         self._scopes = {root + url_of(*scope): scope for scope in scopes}
         self._listed = listed
@@ -85,7 +85,7 @@ class _Lists:
         path, namespace = self._scopes[url]
         keys = self._so_far.pop(url, None) if token else set[Key]()
         if keys is None:
-            # Begun in an earlier session: what its first pages had would be taken for deleted.
+            # The list began in an earlier session. Objects on its first pages would appear deleted.
             return
         keys.update(Key(path.kind, each.namespace, each.name) for each in map(Object, page["items"] or ()))
         if page["metadata"].get("continue"):

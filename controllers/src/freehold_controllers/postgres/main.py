@@ -1,4 +1,4 @@
-"""The process `freehold-postgres`: its options, and how its parts are put together."""
+"""Entry point of `freehold-postgres`: options, wiring and the CloudNativePG provisioner."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from freehold_controllers.runtime.watches import Wake, Watch
 from freehold_controllers.runtime.work import Reconcile, Result
 
 INSTALLED_BY_OTHERS = tuple(each for each in MADE if each.group)
-"""Types whose definitions may come later than we do, and go."""
+"""Types whose CRDs may be installed or removed while the controller runs."""
 
 
 @grouped
@@ -50,7 +50,7 @@ def run(
     log_level: LogLevel = "info",
     log_format: LogFormat = logs.Format.JSON,
 ) -> None:
-    """Make CloudNativePG and PostgreSQL match the custom resources of PostgreSQL's kinds."""
+    """Reconcile PostgresClusterClasses, PostgresClusters and PostgresDatabases with CloudNativePG and PostgreSQL."""
     logs.configure(log_level, log_format)
     settings = options.settings(Domain.POSTGRES, endpoints)
     tune()
@@ -59,12 +59,7 @@ def run(
 
 
 async def serve(settings: Settings, conflict_detail: Detail) -> None:
-    """Run until SIGTERM or SIGINT.
-
-    Args:
-        settings: how to run.
-        conflict_detail: what is told of the owner of what a resource can't have.
-    """
+    """Run the controller until SIGTERM or SIGINT."""
     following = Following()
     async with Kube.from_environment() as kube:
         router = Router(following)
@@ -80,7 +75,7 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
             dead=watching.hanging,
             lost=reset_unacknowledged,
         )
-        # Here a write to Kubernetes is what creates and drops.
+        # Fence Kubernetes writes too, because they create and drop PostgreSQL objects.
         kube.fence = process.member.require_active
         secrets = Secrets(process, following)
         services = Services(
@@ -103,7 +98,7 @@ async def serve(settings: Settings, conflict_detail: Detail) -> None:
 
 
 def _definition(path: GroupResource, following: Following, watching: Watching) -> Watch:
-    """The definition of a type, by which whoever waits for the type is woken."""
+    """Return a watch on a CRD that enqueues the resources waiting for it."""
 
     def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
         watching.defined(path, served=after is not None and established(after) and serves(after, path.version))
@@ -117,5 +112,5 @@ async def _reconcile(by_kind: dict[str, Reconcile], key: Key, not_before: float)
 
 
 def main() -> None:
-    """Entry point."""
+    """Run the `freehold-postgres` command."""
     typer.run(run)

@@ -1,6 +1,7 @@
-"""Objects that are made for clusters and databases, in the API server: read live, brought about, and let go.
+"""Create, update and delete the Kubernetes child objects of clusters and databases.
 
-Each write names what it was decided upon: the resourceVersion, or the uid. What isn't proven to be ours is left alone.
+Reads are uncached. Writes to an existing object carry a resourceVersion or UID precondition. Objects without proof of
+ownership are never modified.
 """
 
 from __future__ import annotations
@@ -23,12 +24,12 @@ from freehold.postgres.ownership import Judgement, Ownership
 
 
 class Undone(Exception):
-    """An object can't be as it is to be. The message says why, and what people can do.
+    """A reconcile step could not reach the desired state. The message gives the cause and the remedy.
 
     Attributes:
-        reason: of the condition, stable.
-        soon: whether it may go by itself, of which nothing tells us.
-        waits: whether it is no trouble of its own: it waits for something else.
+        reason: Machine-readable condition reason.
+        retryable: The cause may clear without a watch event, so the key must be requeued.
+        waiting: The step is waiting for a dependency and has not failed.
     """
 
     def __init__(self, reason: str, message: str, *, soon: bool = False, waits: bool = False) -> None:
@@ -39,21 +40,21 @@ class Undone(Exception):
 
     @classmethod
     def together(cls, faults: Sequence[Undone]) -> Undone:
-        """Several as one, with the reason of the first."""
+        """Merge several errors into one with the reason of the first."""
         soon, waits = any(each.soon for each in faults), all(each.waits for each in faults)
         return cls(faults[0].reason, "; ".join(map(str, faults)), soon=soon, waits=waits)
 
 
 @contextmanager
 def refusals(what: str, reason: str = "Refused") -> Iterator[None]:
-    """Have a write that isn't taken be told in a condition, and the pass go on.
+    """Convert a rejected write into a `ReconcileError`, so that the reconcile can report it and continue.
 
     Args:
-        what: is written, for people.
-        reason: of the condition where it is refused.
+        description: Subject of the write, used in the message.
+        reason: Condition reason if the write is denied.
 
     Raises:
-        Undone: it is refused, or admission doesn't answer.
+        ReconcileError: The write was denied, or an admission webhook did not respond.
     """
     try:
         yield
@@ -62,12 +63,12 @@ def refusals(what: str, reason: str = "Refused") -> Iterator[None]:
     except Unavailable as error:
         if not error.status:
             raise
-        # A webhook that doesn't answer, mostly: that of CloudNativePG, whose operator is down.
+        # Usually the CloudNativePG webhook is unreachable because its operator is down.
         raise Undone("NotAnswered", f"{what} can't be written now: {error.message}", soon=True) from error
 
 
 class Did(Enum):
-    """What became of an object."""
+    """The action that `ChildClient.ensure` took."""
 
     NOTHING = "it is as it is to be"
     CREATED = "it was made"
@@ -77,12 +78,7 @@ class Did(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Made:
-    """An object that is as it is to be.
-
-    Attributes:
-        live: as it is now.
-        did: what was done about it.
-    """
+    """The object after `ChildClient.ensure`, and the action taken."""
 
     live: Object
     did: Did
@@ -90,12 +86,12 @@ class Made:
 
 @dataclass(frozen=True, slots=True)
 class Title:
-    """By what an object is ours.
+    """Rules for checking and taking ownership of an existing object.
 
     Attributes:
-        judge: what an object that is there is to us.
-        take: the merge patch by which one that is nobody's becomes ours.
-        keep: the merge patch by which one that is ours says so in full; None where it does.
+        check: Determines who owns the object.
+        adopt_patch: Builds the merge patch that adopts an unowned object.
+        repair_patch: Builds the merge patch that adds missing owner references, or returns None if none are missing.
     """
 
     judge: Callable[[Object], Judgement]
@@ -104,7 +100,7 @@ class Title:
 
 
 def by_evidence(owner: Owner, evidence: str | None, *, adopts: bool, restores: bool) -> Title:
-    """The title to the CloudNativePG Cluster. The arguments are those of `ownership.judge`."""
+    """Return the strategy for the CloudNativePG Cluster. See `check_cluster_ownership` for the arguments."""
     return Title(
         partial(ownership.judge, owner=owner, evidence=evidence, adopts=adopts, restores=restores),
         partial(ownership.taken_over, owner=owner),
@@ -113,7 +109,7 @@ def by_evidence(owner: Owner, evidence: str | None, *, adopts: bool, restores: b
 
 
 def by_owner(owner: Owner, *, adopts: bool = False) -> Title:
-    """The title to what lies beside it. The arguments are those of `placing.judge`."""
+    """Return the strategy for all other child objects. See `check_child_ownership` for the arguments."""
     return Title(
         partial(placing.judge, owner=owner, adopts=adopts),
         partial(placing.taken_back, owner=owner),
@@ -122,22 +118,17 @@ def by_owner(owner: Owner, *, adopts: bool = False) -> Title:
 
 
 class Objects:
-    """What is made, in the API server. All methods raise `ApiError` when there is no answer."""
+    """Client for child objects. All methods raise `ApiError` if the API server does not respond."""
 
     def __init__(self, kube: Kube, manager: str) -> None:
-        """
-        Args:
-            kube: the API server.
-            manager: field manager of what is written.
-        """
         self._kube = kube
         self._manager = manager
 
     async def get(self, path: GroupResource, name: str, namespace: str) -> Object | None:
-        """An object as it is now; None where there is none of the name.
+        """Return the object from an uncached read, or None if it does not exist.
 
         Raises:
-            NotServed: the type itself isn't known.
+            NotServed: The API server does not serve the resource type.
         """
         try:
             return await self._kube.get(path, name, namespace)
@@ -147,18 +138,15 @@ class Objects:
     async def bring_about(
         self, path: GroupResource, wanted: Mapping[str, Any], fields: Struct, title: Title, live: Object | None = None
     ) -> Made:
-        """Have an object be as it is to be: made, taken over, changed in what differs, or left alone.
+        """Create, adopt or patch an object so that it matches `desired`.
 
         Args:
-            path: its type.
-            wanted: the object as it is to be.
-            fields: what is compared of one that is there.
-            title: by what it is ours.
-            live: the object, where it was just read.
+            fields: Fields to compare if the object exists.
+            live: The object, if the caller has just read it.
 
         Raises:
-            Undone: it is somebody else's, or refused.
-            Conflict: it changed meanwhile.
+            ReconcileError: The object has another owner or is being deleted, or the write was denied.
+            Conflict: The object changed concurrently.
         """
         name, namespace = wanted["metadata"]["name"], wanted["metadata"]["namespace"]
         live = live or await self.get(path, name, namespace)
@@ -168,7 +156,7 @@ class Objects:
             try:
                 return Made(await self._kube.create(path, wanted, namespace, field_manager=self._manager), Did.CREATED)
             except AlreadyExists as error:
-                # Somebody was faster. Who, the next look tells.
+                # Created concurrently. The next reconcile checks who owns it.
                 raise Conflict(error.status, error.reason, error.message) from error
 
     async def _keep(
@@ -176,7 +164,7 @@ class Objects:
     ) -> Made:
         judgement, did = title.judge(live), Did.NOTHING
         if judgement.ownership is Ownership.TAKEN:
-            # Secrets and ConfigMaps of others aren't watched: nothing tells when they go.
+            # Foreign Secrets and ConfigMaps are not watched, so their deletion triggers no event.
             raise Undone("OwnedByOther", judgement.why, soon=True)
         if live.deleting:
             raise Undone("Terminating", f"{path.kind} {live.name} is being deleted; it is made anew when it is gone")
@@ -190,32 +178,25 @@ class Objects:
         return Made(live, did)
 
     async def change(self, path: GroupResource, live: Object, patch: Mapping[str, Any]) -> Object:
-        """Merge a patch, which names the resourceVersion that it is meant for, into an object.
+        """Apply a merge patch, which must include the expected resourceVersion.
 
         Raises:
-            Conflict: it changed meanwhile.
+            Conflict: The object changed concurrently.
         """
         return await self._kube.patch(path, live.name, live.namespace, patch, field_manager=self._manager)
 
     async def drop(self, path: GroupResource, live: Object) -> None:
-        """Delete exactly this object; one that is gone, or going, already is fine. Whether it is ours, the caller has
-        made sure of."""
+        """Delete the object by UID, unless it is already deleted or terminating. The caller must check ownership."""
         if live.deleting:
             return
         with suppress(NotFound):
             await self._kube.delete(path, live.name, live.namespace, uid=live.uid)
 
     async def clear(self, path: GroupResource, name: str, owner: Owner, *, retained: bool = False) -> bool:
-        """Delete what is no longer wanted, where it is proven to be ours.
+        """Delete an object in the owner's namespace if it belongs to the owner. Return True if it did.
 
         Args:
-            path: its type.
-            name: its name, in the namespace of its owner.
-            owner: whose it is.
-            retained: whether what a resource of its name has left behind counts, too.
-
-        Returns:
-            Whether there was anything to delete.
+            retained: Also delete an object that an earlier resource of the same name retained.
         """
         live = await self.get(path, name, owner.namespace)
         if live is None or not (placing.belongs(live, owner) or (retained and placing.returns(live, owner))):

@@ -1,4 +1,4 @@
-"""The CloudNativePG Cluster of a PostgresCluster: made, taken over, kept as declared, its parameters apart."""
+"""Reconcile the CloudNativePG Cluster of a PostgresCluster, and report its health and upgrades."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from freehold_controllers.postgres.report import Verdict
 from freehold_controllers.postgres.superuser import SECRETS_READY
 
 PROVISIONED = "Provisioned"
-"""Condition: the CloudNativePG Cluster is as declared, but for its parameters."""
+"""Condition type: the CloudNativePG Cluster matches the spec, not counting PostgreSQL parameters."""
 PARAMETERS, OBJECT_STORE = "ParametersApplied", "ObjectStoreReady"
 
 _EVENTS = {
@@ -27,10 +27,10 @@ _EVENTS = {
 
 
 async def step(run: Pass) -> None:
-    """See to the Cluster, all but its parameters and roles.
+    """Create, adopt or update the CloudNativePG Cluster, except for its parameters and roles.
 
     Raises:
-        Undone: it is somebody else's, or can't be as declared.
+        ReconcileError: The Cluster has another owner or cannot be made to match the spec.
     """
     if run.ours is None and not run.report.verdicts[SECRETS_READY].holds:
         raise Undone("SecretsNotReady", "the cluster waits for the superuser's password", waits=True)
@@ -39,8 +39,8 @@ async def step(run: Pass) -> None:
         await restoring.mark(run)
     wanted = cnpg_cluster.desired(run.wanted, run.owner, run.superuser_secret, run.live)
     if not run.report.verdicts[OBJECT_STORE].holds and not (run.live and cnpg_cluster.archives(run.live)):
-        # For a plugin that it lacks CloudNativePG gives up all work on a Cluster, failovers too; and an ObjectStore
-        # that isn't ours would take the data elsewhere.
+        # If a plugin is missing, CloudNativePG stops reconciling the Cluster, including failovers. A foreign
+        # ObjectStore would send the data to the wrong place.
         wanted["spec"].pop("plugins", None)
     made = await run.objects.bring_about(CNPG_CLUSTERS, wanted, cnpg_cluster.FIELDS, run.title, run.live)
     if made.did is Did.CREATED and run.report.before.provisioner_ref:
@@ -58,10 +58,10 @@ async def step(run: Pass) -> None:
 
 
 async def _require_source(run: Pass) -> None:
-    """Wait for what the Cluster is made from: CloudNativePG tries a few times only, and then is stuck for good.
+    """Check that the bootstrap source is available. CloudNativePG retries only a few times, then fails permanently.
 
     Raises:
-        Undone: it can't be read now.
+        ReconcileError: The source is unavailable or has another major version.
     """
     source = run.spec.bootstrap_from
     if source and source.archive and not run.report.verdicts[OBJECT_STORE].holds:
@@ -85,7 +85,7 @@ async def _require_source(run: Pass) -> None:
 
 
 def _upgrade(run: Pass, live: Object) -> Upgrade | None:
-    """What becomes of another major version, which is kept in the status."""
+    """Record the major upgrade history in the status, and return the pending upgrade, if any."""
     change = cnpg_cluster.upgrade(run.wanted, live)
     before = run.report.before.postgres_major_upgrade_status or ()
     now = run.services.now.replace(microsecond=0)
@@ -95,10 +95,10 @@ def _upgrade(run: Pass, live: Object) -> Upgrade | None:
 
 
 async def apply_parameters(run: Pass) -> None:
-    """Have the parameters of PostgreSQL be as declared, as far as nobody else has set them.
+    """Apply the PostgreSQL parameters, except those that another field manager has set.
 
     Raises:
-        Undone: CloudNativePG refuses them, or somebody else has set some.
+        ReconcileError: CloudNativePG rejected the parameters, or another field manager set conflicting values.
     """
     live = owned(run)
     application = parameters.application(run.wanted.settings.postgresql_config or {}, live)
@@ -115,10 +115,10 @@ async def apply_parameters(run: Pass) -> None:
 
 
 def owned(run: Pass) -> Object:
-    """The CloudNativePG Cluster, where it is proven to be ours.
+    """Return the CloudNativePG Cluster if the claim proves that we own it.
 
     Raises:
-        Undone: there is none, or it isn't.
+        ReconcileError: The Cluster does not exist, or its ownership is not proven.
     """
     live = run.ours
     if live is None or run.evidence != live.uid:
@@ -127,10 +127,9 @@ def owned(run: Pass) -> Object:
 
 
 def observe(run: Pass) -> Standing | None:
-    """Keep in the status which Cluster it is and how it is. Of somebody else's nothing is told.
+    """Record the state of the CloudNativePG Cluster in the status and return its health.
 
-    Returns:
-        How it stands; None where there is no Cluster of ours.
+    Returns None if we own no Cluster. The status never reveals details of a foreign Cluster.
     """
     live = run.ours
     said, major = live.status if live else {}, live and cnpg_cluster.major(live)
@@ -158,7 +157,7 @@ def observe(run: Pass) -> Standing | None:
 
 
 def _last_write(run: Pass, live: Object) -> ProvisionerWrite:
-    """The last change of what CloudNativePG is asked for, whoever made it: ours of before a crash, too."""
+    """Return the last change to the Cluster, including external changes and our own from before a crash."""
     before, digest = run.report.before.provisioner_write, phases.asked_of_servers(live)
     if before is not None and before.digest == digest and not run.changed:
         return before

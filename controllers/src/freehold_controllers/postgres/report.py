@@ -1,4 +1,4 @@
-"""What a pass finds, told at its end: one status, written where it differs, and Events where there is news."""
+"""Collect the results of a reconcile, write the status if it changed and record Events for transitions."""
 
 from __future__ import annotations
 
@@ -28,13 +28,10 @@ PAUSED = Reason.RECONCILE_PAUSED.value
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """A condition without its times.
+    """A condition without timestamps.
 
     Attributes:
-        holds: whether it does.
-        reason: of it, stable.
-        message: for people.
-        passes: whether it is no trouble where it doesn't hold: it takes its time.
+        waiting: The condition is false because work is in progress, not because of a failure.
     """
 
     holds: bool
@@ -44,28 +41,21 @@ class Verdict:
 
     @classmethod
     def undone(cls, error: Undone) -> Verdict:
-        """What an object that can't be had means for the condition that it is about."""
+        """Return the false condition that reports an error."""
         return cls(holds=False, reason=error.reason, message=str(error), passes=error.waits)
 
 
 class Report(Generic[S]):
-    """What is found of one resource.
+    """Collects and writes the status of one resource.
 
     Attributes:
-        found: the resource, as it was read or written last.
-        before: its status as it was.
-        verdicts: what was found out, by type of condition. Conditions that nothing was found out about stay.
-        again: whether something undone may go by itself.
+        resource: The resource as last read or written.
+        before: The status at the start of the reconcile.
+        conditions: Updates keyed by condition type. Other conditions are left unchanged.
+        retry: True if any reported error is retryable.
     """
 
     def __init__(self, services: Services, path: GroupResource, model: type[S], found: Object) -> None:
-        """
-        Args:
-            services: the outside world.
-            path: type of the resource.
-            model: of its status.
-            found: the resource as it was read.
-        """
         self.found = found
         self.before = _status(model, found)
         self.verdicts: dict[str, Verdict] = {}
@@ -76,35 +66,35 @@ class Report(Generic[S]):
 
     @property
     def status(self) -> S:
-        """Its status as it is going to be."""
+        """The status with all field updates applied."""
         return self.before.model_copy(update=self._facts)
 
     def say(self, type_: str, verdict: Verdict) -> None:
-        """Tell how a condition stands."""
+        """Set a condition."""
         self.verdicts[type_] = verdict
 
     def undone(self, type_: str, error: Undone) -> None:
-        """Tell that what a condition is about can't be had."""
+        """Set a condition to false because of an error."""
         self.say(type_, Verdict.undone(error))
         self.again |= error.soon
 
     def note(self, **facts: object) -> None:
-        """Keep fields of the status."""
+        """Set status fields."""
         self._facts |= facts
 
     async def keep(self) -> None:
-        """Write what is to be known after a crash, before what it is about is done.
+        """Write the status fields now, so that they survive a crash during the next action.
 
         Raises:
-            Conflict: the resource changed since it was read.
+            Conflict: The resource changed since it was read.
         """
         await self._apply(self.status)
 
     async def write(self) -> None:
-        """Write the status where it differs, and tell what is news.
+        """Write the status if it changed, and record an Event for each transition.
 
         Raises:
-            Conflict: the resource changed since it was read.
+            Conflict: The resource changed since it was read.
         """
         services, found = self._services, self.found
         previous = {each.type: each for each in conditions_of(found)}
@@ -112,7 +102,7 @@ class Report(Generic[S]):
             update={"observed_generation": found.generation, "conditions": self._conditions(previous)}
         )
         await self._apply(new)
-        # After the write, which may fail and be done again; and once, however many conditions say it.
+        # Record Events after the write, which may fail and be retried. Identical conditions share one Event.
         news = (verdict for type_, verdict in self.verdicts.items() if _news(previous.get(type_), verdict))
         for verdict in dict.fromkeys(news):
             fine = verdict.holds or verdict.passes
@@ -123,7 +113,7 @@ class Report(Generic[S]):
         self.found = await status.write(services.kube, self._path, self.found, new, services.manager)
 
     def _stalled(self) -> dict[str, Verdict]:
-        """By what Argo CD and Flux tell a failure from progress (kstatus); it is there only while it holds."""
+        """Return the kstatus Stalled condition if it is true. Argo CD and Flux use it to detect failure."""
         ready = self.verdicts.get(READY)
         if ready is None or ready.holds or ready.passes or self.again or self.status.phase != Phase.FAILED:
             return {}
@@ -148,7 +138,7 @@ class Report(Generic[S]):
 
 
 def _news(before: Condition | None, verdict: Verdict) -> bool:
-    """Whether a condition tells something else than before. That all is well from the first is none."""
+    """Return True if the status or reason changed. A new condition counts only if it is false."""
     if before is None:
         return not verdict.holds
     return before.status != ("True" if verdict.holds else "False") or before.reason != verdict.reason
@@ -158,5 +148,5 @@ def _status(model: type[S], found: Object) -> S:
     try:
         return model.model_validate(found.status)
     except ValidationError:
-        # What people have written into it.
+        # The status was edited by hand.
         return model()

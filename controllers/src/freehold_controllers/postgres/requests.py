@@ -1,5 +1,3 @@
-"""What people ask for once, by annotations of the PostgresCluster: see `freehold.postgres.actions`."""
-
 from __future__ import annotations
 
 from contextlib import suppress
@@ -20,14 +18,16 @@ _DONE = {
     actions.SWITCHOVER: ("SwitchoverRequested", "CloudNativePG makes {} the primary"),
     actions.BACKUP: ("BackupRequested", "CloudNativePG takes a backup"),
 }
-"""Events, by annotation."""
+"""Event reason and message for each annotation."""
 
 
 async def step(run: Pass) -> None:
-    """Do what is asked for, and keep that it was done. What a crash leaves undone, or done and not kept, is done again.
+    """Start the operations requested by annotations and mark them as handled.
+
+    After a crash, an operation that was not marked is started again.
 
     Raises:
-        Undone: it can't be done.
+        ReconcileError: An operation cannot be started.
     """
     faults = []
     for name, value in actions.asked(run.found.annotations, owned(run)).items():
@@ -67,7 +67,7 @@ async def _back_up(run: Pass, value: str) -> None:
     wanted = actions.backups(run.wanted, run.owner, live, value)
     if not wanted:
         raise Undone("BackupImpossible", f"annotation {actions.BACKUP}: backups aren't set up: set spec.backup.enabled")
-    # A Backup that has failed isn't tried again.
+    # A failed Backup is never retried, so wait until it can succeed.
     if run.spec.hibernated or not run.report.verdicts[OBJECT_STORE].holds:
         message = f"annotation {actions.BACKUP}: it waits until the cluster is awake and has its object storage"
         raise Undone("BackupPending", message, waits=True)

@@ -1,4 +1,4 @@
-"""Clusters that are made from another's data: the marker by which their old roles are swept, kept before all else."""
+"""Record the source of a restored cluster and revoke the credentials of its restored roles."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from freehold_controllers.postgres.cluster_pass import Pass
 
 
 async def mark(run: Pass) -> None:
-    """Keep in the status what a Cluster is about to be made from, so that no crash leaves its old roles unswept.
+    """Store the restore source in the status before the Cluster is created, so that a crash cannot skip the sweep.
 
     Raises:
-        Conflict: the resource changed since it was read.
+        Conflict: The resource changed since it was read.
     """
     source = run.spec.bootstrap_from
     if source is not None:

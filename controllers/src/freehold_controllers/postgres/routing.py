@@ -1,4 +1,8 @@
-"""Which keys a change of an object wakes: what belongs to a cluster wakes the cluster, whose pass sees to it. Pure."""
+"""Map watch events to reconcile keys, and list the resources that reference a cluster or class.
+
+A change to any object of a cluster enqueues that cluster. Lists are uncached, because a resource missing from a stale
+cache would lose its roles, cluster or class. Field selectors keep the lists small.
+"""
 
 from __future__ import annotations
 
@@ -24,10 +28,10 @@ from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.watches import Wake, urgency
 
 OURS = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
-"""What people declare."""
+"""Freehold's own kinds."""
 
 MADE = (CNPG_CLUSTERS, POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES, OBJECT_STORES, SECRETS, CONFIG_MAPS)
-"""What is made of it."""
+"""Types of the objects that the controller creates."""
 
 WATCHED = (*OURS, *MADE)
 
@@ -35,34 +39,24 @@ _OF_CLUSTER = frozenset({POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES})
 """Types that name their CloudNativePG Cluster in `spec.cluster`."""
 
 SELECTORS: Mapping[GroupResource, str] = dict.fromkeys((SECRETS, CONFIG_MAPS), ",".join(map("=".join, LABELS.items())))
-"""Label selectors of types that others have many objects of. The Secrets that people bring are watched by name."""
+"""Label selectors for types with many unrelated objects. User-provided Secrets are watched by name."""
 
 
 class Router:
-    """Tells from changes who is woken. It remembers what was asked for last, so that no status wakes its writer."""
+    """Maps watch events to keys. It tracks the last seen resources so that status writes do not trigger reconciles."""
 
     def __init__(self, following: Following) -> None:
-        """
-        Args:
-            following: who is woken by what, beside what belongs to him.
-        """
         self._following = following
         self._asked: dict[Key, Object] = {}
         self._routes: dict[Key, Key | None] = {}
         self._tally = Tally()
 
     def keys(self) -> set[Key]:
-        """The keys of all objects that there are."""
+        """Return the reconcile keys of all known objects."""
         return set(filter(None, self._routes.values()))
 
     def wakes(self, path: GroupResource, found: Object, *, gone: bool) -> Iterator[Wake]:
-        """The keys that a change wakes.
-
-        Args:
-            path: type of the object that has changed.
-            found: the object, as it is, or was last.
-            gone: whether it is gone.
-        """
+        """Yield the keys to enqueue for a changed or deleted object, with their priorities."""
         priority = self._news(found, gone=gone) if path in OURS else Priority.CHANGE
         if priority is None:
             return
@@ -72,17 +66,16 @@ class Router:
         if key := key or earlier:
             yield key, priority
         if path == CLUSTERS and (class_ := found.spec.get("class")):
-            # It counts its clusters.
+            # The class reports the number of its clusters.
             yield Key(CLUSTER_CLASSES.kind, "", class_), Priority.RETRY
         yield from self._following.wakes(None, found)
 
     def listed(self, path: GroupResource, namespace: str | None, there: Collection[Key]) -> Iterator[Wake]:
-        """The keys that are woken by what a list lacks: it was deleted while nobody watched.
+        """Yield the keys to enqueue for objects that were deleted while no watch was running.
 
         Args:
-            path: type of the list.
-            namespace: its namespace; None for all.
-            there: all objects in it.
+            namespace: Namespace of the list, or None for all.
+            existing: Keys of all objects in the list.
         """
         known = [key for key in self._routes if key.kind == path.kind and namespace in (None, key.namespace)]
         for key in known:
@@ -102,13 +95,7 @@ class Router:
 
 
 def key_of(path: GroupResource, found: Object) -> Key | None:
-    """The key by which an object is reconciled: its cluster's, or its own where it is a class; None when it can't be
-    told from the object.
-
-    Args:
-        path: its type.
-        found: the object.
-    """
+    """Return the key of the object's cluster, or the object's own key for a class, or None if unknown."""
     if path == CLUSTER_CLASSES:
         return found.key
     namespace, name = found.namespace, None

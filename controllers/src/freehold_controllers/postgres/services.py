@@ -1,4 +1,4 @@
-"""What every step of the domain works with."""
+"""Dependencies shared by the PostgreSQL reconcilers."""
 
 from __future__ import annotations
 
@@ -19,19 +19,15 @@ from freehold_controllers.reconciler.following import Following
 
 @dataclass(frozen=True, slots=True)
 class Services:
-    """The outside world, as the reconcilers of this domain see it.
+    """Clients and settings shared by the PostgreSQL reconcilers.
 
     Attributes:
-        kube: the API server, behind the fence: no write leaves while another process may be at work.
-        manager: field manager of what is written there, but for parameters of PostgreSQL.
-        store: the claims.
-        recorder: of Events.
-        following: who is woken by what.
-        follow_secret: (key, namespace, name) as `Secrets.follow`; for those that people bring, which lack our label.
-        conflict_detail: what is told of the owner of what a resource can't have.
-        random: where passwords come from.
-        sql: PostgreSQL's servers.
-        works_in: the only namespaces that are ours to work in; none means all.
+        kube: Fenced client. It sends no writes while another process may be active.
+        manager: Field manager for all writes except PostgreSQL parameters.
+        watch_secret: Takes (key, namespace, name) and watches a user-provided Secret, which lacks our label.
+        conflict_detail: Level of detail about the owner in conflict messages.
+        random: Source of randomness for passwords.
+        namespaces: Namespaces to reconcile. Empty means all.
     """
 
     kube: Kube
@@ -47,7 +43,7 @@ class Services:
 
     @property
     def now(self) -> datetime:
-        """The API server's time."""
+        """Current time according to the API server."""
         return self.kube.server_time
 
     def tell(self, about: Object, reason: str, note: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:

@@ -1,4 +1,4 @@
-"""SQL to PostgreSQL: the two things that steps ask of a server, and psycopg doing them over verified TLS."""
+"""Run SQL on a cluster's primary as the superuser, using psycopg over verified TLS."""
 
 from __future__ import annotations
 
@@ -17,31 +17,29 @@ from freehold.postgres.credentials import SUPERUSER
 from freehold.sql import Sql
 
 _CONNECTING, _SILENCE = 5, 10
-"""Seconds that a server has to let us in, and after which a connection whose packets are lost counts as dead."""
+"""Connect timeout, and time without TCP acknowledgments after which a connection counts as dead."""
 
 _SETTINGS = {
-    # Whoever owns a database can preset these for all its sessions, and so have the superuser run code of theirs.
+    # A database owner can preset these for all sessions, and could use that to run code as the superuser.
     "search_path": "pg_catalog,pg_temp",
     "role": "none",
     "default_transaction_read_only": "off",
-    # No tenant's open transaction holds up the others for long.
+    # Keep one tenant's open transaction from blocking the others for long.
     "lock_timeout": "2s",
     "statement_timeout": "60s",
 }
 
 _LONGEST = 90
-"""Seconds that a connection lasts at most: a commit that waits for standbys knows no statement_timeout."""
+"""Maximum lifetime of a connection. `statement_timeout` does not cover a commit that waits for standbys."""
 
 
 @dataclass(frozen=True, slots=True)
 class Login:
-    """How the superuser reaches a primary.
+    """Connection parameters for the superuser.
 
     Attributes:
-        host: DNS name, which the server's certificate has to hold.
-        password: the superuser's.
-        ca: PEM certificate of the authority that has signed the server's.
-        port: TCP port.
+        host: DNS name, which must match the server certificate.
+        ca: PEM certificate of the CA that signed the server certificate.
     """
 
     host: str
@@ -51,10 +49,10 @@ class Login:
 
 
 class SqlError(Exception):
-    """A server refused, or didn't answer. It holds no word of the server's: these quote names and values.
+    """A SQL or connection error. The server's message is omitted because it can quote names and values.
 
     Attributes:
-        sqlstate: why; None where there was no answer.
+        sqlstate: The error code, or None if the server did not respond.
     """
 
     def __init__(self, sqlstate: str | None) -> None:
@@ -63,36 +61,33 @@ class SqlError(Exception):
 
 
 class Servers(Protocol):
-    """PostgreSQL's servers. Both methods raise `SqlError`."""
+    """Runs SQL on PostgreSQL servers. Both methods raise `SqlError`."""
 
     async def rows(self, login: Login, database: str, query: Sql) -> Sequence[Sequence[Any]]:
-        """What a query answers with in a database."""
+        """Run a query and return its rows."""
 
     async def run(self, login: Login, database: str, statements: Sequence[Sql]) -> None:
-        """Run statements in a database, all or none. A single one may be such as can't run in a transaction block."""
+        """Run statements atomically. A statement that cannot run in a transaction block must be the only one."""
 
 
 class Psycopg:
-    """`Servers` by psycopg. Each call has a connection of its own, so that none leads to a former primary."""
+    """`SqlClient` that uses psycopg. Each call opens a new connection, so it never reaches a former primary."""
 
     def __init__(self, fence: Callable[[], None]) -> None:
-        """
-        Args:
-            fence: called once connected, right before anything is sent; raises when it must not be.
-        """
+        """Call `fence` after connecting and just before sending SQL. It raises to abort the call."""
         self._fence = fence
 
     async def rows(self, login: Login, database: str, query: Sql) -> Sequence[Sequence[Any]]:
-        """See `Servers`."""
+        """Run a query and return its rows."""
         async with _connected(login, database) as connection:
             self._fence()
             return await (await connection.execute(query.text.encode())).fetchall()
 
     async def run(self, login: Login, database: str, statements: Sequence[Sql]) -> None:
-        """See `Servers`."""
+        """Run statements atomically."""
         async with _connected(login, database) as connection:
             self._fence()
-            # What is sent at once is one transaction ("Multiple Statements in a Simple Query").
+            # A single query string runs as one transaction (see "Multiple Statements in a Simple Query").
             await connection.execute(";\n".join(each.text for each in statements).encode())
 
 
@@ -108,7 +103,7 @@ async def _connected(login: Login, database: str) -> AsyncIterator[psycopg.Async
 
 
 async def _connect(login: Login, database: str) -> psycopg.AsyncConnection:
-    # libpq takes the authority from a file alone, and our file system is read-only.
+    # libpq reads the CA only from a file, and the container's file system is read-only.
     with os.fdopen(os.memfd_create("ca.crt"), "wb", buffering=0) as authority:
         authority.write(login.ca.encode())
         return await psycopg.AsyncConnection.connect(
@@ -120,7 +115,7 @@ async def _connect(login: Login, database: str) -> psycopg.AsyncConnection:
             sslmode="verify-full",
             sslrootcert=f"/proc/self/fd/{authority.fileno()}",
             gssencmode="disable",
-            # A standby's catalogue may be behind, and would have a database missing that is there.
+            # A standby's catalog may lag and make an existing database appear missing.
             target_session_attrs="primary",
             connect_timeout=_CONNECTING,
             keepalives_idle=_CONNECTING,

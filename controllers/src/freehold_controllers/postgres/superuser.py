@@ -1,5 +1,3 @@
-"""The Secret with the superuser's password: made once, or brought by people and only looked at."""
-
 from __future__ import annotations
 
 from freehold.kube.objects import SECRETS
@@ -15,14 +13,14 @@ from freehold_controllers.postgres.report import Verdict
 SECRETS_READY = "SecretsReady"
 
 _FIELDS = Struct({"metadata": METADATA})
-"""What is compared of it: its data is never written again."""
+"""Only metadata is compared. The data is never rewritten."""
 
 
 async def step(run: Pass) -> None:
-    """See to the Secret.
+    """Create the superuser Secret, or validate the user-provided one.
 
     Raises:
-        Undone: it can't be used.
+        ReconcileError: The Secret cannot be used.
     """
     resources = run.report.before.resources or ClusterResources()
     published = resources.super_user_secret_ref

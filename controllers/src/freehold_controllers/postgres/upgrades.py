@@ -1,5 +1,3 @@
-"""The history of a cluster's upgrades to other major versions, as its status tells it. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -9,26 +7,25 @@ from freehold.postgres.cluster_status import MajorUpgradeStatus
 from freehold.postgres.versions import Upgrade
 
 LONGEST = 10
-"""Upgrades that are remembered."""
+"""Maximum number of major upgrades kept in the status."""
 
 
 def history(
     before: Sequence[MajorUpgradeStatus], change: Upgrade | None, major: int | None, now: datetime
 ) -> tuple[MajorUpgradeStatus, ...]:
-    """The upgrades after another look.
+    """Return the major upgrade history after an observation.
 
     Args:
-        before: those known, the latest last.
-        change: to which other major version the cluster is to go; None where it is to stay.
-        major: major version of its data; None where that isn't known.
-        now: the time.
+        before: Recorded upgrades, oldest first.
+        upgrade: The pending upgrade, or None if the major version is unchanged.
+        major: Major version of the data, or None if unknown.
     """
     *done, last = before or (None,)
     kept = tuple(each for each in done if each)
     if change is not None:
         return (*kept, *_going(last, change, now))[-LONGEST:]
     if last is None or last.phase == "Held":
-        # What it was held for is no longer wanted.
+        # A blocked upgrade is no longer requested.
         return kept
     if last.phase == "Upgrading" and str(major) == last.target_pg_version:
         last = last.model_copy(update={"phase": "Completed", "completed_at": now})

@@ -1,7 +1,7 @@
-"""Watches by kopf, which does nothing here but tell of changes: what follows from them is the queue's and the passes'.
+"""Watch resources with kopf. kopf only delivers events; the work queue and reconcilers act on them.
 
-kopf runs in a thread and an event loop of its own, since it cancels every task of its loop when it ends, and ends when
-it meets what it can't do. It is then started anew, and lists everything again; the queue lives on.
+kopf exits on errors that it cannot handle and then cancels every task in its event loop, so it runs in its own thread
+and loop. After an exit it is restarted and relists everything. The work queue is unaffected.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from functools import partial
 from typing import Any
 
 import kopf
-from kopf._cogs.structs.references import Insights  # what kopf watches, which it tells nowhere else
+from kopf._cogs.structs.references import Insights  # No public API lists the watched types.
 from kopf._core.engines.peering import Identity
 from prometheus_client import Counter
 
@@ -33,35 +33,31 @@ from freehold_controllers.runtime.watches import Wake
 _RESTARTS = Counter("freehold_watching_restarts", "How often kopf has ended and was started anew.", registry=REGISTRY)
 
 _REFUSED_AGAIN = 5.0
-"""Seconds until what an API server refuses is asked for again."""
+"""Delay before retrying a request that the API server rejected."""
 
 _FINDING = 3.0
-"""Seconds that kopf has to find a type once its definition has changed."""
+"""Time allowed for kopf to discover a type after its CRD changes."""
 
 _LASTED = 60.0
-"""Seconds after which an end of kopf's counts as the first one."""
+"""Uptime after which kopf counts as stable and the restart backoff resets."""
 
 _DEAD = 600.0
-"""Seconds without a kopf that lasts and whose loop turns, after which only a new process may help."""
+"""Liveness fails after this long without a stable, responsive kopf."""
 
 _log = logging.getLogger(__name__)
 
-# It tells of each event otherwise, and of none with what is in it.
+# At lower levels kopf logs every event, without its contents.
 logging.getLogger("kopf").setLevel(logging.WARNING)
 
 Deliver = Callable[[Callable[[Router], Iterable[Wake]]], None]
-"""Has the router told of something, in the process's own loop."""
+"""Runs a function on the event mapper in the main event loop and enqueues the keys that it returns."""
 
 
 class Watching:
-    """The watches of one member."""
+    """Runs and supervises the kopf watches of one replica."""
 
     def __init__(self, router: Router, namespaces: Collection[str]) -> None:
-        """
-        Args:
-            router: tells who is woken.
-            namespaces: the only ones to be watched; none means all.
-        """
+        """Watch `namespaces`, or all namespaces if it is empty."""
         self._router = router
         self._namespaces = namespaces
         self._backoff = Backoff(first=1.0, most=30.0)
@@ -71,27 +67,28 @@ class Watching:
         self._lived: float | None = None
 
     def hanging(self) -> str | None:
-        """Why the process had better be replaced: kopf ends again and again, or its thread is stuck; None otherwise.
-        An API server that is away is no reason: kopf waits for it."""
+        """Return a message if kopf keeps exiting or its thread is stuck, otherwise None.
+
+        An unreachable API server does not count, because kopf waits for it.
+        """
         dead = self._lived is not None and time.monotonic() - self._lived > _DEAD
         return f"kopf hasn't kept running for {_DEAD:.0f} s" if dead else None
 
     def unready(self) -> str | None:
-        """Why changes may go unheard, from a death of kopf's until the next one has lasted; None otherwise."""
+        """Return a message if kopf failed recently and events may be missed, otherwise None."""
         return "kopf has ended lately: the log says why" if time.monotonic() < self._doubted_until else None
 
     def defined(self, path: GroupResource, *, served: bool) -> None:
-        """Tell whether a type is served. kopf looks for types when a definition changes, which may be before the API
-        server tells of it; then it has to look anew."""
+        """Record whether a type is served.
+
+        kopf runs discovery when a CRD changes, possibly before the API server lists the type. It must then be
+        restarted.
+        """
         (self._defined.add if served else self._defined.discard)(path)
         self._changed.set()
 
     async def run(self, wake: Callable[[Iterable[Wake]], None]) -> None:
-        """Watch until cancelled.
-
-        Args:
-            wake: puts keys into the queue.
-        """
+        """Watch until canceled, passing the keys to reconcile to `enqueue`."""
         loop = asyncio.get_running_loop()
 
         def deliver(tell: Callable[[Router], Iterable[Wake]]) -> None:
@@ -107,7 +104,7 @@ class Watching:
             await asyncio.sleep(self._backoff.delay(failures))
 
     async def _until_it_ends(self, loop: asyncio.AbstractEventLoop, deliver: Deliver) -> None:
-        """Run kopf until it ends, or has overlooked a type."""
+        """Run kopf until it exits or misses a served type."""
         stop, ended, insights = threading.Event(), asyncio.Event(), Insights()
 
         def beat() -> None:
@@ -116,7 +113,7 @@ class Watching:
                 asyncio.get_running_loop().call_later(_LASTED, beat)
 
         def end() -> None:
-            # Whose loop is closed doesn't wait any more.
+            # If the main loop is closed, nothing is waiting.
             with suppress(RuntimeError):
                 loop.call_soon_threadsafe(ended.set)
 
@@ -145,7 +142,7 @@ class Watching:
             finally:
                 end()
 
-        # A daemon: nobody waits for kopf to end, which takes it seconds.
+        # A daemon thread, because kopf takes seconds to exit and shutdown should not wait for it.
         threading.Thread(target=run, name="kopf", daemon=True).start()
         overlooking = asyncio.create_task(self._overlooking(insights))
         try:
@@ -155,13 +152,13 @@ class Watching:
             stop.set()
 
     async def _overlooking(self, insights: Insights) -> None:
-        """Return once a type is served that kopf doesn't watch, and that it has had time to find."""
+        """Return once kopf has failed to discover a served type in time."""
         while True:
             await self._changed.wait()
             self._changed.clear()
             await asyncio.sleep(_FINDING)
             if not insights.ready_resources.is_set():
-                # Its first search takes longer on a busy machine, and so would that of the next one.
+                # Initial discovery is slow on a busy machine, and a restart would not speed it up.
                 self._changed.set()
                 continue
             watched = {(each.group, each.plural) for each in tuple(insights.watched_resources)}
@@ -180,19 +177,19 @@ async def _operate(
             settings=_settings(),
             insights=insights,
             standalone=True,
-            # It would make one up of the user's name, and the user of a pod has none.
+            # kopf's default identity needs a user name, which the pod's user lacks.
             identity=Identity("freehold"),
             clusterwide=not namespaces,
             namespaces=sorted(namespaces),
             stop_flag=stop,
         )
     finally:
-        # A thread waits for it, without which this loop doesn't end.
+        # A kopf thread waits on this flag and would keep the loop from closing.
         stop.set()
 
 
 def _registry(deliver: Deliver, namespaces: Collection[str], cleaning_up: Callable[[], None]) -> kopf.OperatorRegistry:
-    """Handlers of events alone: kopf then writes nothing."""
+    """Build the handler registry. It has no change handlers, so kopf never writes to objects."""
     registry = kopf.OperatorRegistry()
 
     @kopf.on.login(registry=registry)
@@ -201,7 +198,7 @@ def _registry(deliver: Deliver, namespaces: Collection[str], cleaning_up: Callab
 
     @kopf.on.cleanup(registry=registry)
     async def clean_up(**_: Any) -> None:
-        # After a failed watch, kopf may never return: it waits for other watches that have ignored their cancellation.
+        # After a failed watch, kopf may hang forever on other watches that ignored their cancellation.
         cleaning_up()
 
     for path in WATCHED:
@@ -211,7 +208,7 @@ def _registry(deliver: Deliver, namespaces: Collection[str], cleaning_up: Callab
 
 
 async def _heard(deliver: Deliver, path: GroupResource, *, event: kopf.RawEvent, **_: Any) -> None:
-    # What is listed has a type of its own in kopf: none.
+    # List items have no `kind`, and kopf delivers them with event type None.
     found = Object({"kind": path.kind, **event["object"]})
     deliver(lambda router: router.wakes(path, found, gone=event["type"] == "DELETED"))
 
@@ -219,11 +216,11 @@ async def _heard(deliver: Deliver, path: GroupResource, *, event: kopf.RawEvent,
 def _settings() -> kopf.OperatorSettings:
     settings = kopf.OperatorSettings()
     settings.posting.enabled = False
-    # It would kill the process.
+    # This timeout would kill the whole process.
     settings.process.ultimate_exiting_timeout = None
-    # A type that may not be read must not end the watches of all others.
+    # Retry forever, so that one forbidden type does not stop the other watches.
     settings.networking.error_backoffs = itertools.repeat(_REFUSED_AGAIN)
-    # Workers of objects that are idle; kopf waits for them when it ends.
+    # Stop idle per-object workers quickly, because kopf waits for them on exit.
     settings.queueing.idle_timeout = 0.1
     settings.watching.chunk_size = PAGE
     for path, selector in SELECTORS.items():

@@ -1,5 +1,3 @@
-"""Which statements may still be under way at the server after their answer was lost."""
-
 from __future__ import annotations
 
 import math
@@ -14,21 +12,24 @@ from freehold.claims import Mark
 from freehold_controllers.runtime.work import LONGEST
 
 ARRIVAL = timedelta(seconds=5)
-"""How long a statement may take to get to the server."""
+"""Maximum time for a statement to reach Snowflake."""
 
 Attempt = int | Literal["DROP", "CREATE OR ALTER"]
-"""Number of a CREATE, as the mark has it; the DROP that the claim intends; or an update that would make an object of a
-name that has none. The claim tells of no update, so that each process fears one of its predecessor."""
+"""Identifies a statement of a claim: the number of a create attempt, the intended DROP, or a CREATE OR ALTER.
+
+CREATE OR ALTER is tracked because it can create a missing object. The claim does not record it, so each process assumes
+that its predecessor has sent one.
+"""
 
 
 @dataclass(slots=True)
 class _Known:
-    """What is known of a claim's attempts.
+    """In-flight state of one claim.
 
     Attributes:
-        epoch: of the tenure in which it was learnt. Between two, another member may have sent anything.
-        heard: when each was heard of first.
-        creating: whether CREATEs have been ours to send in this tenure.
+        epoch: Fencing epoch in which this state is valid. Another replica may have sent statements between epochs.
+        first_seen: Monotonic time at which each statement was first checked.
+        create_allowed: True once this process may send CREATE statements in this epoch.
     """
 
     epoch: int | None
@@ -37,46 +38,31 @@ class _Known:
 
 
 class Attempts:
-    """Attempts of unknown outcome, ours or another process's: each counts as sent when it is heard of first."""
+    """Tracks statements whose response was lost and that may still be running in Snowflake.
+
+    A statement counts as sent when it is first checked, whichever process sent it. Claims are identified by uid.
+    `timeout` is the kind's own statement timeout, if it has one.
+    """
 
     def __init__(self, statement_timeout: timedelta, clock: Callable[[], float] = time.monotonic) -> None:
-        """
-        Args:
-            statement_timeout: how long a statement may run.
-            clock: monotonic seconds.
-        """
         self._statement_timeout = statement_timeout
         self._clock = clock
         self._known: dict[str, _Known] = {}
 
     def within(self, limit: timedelta | None = None) -> timedelta:
-        """How long after its mark a CREATE may still have an effect: it waits for its turn at most as long as a pass
-        may take.
+        """Return how long after its attempt is recorded a CREATE may still take effect.
 
-        Args:
-            limit: as `Kind.statement_limit` has it.
+        This includes queueing time, which the reconcile timeout limits.
         """
         return LONGEST + self._lasting(limit)
 
     def under_way(self, claim: str, attempt: Attempt, limit: timedelta | None = None) -> bool:
-        """Whether an attempt of unknown outcome may still have an effect.
-
-        Args:
-            claim: uid of the claim, which no other object's claim ever has.
-            attempt: which of its statements.
-            limit: as `Kind.statement_limit` has it.
-        """
+        """Return True if a statement with an unknown outcome may still take effect."""
         now = self._clock()
         return now - self._of(claim).heard.setdefault(attempt, now) < self._lasting(limit).total_seconds()
 
     def may_create(self, claim: str, mark: Mark | None, limit: timedelta | None = None) -> bool:
-        """Whether a CREATE may be sent: not while one that an earlier holder of the partition has sent may be running.
-
-        Args:
-            claim: as above.
-            mark: the claim's.
-            limit: as above.
-        """
+        """Return False while a CREATE sent by the shard's previous owner may still be running."""
         known = self._of(claim)
         unknown = mark is not None and mark.since is not None and self.under_way(claim, mark.attempt, limit)
         known.creating = known.creating or known.epoch is None or not unknown
@@ -93,13 +79,13 @@ class Attempts:
         return max(self._statement_timeout, limit or self._statement_timeout) + ARRIVAL
 
     def over(self, claim: str, attempt: Attempt) -> None:
-        """It was answered: whatever its claim still says, it has no further effect."""
+        """Record that a statement has finished, even if the claim still lists it as pending."""
         self._of(claim).heard[attempt] = -math.inf
 
     def begin(self, claim: str, attempt: Attempt) -> None:
-        """It is about to be sent, and counts as sent when it is heard of next."""
+        """Reset a statement that is about to be sent. It counts as sent at the next check."""
         self._of(claim).heard.pop(attempt, None)
 
     def forget(self, claim: str) -> None:
-        """The claim is gone."""
+        """Discard the state of a deleted claim."""
         self._known.pop(claim, None)

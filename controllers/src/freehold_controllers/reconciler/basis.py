@@ -1,6 +1,3 @@
-"""What a pass rests on. Live copies are enough to find that there is nothing to do, as nearly every resync does; before
-anything is done, the API server must confirm them, since a watch may be behind by any time."""
-
 from __future__ import annotations
 
 from freehold.kinds.resource import GroupResource
@@ -10,11 +7,15 @@ from freehold_controllers.reconciler.services import Services
 
 
 class Outdated(Exception):
-    """A live copy was behind. Nothing was done by it: the pass begins anew, from live reads."""
+    """A cached read was stale. Nothing was written, and the reconcile restarts with live reads."""
 
 
 class Basis:
-    """The resource and claims that one pass has taken from live copies; none where it reads them live."""
+    """The resource and claims that one reconcile has read from the informer cache.
+
+    The cache is enough to find that nothing needs to change, as most resyncs do. It can lag by any amount, so the reads
+    are confirmed with the API server before any write.
+    """
 
     def __init__(self, services: Services) -> None:
         self._services = services
@@ -22,22 +23,22 @@ class Basis:
 
     @property
     def confirmed(self) -> bool:
-        """Whether all is as good as read live."""
+        """True if no cached read still needs confirmation."""
         return not self._unconfirmed
 
     def copy(self, path: GroupResource, namespace: str, name: str) -> Object | None:
-        """The live copy of an object, if there is one; the pass rests on it from now on."""
+        """Return an object from the cache, or None, and remember it for `confirm`."""
         found = self._services.reflectors[path.kind].store.get((namespace, name))
         if found is not None:
             self._unconfirmed.append((path, found))
         return found
 
     async def confirm(self) -> None:
-        """Read live what was taken from copies.
+        """Check the cached reads against the API server.
 
         Raises:
-            Outdated: any of it has changed, or is gone.
-            ApiError: there is no answer.
+            StaleCache: An object has changed or was deleted.
+            ApiError: The API server did not respond.
         """
         get = live(self._services.kube)
         for path, copy in self._unconfirmed:

@@ -1,5 +1,3 @@
-"""Work on all that a resource stands for, one thing after the other, and how that ends where some of it fails."""
-
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
@@ -14,11 +12,13 @@ T = TypeVar("T")
 
 
 async def all_of(works: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
-    """Do one after the other, whatever becomes of some: a slot that can't be filled, or emptied, keeps none from
-    another, which may be what it waits for.
+    """Run operations in order and continue after failures.
+
+    One failing binding must not block the others, because it may depend on one of them. A failed login or an unknown
+    outcome ends the run immediately.
 
     Raises:
-        Stopped, SnowflakeError: the first that was met; no work follows where no answer came.
+        ReconcileError, SnowflakeError: The failure that `merge_failures` selects.
     """
     done: list[T] = []
     failures: list[Stopped | SnowflakeError] = []
@@ -35,8 +35,10 @@ async def all_of(works: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
 
 
 def as_one(failures: Sequence[Stopped | SnowflakeError]) -> Stopped | SnowflakeError:
-    """The failure to tell of: the first, unless that only says what mode ReadOnly keeps from being sent; with all that
-    is so planned. Pure."""
+    """Return the failure to report, with the plans of all failures combined.
+
+    This is the first real error or, if there is none, the first ReadOnly result, preferring one with a plan.
+    """
     first = min(failures, key=_weight)
     plan = tuple(each for failure in failures if isinstance(failure, Stopped) for each in failure.stop.plan)
     return Stopped(replace(first.stop, plan=plan)) if isinstance(first, Stopped) else first

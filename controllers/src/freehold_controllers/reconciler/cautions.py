@@ -1,5 +1,3 @@
-"""Warnings of what one resource does to the object of another. They rest on live copies, and hold nothing up."""
-
 from __future__ import annotations
 
 from collections.abc import Iterator
@@ -15,7 +13,7 @@ from freehold_controllers.reconciler.services import Services
 
 
 def still_named(services: Services, managed: Managed, dropped: Target) -> None:
-    """Warn each resource that needs an object which was just dropped."""
+    """Record a warning Event on each cached resource that still references a dropped object."""
     note = f"{dropped} was dropped, but this manifest names it: what needs it fails until you name another one"
     for each in _needing(services, managed, dropped):
         services.tell(each, Reason.STILL_NAMED, note, type_="Warning")
@@ -28,7 +26,7 @@ def _needing(services: Services, managed: Managed, dropped: Target) -> Iterator[
         if needs is None or kind.name in services.disabled:
             continue
         for each in services.reflectors[kind.name].store.values():
-            # A manifest that can't be read says so itself.
+            # Skip invalid specs, which their own reconcile reports.
             with suppress(ValueError):
                 beside = not each.deleting and each.status.get("account") == account
                 if beside and dropped.parts in needs(kind.spec.model_validate(each.spec)):
@@ -36,13 +34,12 @@ def _needing(services: Services, managed: Managed, dropped: Target) -> Iterator[
 
 
 def owners_disagree(services: Services, managed: Managed, what: str, holder: Holder) -> None:
-    """Warn a resource that gives an object to another role than the one that it is managed as.
+    """Record a warning Event if ownership is transferred to a role other than the one that manages the object.
 
     Args:
-        services: the outside world.
-        managed: the resource that transfers it.
-        what: the object and who declares it, for people.
-        holder: the resource that declares it.
+        managed: The resource that transfers ownership.
+        description: Names the object and its resource in the message.
+        holder: The resource that manages the object.
     """
     copies = services.reflectors.get(holder.kind)
     found = copies.store.get((holder.namespace, holder.name)) if copies else None

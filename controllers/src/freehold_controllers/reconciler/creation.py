@@ -1,4 +1,7 @@
-"""Creating an object: Snowflake's answer to the plain CREATE decides who comes first; a mark tells of the attempt."""
+"""Creation of Snowflake objects.
+
+A plain CREATE lets Snowflake decide races for a name. Each attempt is first recorded in the claim.
+"""
 
 from __future__ import annotations
 
@@ -33,32 +36,28 @@ async def create(
     """Try to create the object.
 
     Args:
-        remote: the object.
-        holding: its claim.
-        spec: what it is to be.
-        within: how long after its mark an attempt may still have an effect.
-        force_new: the order to recreate it that the resource carries.
+        window: Time after the attempt is recorded during which it may still take effect.
+        force_new: Value of the resource's force-new annotation.
 
     Returns:
-        What is there now: with evidence in the claim when the CREATE succeeded, without when the name was taken.
+        The observed state. The claim has proof of ownership if the CREATE succeeded, but not if the name was taken.
 
     Raises:
-        SnowflakeError: it was refused for another reason than its name, or may have succeeded: the mark says so until
-            it is found out.
-        Stopped: it isn't tried, since what is to contain the object isn't there; or it succeeded, but the object isn't
-            ours.
+        SnowflakeError: The CREATE failed for a reason other than a taken name, or its outcome is unknown. In the latter
+            case the attempt stays pending in the claim.
+        ReconcileError: A precondition such as the parent object is missing, or the created object is not ours.
     """
     earlier = holding.spec.mark
-    # Before the mark: what can't be put into a statement is no attempt.
+    # Build the statement first. A spec that cannot be rendered must not count as an attempt.
     statement = planning.create(remote.kind, remote.target, spec)
     if holding.spec.evidence is None:
         require(await missing_parent(remote, spec))
         require(await missing_sight(remote))
-    # Without the mark, an object that this attempt made before a crash would be taken for a stranger's.
+    # Without a recorded attempt, an object created just before a crash would look foreign.
     put = fingerprint.put(remote.kind, spec)
     await holding.begin_attempt(await remote.now(), within, put)
     if remote.target.slot is not None and (seen := await remote.look("shallow")) is not None:
-        # GRANT succeeds, too, where somebody has granted the same since the slot was seen empty.
+        # Another user has set the binding since it was observed. GRANT would succeed anyway, so do not send it.
         await holding.refuse_attempt(earlier)
         return seen
     try:
@@ -66,18 +65,19 @@ async def create(
     except SnowflakeError as error:
         if not error.outcome_known:
             raise
-        # Written before anything else is looked at: what is there now can't be from this attempt. After a crash right
-        # here the attempt counts as unknown, which an object older than it can't be mistaken for.
+        # Record the failure before observing, because any existing object is not from this attempt. A crash here leaves
+        # the attempt pending, but an older object cannot be mistaken for its result.
         await holding.refuse_attempt(earlier)
         if error.number not in NAME_TAKEN:
             error.remedy = _remedy(remote, error) or error.remedy
             if error.number in NOT_GRANTED:
-                # By its slot: the resource may stand for many, of which the others are granted.
+                # Name the binding, because the resource may have others that were granted.
                 raise Stopped(replace(stop_for(error, remote.target), reason=Reason.GRANT_NOT_EXECUTED)) from error
             raise
         _log.info("%s: %s", remote.target, error)
         return await remote.look("deep") or Hidden()
-    # At once, since it is created_on and owner that make the object ours: after a crash here, the mark and these tell.
+    # Observe immediately, because created_on and the owner prove ownership. After a crash, they are compared with the
+    # recorded attempt.
     seen = await remote.look("shallow")
     if seen is None and (filling := remote.kind.filling):
         reason = Reason.GRANT_NOT_EXECUTED if filling.granted else Reason.RECONCILE_ERROR
@@ -85,7 +85,7 @@ async def create(
     seen = await birth.owned(remote, seen) if seen and seen.dated else None
     if seen is None or (remote.target.slot is None and seen.owner != remote.role):
         raise Stopped(_taken_at_birth(remote, seen))
-    # Of a slot what we have put there: somebody else may have been quicker than our look.
+    # For a binding, record the value that was sent. Another user may have changed it before the observation.
     await record(remote, holding, "created", seen, force_new=force_new, holds=put)
     await _finish(remote, holding, spec)
     return await remote.view("deep", holding.spec.evidence)
@@ -100,14 +100,17 @@ async def record(
     force_new: str | None = None,
     holds: str | None = None,
 ) -> None:
-    """As `Holding.record`, by the session that has seen the object; a slot holds what was seen, unless it is said."""
+    """Record proof of ownership with the client's role and provider. `value_hash` defaults to the observed value."""
     holds = holds or fingerprint.held(remote.kind, seen)
     now, provider = await remote.now(), remote.settings.provider
     await holding.record(how, seen, remote.role, now, provider=provider, force_new=force_new, holds=holds)
 
 
 async def with_owner(remote: Remote, claim: ClaimSpec, view: V) -> V | Observation:
-    """What was seen, with what tells whether an attempt of unknown outcome has made it: its owner, and its kind."""
+    """Add the owner and adoption details to an observation if the claim has a pending create attempt.
+
+    They show whether the attempt created the object.
+    """
     if not isinstance(view, Observation) or not attempt_unknown(claim):
         return view
     kind, further = remote.kind, None
@@ -117,8 +120,7 @@ async def with_owner(remote: Remote, claim: ClaimSpec, view: V) -> V | Observati
 
 
 def _remedy(remote: Remote, error: SnowflakeError) -> str:
-    """What helps when a role may not fill a slot, or not create an object in what is to contain it, which is the one
-    that is named then."""
+    """Return a hint for a permission error on a binding or on the parent of a new object, or an empty string."""
     if error.error_class is not ErrorClass.PERMISSION:
         return ""
     if remote.kind.filling and remote.target.slot:
@@ -131,8 +133,10 @@ def _remedy(remote: Remote, error: SnowflakeError) -> str:
 
 
 async def _finish(remote: Remote, holding: Holding, spec: SnowflakeSpec) -> None:
-    """The steps that belong to the birth of an object. They are lost in a crash, for later they could hit what others
-    have made in the meantime."""
+    """Run the kind's post-create steps.
+
+    They are not retried after a crash, because later they could affect objects that others have created.
+    """
     for step in remote.kind.after_create(remote.target, spec) if remote.kind.after_create else ():
         try:
             if await remote.needs(step):
@@ -142,12 +146,12 @@ async def _finish(remote: Remote, holding: Holding, spec: SnowflakeSpec) -> None
 
 
 async def _take(remote: Remote, holding: Holding, step: Step) -> None:
-    """Take a step, unless what it acts on is somebody's by now: the object is known to all since it was created."""
+    """Run a step unless another resource has claimed its target since the object was created."""
     if step.claims is None:
         await remote.take(step)
     elif other := await holding.beside(*step.claims):
         await remote.take(step)
-        # Not after an error, when the statement may still be under way: it is over before the claim stops to bind.
+        # Keep the claim after an error. The statement may still be running, and ends before the claim goes stale.
         await other.give_up()
     else:
         _log.warning("%s was left out after creation: another resource claims what it acts on", step.statement)

@@ -1,7 +1,6 @@
-"""Deleting a resource: what its claims prove to be ours is dropped, nothing else; then claim and finalizer go.
+"""Deletion of a resource: drop the objects it provably owns, release its claims and remove its finalizer.
 
-Nothing here needs the references, the permissions that the object was made with or the rest of the manifest: they may
-be gone.
+Deletion does not depend on references, the original permissions or the rest of the spec, because these may be gone.
 """
 
 from __future__ import annotations
@@ -39,52 +38,49 @@ from freehold_controllers.reconciler.remote import Remote
 from freehold_controllers.reconciler.services import Services
 
 _ROUNDS = 4
-"""Looks at an object that changes under our hands, until the next try."""
+"""Maximum number of decisions for an object that keeps changing. The deletion is then retried later."""
 
 
 async def delete(services: Services, managed: Managed) -> None:
-    """Drop the object of a resource if it is ours, and let the resource go.
+    """Drop the objects that the resource owns, then remove its finalizer.
 
     Raises:
-        Stopped: the object can't be dropped now.
+        ReconcileError: An object cannot be dropped yet.
     """
-    # Whoever set it dealt with the object before removing it; who never did so has sent nothing.
+    # Without the finalizer, either cleanup has finished or no statement was ever sent.
     if finalizer.FINALIZER not in managed.object.finalizers:
         if not services.read_only:
             await _release_unused_claims(services, managed)
         return
     path = managed.kind.resource.path
-    # A kind that goes takes all its resources along, which nobody means for their objects. The claims stay and prove,
-    # when kind and resources come back, whose the objects are.
-    # Whoever abandons the object gives that up, and needs no answer.
+    # Deleting a CRD deletes all its resources, but must not drop their objects. The claims are kept and prove ownership
+    # when the resources return. An abandoned resource releases its claims in either case.
     if managed.abandoned or not await dropping.kind_goes(services, path):
         held = await services.store.of_holder(managed.holder)
         ours = [each for each in held if each.spec.holder.same(managed.holder)]
         await all_of([partial(take_away, services, managed, each) for each in ours])
     if services.read_only:
         raise Stopped(withheld_release())
-    # Last: without it, nothing would bring us back to what is left.
+    # Remove the finalizer last, so that a failure above leads to a retry.
     await finalizer.remove(services.kube, path, managed.object, services.manager)
 
 
 async def _release_unused_claims(services: Services, managed: Managed) -> None:
-    """Another's finalizer holds the resource, and ours was never set or is removed: nothing is known to be ours."""
+    """Release the claims that own no object, for a resource that only foreign finalizers keep alive."""
     for claim in await services.store.of_holder(managed.holder):
         if claim.spec.holder.same(managed.holder) and not claim.spec.telling:
             await services.store.delete(claim)
 
 
 async def take_away(services: Services, managed: Managed, claim: Claim) -> None:
-    """Deal with one claim of a resource that goes, or to a slot that a resource doesn't ask for any more.
+    """Drop, release or transfer one claim of a deleted resource, or of a binding that was removed from the spec.
 
     Args:
-        services: the outside world.
-        managed: the resource.
-        claim: as it was read live just now.
+        claim: Must come from a live read.
 
     Raises:
-        Stopped: what is claimed can't be taken away now.
-        SnowflakeError: Snowflake said no, or didn't answer.
+        ReconcileError: The object or binding cannot be removed yet.
+        SnowflakeError: Snowflake returned an error or did not respond.
     """
     identity = claim.spec.identity.identity
     holding = Holding(services.store, claim)
@@ -100,7 +96,7 @@ async def take_away(services: Services, managed: Managed, claim: Claim) -> None:
     subject = await dropping.with_wishes(services, managed, subject)
     decision = decide_deletion(subject, None)
     if isinstance(decision, Look):
-        # Before any statement: what is declared inside may still need the log-in that we would only take up.
+        # Wait for children before sending any statement, so that waiting does not tie up the login they need.
         require(waits_for(subject, dropping.children(services, managed, identity)))
         async with standstill.alone(services, managed.kind, identity):
             decision = await _look_and_drop(services, managed, holding, subject)
@@ -109,11 +105,11 @@ async def take_away(services: Services, managed: Managed, claim: Claim) -> None:
     elif isinstance(decision, Release):
         if claim.spec.evidence and holding.spec.intent is None:
             services.tell(managed.object, Reason.RELEASED, decision.why)
-        # The claim before the finalizer: after a crash here, the next pass finds no claim and goes straight on.
+        # Release the claim before the finalizer. After a crash, the next reconcile finds no claim and continues.
         await holding.give_up()
     elif isinstance(decision, HandOver):
         await _hold(services, managed, decision.to)
-        # After a crash here the next pass finds the claim to be another's.
+        # After a crash, the next reconcile finds that the claim has another holder.
         await holding.hand_over(decision.to)
         services.tell(managed.object, Reason.HANDED_OVER, f"{subject} stays in Snowflake: {decision.to} owns it now")
     elif isinstance(decision, Stop):
@@ -121,7 +117,7 @@ async def take_away(services: Services, managed: Managed, claim: Claim) -> None:
 
 
 async def _heir(services: Services, managed: Managed, identity: Identity) -> Heir | None:
-    """Who is to have an object, on live reads: what is given away can't be had back."""
+    """Return the transfer target, or None if there is none. Reads are live, because a transfer cannot be undone."""
     named = heir(managed.holder, managed.object.annotations)
     if named is None:
         return None
@@ -134,7 +130,7 @@ async def _heir(services: Services, managed: Managed, identity: Identity) -> Hei
 
 
 async def _hold(services: Services, managed: Managed, to: Holder) -> None:
-    """Hold an heir that may never have been worked on: deleted before that, it would leave what it was given behind."""
+    """Add the finalizer to a transfer target. If deleted before its first reconcile, it would leak the object."""
     path = managed.kind.resource.path
     await finalizer.add(services.kube, path, await services.kube.get(path, to.name, to.namespace), services.manager)
 
@@ -153,10 +149,10 @@ async def _look_and_drop(services: Services, managed: Managed, holding: Holding,
                 planned = await dropping.planned(managed, remote, seen)
                 return withheld(planned, await _consequence(remote, managed, seen))
             case Record(how=how), Observation() as seen:
-                # Before the DROP, which only evidence allows: after a crash here it is ours without a doubt.
+                # A DROP requires proof of ownership. Record it first, so that it survives a crash.
                 await record(remote, holding, how, seen)
             case Drop(), Observation() as seen:
-                # All that may be in the way before the intent: what has to wait leaves none.
+                # Check for blockers first, so that a blocked drop leaves no intent.
                 require(await dropping.hindrance_of(services, managed, remote, subject))
                 view = await dropping.drop(services, managed, holding, remote, seen)
             case ((Release() | Stop() as end), _):
@@ -165,16 +161,18 @@ async def _look_and_drop(services: Services, managed: Managed, holding: Holding,
 
 
 async def _consequence(remote: Remote, managed: Managed, seen: Observation) -> str:
-    """What a REVOKE does that it doesn't say itself."""
+    """Describe the side effects of a REVOKE that the statement does not show."""
     revokes = remote.target.slot is not None and not remote.kind.takes_back(managed.spec)
     manages_grants = revokes and await remote.holds_on_account("MANAGE GRANTS")
     return taken_along(remote.role, seen, manages_grants=manages_grants)
 
 
 async def _require_permission(services: Services, managed: Managed, holding: Holding) -> None:
-    """An object may always go the way that it came. Any other must be allowed: admission isn't asked about a resource
-    that is being deleted, whose providerRef may name anybody's, and which may say only now that our role is to get
-    something."""
+    """Check the allowlists, unless the drop uses the ProviderConfig and role that created or adopted the object.
+
+    The webhook does not validate a resource that is being deleted. Its providerRef could name any ProviderConfig, and
+    its spec could newly request that ownership revert to Freehold's role.
+    """
     evidence, role = holding.spec.evidence, managed.spec.use_role
     takes_back = managed.kind.takes_back(managed.spec)
     if (
@@ -191,7 +189,7 @@ async def _require_permission(services: Services, managed: Managed, holding: Hol
 
 
 async def _remote(services: Services, managed: Managed, holding: Holding) -> Remote:
-    """The claimed object, by way of the present ProviderConfig, which must lead to the same account."""
+    """Return a client for the claimed object. The current ProviderConfig must point to the claim's account."""
     identity = holding.spec.identity
     login = await services.providers.login(managed.key, *managed.provider)
     await _require_permission(services, managed, holding)
@@ -204,5 +202,5 @@ async def _remote(services: Services, managed: Managed, holding: Holding) -> Rem
             )
         )
     told = frozenset(managed.kind.details) if managed.kind.spared else frozenset[str]()
-    # The rest of the manifest may be gone by now, and with it what Snowflake could quote.
+    # Do not use the spec to redact errors. It may be incomplete during deletion.
     return replace(services.remote(managed, login, managed.kind.target_of(identity.identity.name), told), spec=None)

@@ -1,9 +1,3 @@
-"""Keeping to the cap of a ProviderConfig (`freehold.lifecycle.drop_cap`), whoever drops.
-
-The times of the latest DROPs stand in its status, written by compare-and-set before each, so that controllers and
-restarts all count together. Without a cap nothing is written.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -20,24 +14,24 @@ from freehold_controllers.reconciler.outcome import Stopped
 from freehold_controllers.reconciler.services import Services
 
 _ATTEMPTS = 10
-"""Tries to write the status of a ProviderConfig that others write, too."""
+"""Maximum number of tries to write a ProviderConfig's status when updates conflict."""
 
 
 def hindrance(services: Services, managed: Managed) -> Stop | None:
-    """As `refusal`, for the object of a resource, as far as the live copy tells; nothing for what isn't capped."""
+    """Check the drop cap against the cached ProviderConfig. Return None if the drop is allowed or not capped."""
     config = services.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
     return refusal(config, services.now) if managed.kind.holds_data and config else None
 
 
 async def spend(services: Services, managed: Managed) -> datetime | None:
-    """Count a DROP that is about to be sent, on a live read: the cap may have been set a moment ago.
+    """Count a DROP against the cap before it is sent. The read is live, because the cap may have just been set.
 
     Returns:
-        When it was counted; None where nothing is.
+        The recorded time, or None if no cap applies.
 
     Raises:
-        Stopped: there is no room.
-        ApiError: the API server doesn't let us.
+        ReconcileError: The cap is reached.
+        ApiError: A request to the API server failed.
     """
     namespace, name = managed.provider
     if not managed.kind.holds_data:
@@ -61,13 +55,7 @@ async def spend(services: Services, managed: Managed) -> datetime | None:
 
 
 async def give_back(services: Services, managed: Managed, counted: datetime | None) -> None:
-    """Take a DROP back that was counted and has certainly dropped nothing.
-
-    Args:
-        services: the outside world.
-        managed: the resource.
-        counted: what `spend` has answered.
-    """
+    """Remove the entry that `reserve_drop` returned, after the DROP is known to have had no effect."""
     if counted is None:
         return
     namespace, name = managed.provider
@@ -81,7 +69,7 @@ async def give_back(services: Services, managed: Managed, counted: datetime | No
 
 
 async def _write(services: Services, config: Object, drops: Sequence[datetime]) -> None:
-    # No more than the cap compares with: a confirmation may let any number through.
+    # Keep at most as many entries as the cap, because a confirmation allows any number of drops.
     kept = drops[len(drops) - min(len(drops), cap_of(config) or 0) :]
     body = {
         "metadata": {"resourceVersion": config.resource_version},

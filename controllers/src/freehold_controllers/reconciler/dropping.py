@@ -1,6 +1,7 @@
-"""Dropping an object that is provably ours: what has to go first, what stands in the way, and the DROP itself.
+"""Dropping of owned objects, for both deletion and recreation: blockers, the drop cap and the DROP itself.
 
-The object of a resource that goes and the one that is recreated are dropped alike.
+If a ProviderConfig has a drop cap, the time of each DROP is first written to its status by compare-and-set. The count
+is therefore shared by all controllers and survives restarts.
 """
 
 from __future__ import annotations
@@ -45,14 +46,14 @@ from freehold_controllers.reconciler.services import Services
 _log = logging.getLogger(__name__)
 
 _FOLLOWED = 5
-"""Children whose end is waited for at a time."""
+"""Number of child resources to watch while they block a drop."""
 
 
 async def kind_goes(services: Services, path: GroupResource) -> bool:
-    """Whether the kind's definition is being deleted, which takes all resources along and means no object.
+    """Return True if the kind's CRD is being deleted. Its resources are then deleted without dropping objects.
 
     Raises:
-        Stopped: it can't be read.
+        ReconcileError: The CRD cannot be read.
     """
     name = path.definition
     try:
@@ -66,7 +67,7 @@ async def kind_goes(services: Services, path: GroupResource) -> bool:
 
 
 async def with_wishes(services: Services, managed: Managed, subject: Subject) -> Subject:
-    """As `freehold.lifecycle.wishes.with_wishes`. A live read: what is dropped can't be had back."""
+    """Apply the deletion settings of the resource and its ProviderConfig. The read is live, because a drop is final."""
     services.following.follow(managed.key, Key(PROVIDER_CONFIG.kind, *managed.provider))
     config = await services.store.get(PROVIDER_CONFIG.path, *managed.provider)
     return wishes.with_wishes(subject, managed.holder, managed.object.annotations, config)
@@ -75,7 +76,7 @@ async def with_wishes(services: Services, managed: Managed, subject: Subject) ->
 def under_way(
     services: Services, uid: str, claim: ClaimSpec, managed: Managed
 ) -> Literal["CREATE", "DROP", "CREATE OR ALTER"] | None:
-    """The statement of an earlier pass, or of another process, that may still have an effect."""
+    """Return the statement from an earlier reconcile or another process that may still take effect, or None."""
     limit = managed.kind.statement_limit
     if claim.intent is not None and services.attempts.under_way(uid, "DROP", limit):
         return "DROP"
@@ -87,10 +88,10 @@ def under_way(
 
 
 def children(services: Services, managed: Managed, identity: Identity) -> list[str]:
-    """The resources whose objects lie inside. We are woken when one of the first goes.
+    """Describe the resources whose objects are inside this one, and watch the first few for deletion.
 
     Raises:
-        Stopped: not all claims and resources are known yet.
+        ReconcileError: The caches of claims and resources have not synced.
     """
     for kind in (CLAIM.kind, *KINDS):
         if kind not in services.disabled and not services.reflectors[kind].complete:
@@ -99,7 +100,7 @@ def children(services: Services, managed: Managed, identity: Identity) -> list[s
     found = [
         (name, holder)
         for name, holder in services.inventory.inside(identity)
-        # Whether a resource of a disabled kind is there, nobody watches: its claim speaks for it.
+        # Disabled kinds are not watched, so assume that the claim's holder exists.
         if holder.kind in services.disabled or (holder.namespace, holder.name) in services.reflectors[holder.kind].store
     ]
     for name, key in found[:_FOLLOWED]:
@@ -114,10 +115,10 @@ def children(services: Services, managed: Managed, identity: Identity) -> list[s
 
 
 async def hindrance_of(services: Services, managed: Managed, remote: Remote, subject: Subject) -> Stop | None:
-    """What stands in the way of a DROP that is decided."""
+    """Return the reason the object cannot be dropped now, or None."""
     if stop := _logged_in_as(services, remote, subject):
         return stop
-    # Before any statement: whoever waits for room comes by again and again.
+    # Check the cap before any query, because a resource that waits for it is retried often.
     if stop := drop_cap.hindrance(services, managed):
         return stop
     return await teardown.hindrance(remote, subject, _tracked(managed), force=managed.force_destroy)
@@ -135,10 +136,10 @@ def _logged_in_as(services: Services, remote: Remote, subject: Subject) -> Stop 
 async def require_way(
     services: Services, managed: Managed, identity: Identity, remote: Remote, subject: Subject
 ) -> None:
-    """Look for what keeps an object from being recreated: all that would, if its resource went.
+    """Check that an object can be dropped for recreation. The blockers are the same as for deletion.
 
     Raises:
-        Stopped: something is in the way.
+        ReconcileError: The drop is blocked.
     """
     if await kind_goes(services, managed.kind.resource.path):
         stop: Stop | None = Stop(Reason.DELETE_BLOCKED, f"the definition of kind {managed.kind.name} is being deleted")
@@ -159,31 +160,28 @@ async def drop(
     seen: Observation,
     statement: Literal["DROP", "RECREATE"] = "DROP",
 ) -> Observation | Absence:
-    """Send the plain DROP, and look what is there afterwards.
+    """Send a plain DROP and return the state observed afterward.
 
     Args:
-        services: the outside world.
-        managed: the resource.
-        holding: its claim, whose evidence speaks of what was seen.
-        remote: the object.
-        seen: the incarnation that is to go.
-        statement: what the intent says of it: whether another object follows under the same name.
+        handle: The claim. Its proof of ownership must match `observed`.
+        observed: The object instance to drop.
+        statement: The intent to record. RECREATE if a CREATE of the same name follows.
 
     Raises:
-        Stopped: too much was dropped in the past hour; or it has had no effect.
-        SnowflakeError: it was refused, and the intent is withdrawn; or it may still be under way, as the intent says.
+        ReconcileError: The hourly drop cap is reached, or the statement had no effect.
+        SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
     """
-    # Before the intent, so that what has to wait leaves none; one that is counted in vain after a crash does no harm.
+    # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
     counted = await drop_cap.spend(services, managed)
-    # The intent tells whoever finds the claim after a crash here that the object may be gone by our hand.
+    # After a crash, the intent shows that Freehold may have dropped the object.
     await holding.intend(statement, seen.created_on)
-    # Whatever was asked and written since the object was seen took its time.
+    # Observe again, because the checks and writes above took time.
     now = await remote.view_anyway(holding.spec.evidence)
     spared = remote.kind.spared is not None and isinstance(now, Observation) and remote.kind.spared(now)
     if spared or not remote.is_same(now, seen):
         await _take_back(services, managed, holding, counted, now)
         return now
-    # One that gets no answer counts from now on.
+    # If the response is lost, the in-flight period starts no earlier than now.
     services.attempts.begin(holding.uid, "DROP")
     try:
         for step in (await teardown.clearance(remote, _tracked(managed))).steps:
@@ -195,7 +193,7 @@ async def drop(
         if not error.outcome_known:
             raise
         services.attempts.over(holding.uid, "DROP")
-        # "Does not exist or not authorized" proves nothing: only another look can.
+        # "Does not exist or not authorized" is ambiguous, so observe again.
         missing = error.error_class is ErrorClass.MISSING
         now = await remote.view_anyway(holding.spec.evidence) if missing else seen
         await _take_back(services, managed, holding, counted, now)
@@ -205,20 +203,20 @@ async def drop(
     services.attempts.over(holding.uid, "DROP")
     after = await remote.view_anyway(holding.spec.evidence)
     if isinstance(after, Observation) and remote.is_same(after, seen):
-        # REVOKE succeeds, too, where it takes nothing back: what others have granted.
+        # REVOKE succeeds without effect on privileges that another role granted.
         await _take_back(services, managed, holding, counted, after)
         raise Stopped(not_taken_back(remote.target, remote.role, after))
     fate = f"returned to role {remote.role}" if remote.kind.takes_back(managed.spec) else f"dropped{granted_by(seen)}"
     services.tell(managed.object, Reason.DROPPED, f"{remote.target} was {fate}")
     cautions.still_named(services, managed, remote.target)
-    # What couldn't be resumed a moment ago is named by the claim alone, which must not go before it runs again.
+    # Only the claim records objects that failed to resume, so resume them before it is released.
     await standstill.end(remote, holding)
-    # Our own DROP has just said that this incarnation is gone.
+    # The successful DROP proves that this object instance is gone.
     return Absence.PROVED if isinstance(after, Absence) else after
 
 
 async def planned(managed: Managed, remote: Remote, seen: Observation) -> list[Sql]:
-    """The statements by which an object is dropped, in their order."""
+    """Return the statements that would drop the object, in order."""
     return await teardown.statements(remote, managed.spec, seen, _tracked(managed), force=managed.force_destroy)
 
 
@@ -228,7 +226,7 @@ def _tracked(managed: Managed) -> Collection[str]:
 
 @asynccontextmanager
 async def _prepared(managed: Managed, remote: Remote, holding: Holding) -> AsyncIterator[None]:
-    """What hangs together with an object is made ready for its DROP, and put back, whatever comes of that."""
+    """Prepare related objects for the DROP, and resume them afterward even if it fails."""
     steps = await teardown.around(remote, managed.spec)
     await holding.suspend(standstill.of(steps))
     try:
@@ -240,16 +238,16 @@ async def _prepared(managed: Managed, remote: Remote, holding: Holding) -> Async
         try:
             await standstill.end(remote, holding)
         except SnowflakeError as error:
-            # Whether the object is gone must be told all the same, and the claim tells the next pass of this.
+            # Do not mask the result of the DROP. The claim lets the next reconcile retry the resume.
             _log.warning("not all runs again after a DROP: %s", error)
 
 
 async def explained(remote: Remote, refusal: SnowflakeError) -> Exception:
-    """Why a DROP was refused: by what uses the object, where that can be told; else the refusal itself."""
+    """Return an error that names the objects blocking the DROP, or the original error if they are unknown."""
     if refusal.error_class is not ErrorClass.CONFLICT:
         return refusal
     for content in (each for each in remote.kind.content if each.refused):
-        # The refusal says enough where this can't be asked, such as without a warehouse.
+        # Fall back to the original error if the query fails, for example without a warehouse.
         with suppress(SnowflakeError):
             if found := await names(remote, content):
                 return Stopped(in_use(remote.target, content, found))
@@ -259,10 +257,10 @@ async def explained(remote: Remote, refusal: SnowflakeError) -> Exception:
 async def _take_back(
     services: Services, managed: Managed, holding: Holding, counted: datetime | None, now: Observation | Absence
 ) -> None:
-    """Write that the intended DROP has had no effect."""
+    """Undo the bookkeeping for a DROP that had no effect."""
     services.attempts.over(holding.uid, "DROP")
     await drop_cap.give_back(services, managed, counted)
     intent = holding.spec.intent
-    # What was to be recreated and has gone by another's hand is to be made anew all the same: so the user has ordered.
+    # Keep a RECREATE intent if the object was dropped externally, because it must still be created again.
     if not (intent and intent.statement == "RECREATE" and isinstance(now, Absence)):
         await holding.withdraw()

@@ -1,4 +1,4 @@
-"""Finalizers keep what is needed: a resource until object and claim are dealt with, a Secret while it is used."""
+"""Finalizers that protect a resource until its object and claims are cleaned up, and a Secret while it is in use."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from freehold.kube.client import Kube
 from freehold.kube.objects import Object
 
 FINALIZER = "freehold.dev/claim"
-"""Of our own resources."""
+"""Finalizer on Freehold's own resources."""
 
 IN_USE = "freehold.dev/in-use"
-"""Of what belongs to others and is needed by us."""
+"""Finalizer on Secrets and RoleBindings that Freehold depends on."""
 
 
 async def add(kube: Kube, path: GroupResource, found: Object, manager: str, finalizer: str = FINALIZER) -> Object:
-    """Hold an object.
+    """Add a finalizer if it is missing, and return the updated object.
 
     Raises:
-        Conflict: it changed since it was read.
-        Invalid: it is being deleted already.
+        Conflict: The object has changed since it was read.
+        Invalid: The object is already being deleted.
     """
     if finalizer in found.finalizers:
         return found
@@ -28,10 +28,10 @@ async def add(kube: Kube, path: GroupResource, found: Object, manager: str, fina
 
 
 async def remove(kube: Kube, path: GroupResource, found: Object, manager: str, finalizer: str = FINALIZER) -> Object:
-    """Let an object go.
+    """Remove a finalizer if it is present, and return the updated object.
 
     Raises:
-        Conflict: it changed since it was read.
+        Conflict: The object has changed since it was read.
     """
     if finalizer not in found.finalizers:
         return found

@@ -1,4 +1,7 @@
-"""Who is woken by what: each pass notes what it looked at, and a change of that brings it back. Nothing is polled."""
+"""Dependency tracking between resources.
+
+Each reconcile registers the objects it reads. A change to one of them enqueues the resource, so no polling is needed.
+"""
 
 from __future__ import annotations
 
@@ -14,19 +17,22 @@ from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.watches import Wake
 
 _ASKED_OF_FOLLOWERS = (HAND_OVER_ANNOTATION, ABANDON_DEPENDENTS, CONFIRMED_UNTIL)
-"""Annotations that mean something to others than the object that has them."""
+"""Annotations that affect the dependents of the annotated object."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Topic:
-    """What is followed, kept once however many do."""
+    """A watched object and its dependents, who all share this one instance."""
 
     key: Key
     followers: set[Key] = field(default_factory=set)
 
 
 class Following:
-    """Keys and the topics that they follow. In memory: whoever takes a partition begins with all its keys."""
+    """Maps resources to the objects they depend on.
+
+    The state is not persisted, because a replica reconciles all keys of a shard when it acquires the shard.
+    """
 
     def __init__(self) -> None:
         self._topics: dict[Key, list[_Topic]] = {}
@@ -34,12 +40,11 @@ class Following:
         self._close: set[Key] = set()
 
     def follow(self, key: Key, topic: Key, *, closely: bool = False) -> None:
-        """Have a key woken when a topic changes. To be noted before the topic is read, so that no change is missed.
+        """Enqueue `key` when `dependency` changes. Call this before reading the dependency, so that no change is
+        missed.
 
         Args:
-            key: who is woken.
-            topic: what is followed.
-            closely: whether each change of its status counts, and of all else that the key follows.
+            any_status_change: Also enqueue on every status change. This applies to all dependencies of `key`.
         """
         known = self._followed.get(topic) or self._followed.setdefault(topic, _Topic(topic))
         if key not in known.followers:
@@ -49,11 +54,11 @@ class Following:
             self._close.add(key)
 
     def followed(self, topic: Key) -> bool:
-        """Whether anybody follows a topic."""
+        """Return True if any resource depends on the object."""
         return topic in self._followed
 
     def forget(self, key: Key) -> None:
-        """Let go of all that a key follows: it is gone, or about to look anew."""
+        """Remove all dependencies of a key that was deleted or is about to be reconciled again."""
         self._close.discard(key)
         for topic in self._topics.pop(key, ()):
             topic.followers.remove(key)
@@ -61,7 +66,7 @@ class Following:
                 del self._followed[topic.key]
 
     def wakes(self, before: Object | None, after: Object | None) -> Iterable[Wake]:
-        """The keys that a change of an object wakes."""
+        """Return the keys to enqueue for a watch event."""
         changed = after or before
         if changed is None or changed.key not in self._followed:
             return ()
@@ -73,13 +78,13 @@ class Following:
 
 
 def _holder(claim: Object) -> Key:
-    """The resource that has just made a claim, to which that is no news."""
+    """Return the key of a claim's holder, which need not be enqueued for the creation of its own claim."""
     holder = claim.spec["holder"]
     return Key(holder["kind"], holder["namespace"], holder["name"])
 
 
 def _bearing(topic: Object | None) -> object:
-    """What of an object bears on those who follow it."""
+    """Return the parts of an object whose change affects its dependents."""
     if topic is None:
         return None
     if topic.kind == CLAIM.kind:

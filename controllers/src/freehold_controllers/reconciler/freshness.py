@@ -1,5 +1,3 @@
-"""How old what we know of objects is. No status tells it, for a status has no timestamp that ticks."""
-
 from __future__ import annotations
 
 import time
@@ -25,8 +23,7 @@ _OVERDUE = LiveGauge(
 
 @dataclass(slots=True)
 class _Times:
-    """Of one resource, in seconds: the instants of its last success and of the last deep one, and the latter's
-    interval."""
+    """Monotonic times of a resource's last success and last deep observation, and the deep interval, in seconds."""
 
     success: float
     deep: float
@@ -34,32 +31,31 @@ class _Times:
 
 
 class Freshness:
-    """The last successes of the resources that a process works on, as metrics."""
+    """Exports the time since the last successful reconcile of this process's resources.
+
+    The status cannot provide this, because it has no timestamp that changes on every reconcile.
+    """
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        """
-        Args:
-            clock: monotonic seconds.
-        """
         self._clock = clock
         self._times: dict[Key, _Times] = {}
         _AGE.read_from(self._ages)
         _OVERDUE.read_from(self._overdue)
 
     def expect(self, key: Key, interval: float) -> None:
-        """Count a resource from now on, unless it counts already; it is observed deeply every `interval` seconds."""
+        """Start tracking a resource if it is new, and set the seconds between its deep observations."""
         now = self._clock()
         self._times.setdefault(key, _Times(now, now, interval)).interval = interval
 
     def succeeded(self, key: Key, *, deep: bool) -> None:
-        """A reconcile has come to its end; `deep` is whether it read all of the object."""
+        """Record a successful reconcile. `deep` is True if it included a deep observation."""
         if times := self._times.get(key):
             times.success = self._clock()
             if deep:
                 times.deep = times.success
 
     def forget(self, key: Key) -> None:
-        """Count a resource no more."""
+        """Stop tracking a resource."""
         self._times.pop(key, None)
 
     def _ages(self) -> Series:

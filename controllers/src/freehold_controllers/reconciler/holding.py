@@ -1,5 +1,7 @@
-"""A claim in our hands during one pass. Each step of its life is one compare-and-set, so that no step is lost or done
-twice, whoever else writes."""
+"""State transitions of a held claim.
+
+Each transition is one compare-and-set, so concurrent writers cannot cause it to be lost or applied twice.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +17,9 @@ from freehold.observation import Observation
 
 
 class Holding:
-    """A claim that this pass holds.
+    """A claim held during one reconcile.
 
-    Every method raises `freehold.kube.errors.Conflict` when somebody else changed the claim meanwhile.
+    Every write raises `freehold.kube.errors.Conflict` if the claim has changed since it was read.
     """
 
     def __init__(self, store: ClaimStore, claim: Claim) -> None:
@@ -29,12 +31,12 @@ class Holding:
         return self._claim.spec
 
     async def begin_attempt(self, now: datetime, within: timedelta, holds: str | None = None) -> None:
-        """Mark that a CREATE is about to be sent.
+        """Record a create attempt before the CREATE is sent.
 
         Args:
-            now: Snowflake's time.
-            within: how long from now on it may have an effect.
-            holds: what it puts into a slot, as `fingerprint.put` tells.
+            now: Snowflake's current time.
+            window: Time from `now` during which the statement may still take effect.
+            value_hash: For a binding, the `desired_value_hash` of the value being set.
         """
         earlier = self.spec.mark
         attempt, since = (earlier.attempt, earlier.since) if earlier else (0, None)
@@ -46,10 +48,10 @@ class Holding:
         )
 
     async def refuse_attempt(self, earlier: Mark | None) -> None:
-        """Mark that the attempt just made has certainly made nothing; what is unknown of earlier ones stays unknown.
+        """Record that the latest attempt created nothing. Earlier attempts with an unknown outcome stay unknown.
 
         Args:
-            earlier: the mark as it was before the attempt.
+            previous: The create attempt that was recorded before `begin_attempt`.
         """
         attempt = self.spec.mark.attempt if self.spec.mark else 1
         unknown = earlier or Mark(attempt=0, outcome="refused")
@@ -66,20 +68,18 @@ class Holding:
         force_new: str | None = None,
         holds: str | None = None,
     ) -> None:
-        """Write that the object is ours; all attempts are settled by that.
+        """Record proof of ownership, which settles all create attempts and clears the intent.
 
         Args:
-            how: how it came to be ours.
-            seen: the object.
-            role: role that created or adopted it.
-            now: Snowflake's time.
-            provider: the ProviderConfig that it was done by, `<namespace>/<name>`.
-            force_new: the resource's order to recreate the object, which is carried out when this was created.
-            holds: what is in a slot, as `fingerprint` tells.
+            role: Role that created or adopted the object.
+            now: Snowflake's current time.
+            provider: ProviderConfig that was used, as `<namespace>/<name>`.
+            force_new: The resource's force-new annotation. It is recorded as used only if the object was created.
+            value_hash: For a binding, the hash of its value.
         """
         attempt = self.spec.mark.attempt if self.spec.mark else 1
         carried_out = self.spec.evidence.force_new if self.spec.evidence else None
-        # An order counts once: what is adopted in place of the object that was made for it is not to be dropped by it.
+        # Keep the used force-new value on adoption. Otherwise the same annotation would drop the adopted object.
         done = force_new if how == "created" else carried_out
         evidence = Evidence(
             how=how,
@@ -93,55 +93,42 @@ class Holding:
         await self._write(evidence=evidence, mark=Mark(attempt=attempt, outcome="done"), intent=None)
 
     async def refill(self, held: str | None, put: str | None) -> None:
-        """Write that what is in a slot is about to be replaced by something else of ours.
-
-        Args:
-            held: what is in it.
-            put: what it will be.
-        """
+        """Record that both the current and the new value of a binding are ours, before the value is replaced."""
         evidence = self.spec.evidence
         if evidence and put and put not in (evidence.holds or ()):
             await self._write(evidence=evidence.model_copy(update={"holds": _with(_with(None, held), put)}))
 
     async def refilled(self, held: str | None) -> None:
-        """Write that whatever was to replace what a slot held did so, or was refused: only what it holds now is ours.
-
-        Args:
-            held: what is in it.
-        """
+        """Record that only the current value of a binding is ours, after a rebind has succeeded or failed."""
         evidence = self.spec.evidence
         if evidence and evidence.holds and held in evidence.holds and len(evidence.holds) > 1:
             await self._write(evidence=evidence.model_copy(update={"holds": [held]}))
 
     @property
     def uid(self) -> str:
-        """uid of the claim."""
         return self._claim.uid
 
     async def intend(self, statement: Literal["DROP", "RECREATE"], created_on: datetime) -> None:
-        """Write that a DROP is about to be sent.
+        """Record the intent to drop the object before the DROP is sent.
 
         Args:
-            statement: whether it ends there, or another object is to be created under the same name.
-            created_on: the incarnation that it is meant for.
+            statement: RECREATE if a CREATE of the same name follows, otherwise DROP.
+            created_on: Identifies the object instance to drop.
         """
         await self._write(intent=Intent(statement=statement, created_on=created_on))
 
     async def withdraw(self) -> None:
-        """Write that what was intended has certainly not happened."""
+        """Clear the intent once the statement is known to have had no effect."""
         await self._write(intent=None)
 
     async def beside(self, namespace_class: str, parts: tuple[str, ...]) -> Holding | None:
-        """Hold another object of the same account for the same holder, until `give_up`.
+        """Claim another object in the same account for the same holder, until `release` is called.
 
-        After a crash the claim binds nobody else once the grace is over, for its holder doesn't compute to it.
-
-        Args:
-            namespace_class: of the object.
-            parts: its stored name parts.
+        After a crash, the claim can be taken over once the grace period ends, because its holder does not resolve to
+        the object.
 
         Returns:
-            None when somebody else holds it, or may do so.
+            None if another resource holds the claim or may hold it.
         """
         account = self.spec.identity.account
         holder = self.spec.holder.model_copy(update={"since": None})
@@ -150,36 +137,28 @@ class Holding:
         return Holding(self._store, outcome.claim) if isinstance(outcome, Held) else None
 
     async def suspend(self, names: tuple[str, ...]) -> None:
-        """Write what is about to be suspended for a change, or that all of it runs again.
-
-        Args:
-            names: quoted names; none for the latter.
-        """
+        """Record the quoted names of objects about to be suspended. An empty tuple records that all were resumed."""
         if names != (self.spec.suspended or ()):
             await self._write(suspended=names or None)
 
     async def progress(self, progress: Progress | None) -> None:
-        """Write how far the statements of a text have come."""
+        """Record the progress of a SQL script."""
         await self._write(progress=progress)
 
     async def record_run(self, evidence: Evidence) -> None:
-        """Write that all statements have run, or that their effect was there and is adopted."""
+        """Record that all statements of a script have run, or that their existing effect was adopted."""
         await self._write(evidence=evidence, progress=None)
 
     async def begin_anew(self) -> None:
-        """Write that what has run was undone, so that it is run as if it had never been."""
+        """Record that the script was reverted, so that it runs again from the first statement."""
         await self._write(evidence=None, intent=None, progress=Progress(purpose="execute"))
 
     async def hand_over(self, to: Holder) -> None:
-        """Give the claim away with all that is known of the object: it is another resource's from now on.
-
-        Args:
-            to: the heir.
-        """
+        """Transfer the claim, including its proof of ownership, to another resource."""
         self._claim = await self._store.replace(self._claim, hand_over(self._claim, to, self._store.now()))
 
     async def give_up(self) -> None:
-        """Delete the claim, exactly as it was read."""
+        """Delete the claim, provided it has not changed since it was read."""
         await self._store.delete(self._claim)
 
     async def _write(self, **changes: Evidence | Mark | Intent | Progress | tuple[str, ...] | None) -> None:
@@ -187,5 +166,4 @@ class Holding:
 
 
 def _with(holds: list[str] | None, further: str | None) -> list[str] | None:
-    """Hashes of what may be in a slot, with one more."""
     return [*(holds or ()), further] if further and further not in (holds or ()) else holds

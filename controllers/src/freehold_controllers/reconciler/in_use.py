@@ -1,8 +1,3 @@
-"""What a ProviderConfig logs in with stays until nothing needs it: its Secret, and the RoleBinding by which it is read.
-
-When a whole namespace is deleted, both would otherwise be gone before the objects that need the log-in to be dropped.
-"""
-
 from __future__ import annotations
 
 import asyncio
@@ -18,23 +13,23 @@ from freehold_controllers.reconciler.secret import BINDING, Secret, secret_of
 
 
 class NotHeld(Exception):
-    """Something can't be held, or can't be let go; for people."""
+    """A finalizer cannot be added to or removed from a Secret or RoleBinding. The message is shown to users."""
 
 
 class InUse:
-    """Holds and releases for all ProviderConfigs, one at a time: of two that go together the second must find the first
-    one gone, or neither would release what they share.
+    """Manages the in-use finalizers on the Secrets and RoleBindings of all ProviderConfigs.
 
-    That is so within a process, and the ProviderConfigs of a namespace are all in one partition.
+    Operations are serialized. If two ProviderConfigs are deleted together, the second must see that the first is gone,
+    or neither would release a shared Secret. An in-process lock is enough, because all ProviderConfigs of a namespace
+    are in one shard.
     """
 
     def __init__(self, kube: Kube, manager: str, installation: str) -> None:
-        """
+        """Initialize the protector.
+
         Args:
-            kube: client.
-            manager: field manager.
-            installation: namespace of the installation. The RoleBinding there comes and goes with the chart, and when
-                that goes nobody is left to release it.
+            installation_namespace: The RoleBinding in this namespace is never protected. It is uninstalled with the
+                chart, when no controller is left to remove a finalizer.
         """
         self._kube = kube
         self._manager = manager
@@ -42,14 +37,14 @@ class InUse:
         self._one_at_a_time = asyncio.Lock()
 
     async def hold(self, config: Object, secret: Secret) -> tuple[Object, Secret]:
-        """Hold what a ProviderConfig logs in with, and release the Secret that it logged in with earlier.
+        """Protect a ProviderConfig's Secret and RoleBinding, and release the Secret it used before.
 
         Returns:
-            Both as they are now.
+            The updated ProviderConfig and Secret.
 
         Raises:
-            NotHeld: the rights or the RoleBinding are missing; all works without, until the namespace is deleted.
-            ApiError: the API server doesn't let us.
+            ProtectionError: Permissions or the RoleBinding are missing. This matters only if the namespace is deleted.
+            ApiError: A request to the API server failed.
         """
         async with self._one_at_a_time:
             wanted = secret.head.name if secret.head else None
@@ -59,20 +54,19 @@ class InUse:
             if secret.head is None:
                 return config, secret
             await self._hold_binding(config.namespace)
-            # Its name before itself: a crash in between leaves nothing that is held and not known to be.
+            # Record the name first, so that a crash cannot leave an untracked finalizer.
             config = await self._remember(config, wanted)
             return config, await self._hold_secret(secret, secret.head)
 
     async def unhold(self, config: Object) -> Object:
-        """Release the Secret of a ProviderConfig that stays, whoever else uses it: the installation holds none any
-        more.
+        """Release the Secret after protection was turned off, even if other ProviderConfigs use it.
 
         Returns:
-            The ProviderConfig as it is now.
+            The updated ProviderConfig.
 
         Raises:
-            NotHeld: the Secret has the finalizer, and the right to remove it is missing.
-            ApiError: the API server doesn't let us.
+            ProtectionError: Freehold is not allowed to remove the Secret's finalizer.
+            ApiError: A request to the API server failed.
         """
         if not (held := status_of(config).held_secret):
             return config
@@ -87,17 +81,16 @@ class InUse:
         return await self._remember(config, None)
 
     async def let_go(self, config: Object) -> None:
-        """Release all that a ProviderConfig holds, and at last the ProviderConfig itself, by which we come back here
-        after a crash.
+        """Release the Secret and RoleBinding, then the ProviderConfig. In this order, a crash leads to a retry.
 
         Raises:
-            NotHeld: the rights to release the Secret are missing.
-            ApiError: the API server doesn't let us.
+            ProtectionError: Freehold is not allowed to release the Secret.
+            ApiError: A request to the API server failed.
         """
         async with self._one_at_a_time:
             if held := status_of(config).held_secret:
                 config = await self._release_secret(config, held)
-            # After the Secret: without the RoleBinding we can't release that.
+            # Release the RoleBinding after the Secret, because it grants the permission to update the Secret.
             if not any(map(secret_of, await self._others(config))):
                 await self._release_binding(config.namespace)
             await finalizer.remove(self._kube, PROVIDER_CONFIG.path, config, self._manager)
@@ -122,7 +115,7 @@ class InUse:
             held = await finalizer.add(self._kube, SECRETS, head, self._manager, finalizer.IN_USE)
         except Forbidden as error:
             raise NotHeld(f"Freehold may not change Secret {head.name}: {error.message}") from error
-        # The version is our own doing, and the values are still those that were read.
+        # The patch changed only the resourceVersion, so the data is still current.
         return Secret(held.resource_version, secret.data, head)
 
     async def _release_secret(self, config: Object, name: str) -> Object:
@@ -140,7 +133,7 @@ class InUse:
         try:
             await self._release(ROLE_BINDINGS, BINDING, namespace)
         except Forbidden:
-            # The right comes by the RoleBinding itself: without it there is nothing to release.
+            # The RoleBinding itself grants this permission, so Forbidden means there is nothing to release.
             return
 
     async def _release(self, path: GroupResource, name: str, namespace: str) -> None:
@@ -151,7 +144,7 @@ class InUse:
             return
 
     async def _others(self, config: Object) -> Sequence[Object]:
-        """The other ProviderConfigs of the namespace, on a live read: what is released is not held again in time."""
+        """List the other ProviderConfigs in the namespace. The read is live, because a wrong release may be final."""
         listed = await self._kube.list_all(PROVIDER_CONFIG.path, config.namespace)
         return [each for each in listed if each.name != config.name]
 
@@ -161,7 +154,7 @@ class InUse:
 
 
 def status_of(config: Object) -> ProviderConfigStatus:
-    """The status of a ProviderConfig; empty where it can't be read."""
+    """Parse the status of a ProviderConfig. Return an empty status if it is invalid."""
     try:
         return ProviderConfigStatus.model_validate(config.status)
     except ValueError:

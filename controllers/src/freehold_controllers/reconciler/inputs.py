@@ -1,5 +1,3 @@
-"""What a resource takes from Secrets: it must be there before anything is sent, and is put into its spec."""
-
 from __future__ import annotations
 
 from dataclasses import replace
@@ -14,15 +12,11 @@ from freehold_controllers.reconciler.secret import Secrets
 
 
 async def resolved(managed: Managed, secrets: Secrets) -> Managed:
-    """The resource with values in place of its references to Secrets. It is woken when one of them changes.
-
-    Args:
-        managed: the resource.
-        secrets: reads Secrets.
+    """Return the resource with its Secret references replaced by values. It is enqueued when a Secret changes.
 
     Raises:
-        Stopped: a Secret or a key isn't there, or can't be used; what was applied before stays as it is.
-        ApiError: there is no answer.
+        ReconcileError: A Secret or key is missing or unusable. Values applied earlier stay in effect.
+        ApiError: The API server did not respond.
     """
     values = {each: await _value(managed, secrets, each) for each in secrets_of(managed.spec)}
     if not values:

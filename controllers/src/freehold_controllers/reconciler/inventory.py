@@ -1,5 +1,4 @@
-"""The claims there are, by what contains their objects and by holder: what lies inside a database or schema, what else
-a resource holds, and what is held by nobody."""
+"""In-memory index of claims by container (database or schema) and by holder."""
 
 from __future__ import annotations
 
@@ -17,18 +16,18 @@ _Holder = tuple[str, str, str, str]
 """Group, kind, namespace and name."""
 
 _Container = tuple[str, tuple[str, ...]]
-"""Account and outermost name; no name for a slot, which lies in nothing."""
+"""Account key and outermost name part. Bindings have no container, so their name is empty."""
 
 
 class Inventory:
-    """A live index of claims. It may be behind by a moment: never the only thing that keeps an object from a DROP."""
+    """Index of the cached claims. It may be stale, so it must never be the only safeguard against a DROP."""
 
     def __init__(self) -> None:
         self._by_container: defaultdict[_Container, dict[str, tuple[Identity, Key]]] = defaultdict(dict)
         self._by_holder: defaultdict[_Holder, dict[str, bool]] = defaultdict(dict)
 
     def note(self, before: Object | None, after: Object | None) -> None:
-        """Take a change of a claim in."""
+        """Update the index from a claim watch event."""
         for each in filter(None, (before, after)):
             if found := _read(each):
                 identity, spec = found
@@ -44,16 +43,16 @@ class Inventory:
                     del self._by_container[_container(identity)]
 
     def held_by(self, holder: Holder) -> frozenset[str]:
-        """Names of the claims that a resource holds."""
+        """Return the names of the claims that a resource holds."""
         return frozenset(self._by_holder.get(holder.key, ()))
 
     @property
     def holders(self) -> Mapping[_Holder, Mapping[str, bool]]:
-        """The claims by their holder's group, kind, namespace and name: for each whether it is `telling`."""
+        """Claim names by holder key, each mapped to the claim's `may_own_object`."""
         return self._by_holder
 
     def inside(self, outer: Identity) -> Iterator[tuple[str, Key]]:
-        """(name of the claim, holder) of each object inside a container; nothing for what isn't one."""
+        """Yield the claim name and holder of each object in a container. Yields nothing for other object types."""
         if not outer.is_container:
             return
         for name, (identity, holder) in self._by_container.get(_container(outer), {}).items():
@@ -66,7 +65,7 @@ def _container(identity: Identity) -> _Container:
 
 
 def _read(stored: Object) -> tuple[Identity, ClaimSpec] | None:
-    """A claim of a kind that this release knows."""
+    """Parse a claim. Return None if it is invalid or its holder is not of a known Snowflake kind."""
     try:
         spec = ClaimSpec.model_validate(stored.spec)
         identity = spec.identity.identity

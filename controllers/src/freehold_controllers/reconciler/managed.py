@@ -1,5 +1,3 @@
-"""A resource as one pass sees it: its manifest and status as models, and who it is towards claims and Snowflake."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -27,12 +25,11 @@ from freehold_controllers.reconciler.outcome import Stopped
 
 @dataclass(frozen=True, slots=True)
 class Managed:
-    """A resource of a Snowflake kind.
+    """A resource of a Snowflake kind with its parsed spec.
 
     Attributes:
-        object: as it stands in the API.
-        kind: its kind.
-        spec: its spec; of one that is being deleted only the fields of the kind's `ending`, whatever the others hold.
+        object: The resource as read from the API server.
+        spec: While the resource is being deleted, this has only the fields of the kind's deletion spec.
     """
 
     object: Object
@@ -41,15 +38,15 @@ class Managed:
 
     @classmethod
     def read(cls, found: Object, kind: Kind) -> Self:
-        """Read a resource.
+        """Parse and validate a resource.
 
         Raises:
-            Stopped: the manifest isn't one of this release.
+            ReconcileError: The spec is invalid or uses fields that this release does not support.
         """
         model: type[SnowflakeSpec] = kind.spec
         manifest: Mapping[str, Any] = found.spec
         if found.deleting:
-            # Whatever else is wrong with it, it must be deletable; where it is abandoned, whatever it says.
+            # An invalid spec must not block deletion. Parse only the fields needed for it, or none if abandoned.
             known = {field.alias or name for name, field in kind.ending.model_fields.items()}
             used = () if wishes.abandoned(found.annotations) else known & manifest.keys()
             model, manifest = kind.ending, {key: manifest[key] for key in used}
@@ -69,25 +66,25 @@ class Managed:
 
     @property
     def fills_slots(self) -> bool:
-        """Whether it stands for slots, of which its manifest may ask for others than it holds."""
+        """True if the resource manages bindings. Its spec may then list other bindings than it has claimed."""
         return self.kind.slots is not None
 
     @property
     def provider(self) -> tuple[str, str]:
-        """Namespace and name of its ProviderConfig."""
+        """Namespace and name of the resource's ProviderConfig."""
         reference = self.spec.provider_ref
         return reference.namespace or self.object.namespace, reference.name
 
     @property
     def holder(self) -> Holder:
-        """Who it is as the holder of a claim."""
+        """The resource as a claim holder."""
         found = self.object
         group = self.kind.resource.path.group
         return Holder(group=group, kind=self.kind.name, namespace=found.namespace, name=found.name, uid=found.uid)
 
     @property
     def tag(self) -> QueryTag:
-        """Tag of the statements that serve it."""
+        """Query tag for the resource's statements."""
         found = self.object
         return QueryTag(kind=self.kind.name, namespace=found.namespace, name=found.name, uid=found.uid)
 
@@ -101,38 +98,37 @@ class Managed:
 
     @property
     def force_new(self) -> str | None:
-        """The order to recreate the object."""
+        """Value of the force-new annotation, which requests that the object be recreated."""
         return self.object.annotations.get(FORCE_NEW_ANNOTATION)
 
 
 def asked_now(found: Object) -> str | None:
-    """The latest request to look at all of an object at once, which is any text: a new one counts once."""
+    """Return the truncated reconcile-now annotation. Each new value triggers one deep observation."""
     asked = found.annotations.get(RECONCILE_NOW)
     return asked and shortened(asked, _ASKED)
 
 
 _ASKED = 512
-"""Bytes of a request that are remembered."""
 
 
 def foreign_provider(found: Object) -> str | None:
-    """The ProviderConfig of a resource, `<namespace>/<name>`, if it is another namespace's."""
+    """Return the resource's ProviderConfig as `<namespace>/<name>` if it is in another namespace, otherwise None."""
     return None if provider_of(found)[0] == found.namespace else provider_name(found)
 
 
 def provider_of(found: Object) -> tuple[str, str]:
-    """Namespace and name of the ProviderConfig of a resource."""
+    """Return the namespace and name of the resource's ProviderConfig."""
     reference = ProviderReference.model_construct(**(found.spec.get("providerRef") or {}))
     return reference.namespace or found.namespace, reference.name
 
 
 def provider_name(found: Object) -> str:
-    """The same as the client layer has it, `<namespace>/<name>`."""
+    """Return the resource's ProviderConfig as `<namespace>/<name>`, the form that the Snowflake client uses."""
     return "/".join(provider_of(found))
 
 
 def status_of(found: Object) -> SnowflakeStatus:
-    """The status of a resource; empty where it can't be read."""
+    """Parse the status of a resource. Return an empty status if it is invalid."""
     try:
         return SnowflakeStatus.model_validate(found.status)
     except ValidationError:

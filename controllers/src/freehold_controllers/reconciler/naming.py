@@ -1,4 +1,4 @@
-"""From a resource to what it stands for, as far as its ProviderConfig lets it: names, permissions, account."""
+"""Preparation of a reconcile: resolve names, references and Secrets, and check the ProviderConfig's allowlists."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ from freehold_controllers.reconciler.services import Services
 
 
 async def resolved(services: Services, managed: Managed) -> Resolved:
-    """What a resource stands for.
+    """Resolve the names of the resource's objects and check that its ProviderConfig allows them.
 
     Raises:
-        Stopped: something that its names depend on isn't there, or it asks for what it may not have.
+        ReconcileError: A name is invalid, a dependency is missing, or the ProviderConfig denies the request.
     """
     get = services.get_for(managed.key)
     try:
         outcome = await resolve(managed.kind, managed.object.namespace, managed.spec, get)
     except InvalidName as error:
         raise Stopped(Stop(Reason.VALIDATION_FAILED, str(error))) from error
-    # First, since not even the absence is told of what may not be referred to.
+    # Check permissions first, so that errors do not reveal whether a forbidden reference exists.
     if outcome.provider is not None:
         names = outcome.names if isinstance(outcome, Resolved) else ()
         usage = permissions.Usage.of(managed.kind, managed.object.namespace, {}, managed.spec, names)
@@ -41,16 +41,14 @@ async def resolved(services: Services, managed: Managed) -> Resolved:
 
 
 async def require_permission(services: Services, asker: Key, spec: SnowflakeSpec, usage: permissions.Usage) -> None:
-    """Ask what admission asks, too; it may be off, and the ProviderConfig may have changed since.
+    """Repeat the webhook's allowlist check. The webhook may be disabled, or the ProviderConfig may have changed.
 
     Args:
-        services: the outside world.
-        asker: the resource, which is woken when the answer may have changed.
-        spec: names its ProviderConfig.
-        usage: what it wants; the labels of its namespace are read here, where they count.
+        dependent: The resource. It is enqueued when the result may change.
+        usage: The requested access. Namespace labels are filled in here if the ProviderConfig selects on them.
 
     Raises:
-        Stopped: it isn't allowed, or there is no such ProviderConfig.
+        ReconcileError: The request is denied, or the ProviderConfig does not exist.
     """
     provider = await provider_of_spec(asker.namespace, spec, services.get_for(asker))
     if isinstance(provider, Unresolved):
@@ -68,10 +66,10 @@ async def _require_of(provider: Provider, services: Services, asker: Key, usage:
 
 
 def identities(found: Resolved, login: Login) -> tuple[Identity, ...]:
-    """What a resource stands for in the account that statements go to.
+    """Return the resolved identities after checking that they belong to the login's account.
 
     Raises:
-        Stopped: the ProviderConfig has changed since the log-in.
+        ReconcileError: The ProviderConfig has changed since the login.
     """
     provider = f"ProviderConfig {found.provider.namespace}/{found.provider.name}"
     if not found.identities:

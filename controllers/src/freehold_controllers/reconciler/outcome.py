@@ -1,4 +1,4 @@
-"""How a pass ends early: a stop with its reason, and what an error of Snowflake or of the configuration means. Pure."""
+"""The error that ends a reconcile early, and the mapping of Snowflake and configuration errors to reasons."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from freehold_controllers.reconciler.status import DELETE_BLOCKED
 
 
 class Stopped(Exception):
-    """A pass can't go on.
+    """A reconcile cannot continue.
 
     Attributes:
-        stop: why, as the status is to say it.
+        blocked: The reason and message to report in the status.
     """
 
     def __init__(self, stop: Stop) -> None:
@@ -25,11 +25,7 @@ class Stopped(Exception):
 
 
 def require(stop: Stop | None) -> None:
-    """End a pass where something is in the way.
-
-    Raises:
-        Stopped: something is.
-    """
+    """Raise `ReconcileError` unless `blocked` is None."""
     if stop is not None:
         raise Stopped(stop)
 
@@ -41,7 +37,7 @@ _REASONS: Mapping[ErrorClass, Reason] = {
     ErrorClass.MISSING: Reason.DEPENDENCY_NOT_READY,
     ErrorClass.EXISTS: Reason.RESOURCE_ALREADY_EXISTS,
 }
-"""Reason by class; all other classes may go by themselves."""
+"""All other error classes map to the retryable reason ReconcileError."""
 
 _BLOCKING = frozenset(
     {
@@ -49,23 +45,22 @@ _BLOCKING = frozenset(
         *(ErrorClass.PERMISSION, ErrorClass.EXISTS, ErrorClass.CONFLICT),
     }
 )
-"""Classes of answers to a DROP that somebody has to do something about."""
+"""Error classes that block a DROP until a user intervenes."""
 
 _PASSING = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
-"""Classes that say nothing of the object: it may be as ready as it was."""
+"""Error classes that reveal nothing about the object, so the resource stays Ready."""
 
 _SLOW = frozenset({ErrorClass.THROTTLED, ErrorClass.UNKNOWN})
-"""Classes of which another try at once makes nothing better."""
+"""Error classes for which an immediate retry does not help."""
 
 
 def stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreign: str | None = None) -> Stop:
-    """What an error means for a resource.
+    """Convert an error to the reason and message for a resource's status.
 
     Args:
-        error: what happened.
-        subject: the object, for people.
-        foreign: the ProviderConfig, if it is another namespace's: what is wrong with it in detail, such as its user and
-            its Secret, is not for those who read the resource.
+        subject: The object, as named in the message.
+        cross_namespace_provider: Name of the ProviderConfig if it is in another namespace. Login details such as its
+            user and Secret are then hidden.
     """
     kind, trace = (error.error_class, error.trace) if isinstance(error, SnowflakeError) else (None, "")
     if isinstance(error, LoginFailed | ConfigurationError):
@@ -79,7 +74,7 @@ def stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreig
         reason,
         message,
         passing=kind in _PASSING,
-        # A role is granted in Snowflake, of which nothing tells us.
+        # Role grants in Snowflake cannot be watched, so retry.
         soon=isinstance(error, RoleNotGranted),
         slowly=kind in _SLOW,
         trace=trace,
@@ -87,7 +82,7 @@ def stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreig
 
 
 def deletion_stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreign: str | None = None) -> Stop:
-    """The same for a resource that is being deleted."""
+    """Convert an error as `blocked_by_error` does, for a resource that is being deleted."""
     blocks = isinstance(error, SnowflakeError) and error.error_class in _BLOCKING
     reason = Reason.DELETE_BLOCKED if blocks else Reason.DELETING
     stop = stop_for(error, subject, foreign)
@@ -95,11 +90,9 @@ def deletion_stop_for(error: SnowflakeError | ConfigurationError, subject: objec
 
 
 def undeletable(stop: Stop, *, read_only: bool) -> Stop:
-    """A stop of a deletion, with the way out for who can't wait.
+    """Mark a failure as blocking deletion, and add a hint on how to abandon the object.
 
-    Args:
-        stop: why the object isn't dropped.
-        read_only: whether the controllers let nothing go, so that there is none.
+    The hint is omitted in ReadOnly mode, where finalizers are never removed.
     """
     message = f"not dropped yet: {stop.message}"
     if not read_only:

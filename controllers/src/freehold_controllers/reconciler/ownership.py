@@ -1,4 +1,7 @@
-"""The claims of a resource: read live before anything is done, contested where admission hasn't done so."""
+"""Acquisition and release of a resource's claims.
+
+Claims are read live before any action. The controller acquires those that the webhook has not.
+"""
 
 from __future__ import annotations
 
@@ -41,11 +44,11 @@ class Claimant(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Owned:
-    """What a resource holds.
+    """The claims that a resource holds.
 
     Attributes:
-        holdings: the claims to all that it stands for, in their order.
-        surplus: claims to slots that it doesn't ask for any more, and may have filled: to be taken away.
+        handles: One claim per identity, in the order of the identities.
+        stale: Claims on bindings that are no longer in the spec and may have to be revoked.
     """
 
     holdings: tuple[Holding, ...]
@@ -53,13 +56,10 @@ class Owned:
 
 
 def at_rest(services: Services, basis: Basis, managed: Managed, identities: Sequence[Identity]) -> Owned | None:
-    """What a resource holds by the live copies, if that is just what it stands for and nothing is left to be finished.
+    """Return the resource's claims from the cache, or None if a live read is needed.
 
-    Args:
-        services: the outside world.
-        basis: takes the claims in.
-        managed: the resource.
-        identities: what it declares, sorted.
+    The cache is sufficient if the claims match the sorted `identities` exactly and are all settled. The claims are
+    added to `cached` for later confirmation.
     """
     hashes = [each.hash for each in identities]
     if FINALIZER not in managed.object.finalizers or any(bulk.of(each.name) for each in identities):
@@ -85,18 +85,17 @@ async def hold(
     ceded: Collection[str] = (),
     read: Mapping[str, Claim | None] | None = None,
 ) -> Owned:
-    """Hold the claims to all that a resource stands for, or to nothing new.
+    """Acquire the claims for all identities of a resource, or acquire no new claim.
 
     Args:
-        services: the outside world.
-        managed: the resource.
-        identities: what it stands for now, sorted.
+        identities: The resource's current identities, sorted.
         account_name: ORGANIZATION.ACCOUNT.
-        ceded: hashes of what it stands for as well, and leaves to other resources while these hold it.
-        read: claims by hash that this pass has read live already.
+        ceded: Hashes of identities that the resource also covers but leaves to their current holders.
+        prefetched: Claims by hash that this reconcile has already read live.
 
     Raises:
-        Stopped: another resource holds a claim, perhaps to hand it over; or this one holds another object already.
+        ReconcileError: Another resource holds a claim, a transfer is pending, or this resource already owns a different
+            object.
     """
     for each in (*(identity.hash for identity in identities), *ceded):
         services.following.follow(managed.key, Key(CLAIM.kind, "", each))
@@ -113,26 +112,26 @@ async def hold(
     asked = [each for each in wanted if each.name not in ours]
     surplus: Sequence[Claim] = ()
     if managed.fills_slots or asked or any(claim.spec.evidence is None for claim in ours.values()):
-        # About to create or adopt: the claim pins the identity, so that an object which is ours already, under the name
-        # that a reference or provider stood for earlier, stops everything.
+        # A claim pins the identity. Before a create or adoption, check that the resource does not already own an object
+        # that its references or provider resolved to earlier.
         surplus = await _sort_out(services, managed, identities)
     outcome = await acquire_all(services.store, asked, dry_run=services.read_only)
     had = [each.claim for each in outcome if isinstance(each, Held)] if isinstance(outcome, tuple) else []
     if len(had) < len(asked):
         if len(identities) > 1:
-            # All or nothing: what is held without use would be kept from others.
+            # All or nothing. Unused claims would block other resources.
             await _give_up(services, await _listed(services, managed))
         raise Stopped(_refusal(services, managed, outcome))
     ours |= {claim.name: claim for claim in had}
     return Owned(
         tuple(Holding(services.store, ours[each.hash]) for each in identities),
-        # What was another's a moment ago, and is ours now, has been handed over to be kept.
+        # A ceded claim that this resource now holds was just transferred to it and must not be revoked.
         tuple(each for each in surplus if each.name not in ceded),
     )
 
 
 async def _sort_out(services: Services, managed: Claimant, identities: Sequence[Identity]) -> Sequence[Claim]:
-    """Give up what a resource holds without use; answers with what is to be taken away."""
+    """Release the unused claims and return the stale bindings to revoke. Raise if the identity has changed."""
     found = surplus_of(await _held(services, managed, *(each.hash for each in identities)), identities)
     for each in found.pinned:
         pinned, now = each.spec.identity, identities[0]
@@ -149,16 +148,17 @@ async def _sort_out(services: Services, managed: Claimant, identities: Sequence[
 
 
 async def require_recorded(services: Services, managed: Managed, identity: Identity) -> None:
-    """Wait until an object that a slot takes from whoever has made it is recorded as made by the resource that declares
-    it: with another owner before that, it would be taken for a stranger's. Then warn if the two disagree.
+    """Delay an ownership transfer until the resource that manages the object has recorded its ownership.
+
+    An object that changed owner any earlier would look foreign to that resource. Also warn if the two resources name
+    different owners.
 
     Args:
-        services: the outside world.
-        managed: the resource of the slot.
-        identity: of the slot.
+        managed: The resource that transfers ownership.
+        identity: Identity of its binding.
 
     Raises:
-        Stopped: it isn't recorded yet. The resource is woken when it may be.
+        ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
     """
     moved = managed.kind.moves(identity.name) if isinstance(identity.name, Slot) else None
     if moved is None:
@@ -188,7 +188,7 @@ async def _give_up(services: Services, claims: Iterable[Claim]) -> None:
 
 
 def _refusal(services: Services, managed: Claimant, outcome: tuple[Held | Awaiting, ...] | Refused | Undecided) -> Stop:
-    """Why a claim isn't had; the resource is woken when its holder changes."""
+    """Describe why a claim was not acquired, and enqueue the resource when the holder changes."""
     lacking = next(each for each in outcome if isinstance(each, Awaiting)) if isinstance(outcome, tuple) else outcome
     claim = lacking.claim
     services.following.follow(managed.key, _key_of_holder(claim))
@@ -197,18 +197,18 @@ def _refusal(services: Services, managed: Claimant, outcome: tuple[Held | Awaiti
         return Stop(Reason.AWAITING_HAND_OVER, message)
     say = conflicts.contested if isinstance(lacking, Undecided) else conflicts.owned
     message = say(claim, managed.holder, services.conflict_detail)
-    # Until then the claim binds whatever became of its holder, and nothing tells of the end of that.
+    # During the grace period the claim is valid even without its holder. No event marks the end, so retry.
     since = claim.held_since
     return Stop(Reason.CONFLICT_DETECTED, message, soon=since is not None and services.now - since < GRACE)
 
 
 async def let_go(services: Services, managed: Managed) -> bool:
-    """Give up what a resource holds that only watches by now; the objects stay as they are.
+    """Release the claims of a resource that has become observe-only. The objects are not changed.
 
     Returns:
-        Whether it holds nothing any more: what is unknown of an object, or under way, is not forgotten.
+        True if no claim remains. Unsettled claims are kept.
     """
-    # Live while there is a finalizer: without it, nothing would bring us back to a claim that was overlooked.
+    # Read live while the finalizer is set. Once it is removed, a missed claim would never be released.
     first = FINALIZER in managed.object.finalizers
     held = await (_listed(services, managed) if first else _held(services, managed))
     for each in held:
@@ -221,25 +221,25 @@ async def let_go(services: Services, managed: Managed) -> bool:
 
 
 def holds_nothing(services: Services, managed: Managed) -> bool:
-    """Whether a resource has nothing to let go of."""
+    """Return True if the resource has neither a finalizer nor, according to the cache, any claim."""
     return FINALIZER not in managed.object.finalizers and _copied(services, managed) == frozenset()
 
 
 def _copied(services: Services, managed: Claimant) -> frozenset[str] | None:
-    """Names of a resource's claims by the live copy; None until that is complete."""
+    """Return the names of the resource's cached claims, or None if the cache has not synced."""
     return services.inventory.held_by(managed.holder) if services.reflectors[CLAIM.kind].complete else None
 
 
 async def _held(services: Services, managed: Claimant, *known: str) -> Sequence[Claim]:
-    """The claims of a resource; none, without a question, when it has no others than those that are known already."""
-    # To list is to have the API server look at every claim there is.
+    """List the resource's claims live. Return nothing if the cache shows no claims other than `known`."""
+    # Listing is expensive, because the API server scans all claims.
     if (copied := _copied(services, managed)) is not None and copied <= set(known):
         return ()
     return await _listed(services, managed)
 
 
 async def _listed(services: Services, managed: Claimant) -> Sequence[Claim]:
-    """The claims of a resource, live."""
+    """List the resource's claims from the API server."""
     found = await services.store.of_holder(managed.holder)
     return [each for each in found if each.spec.holder.same(managed.holder)]
 

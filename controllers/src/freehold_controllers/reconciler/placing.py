@@ -1,8 +1,8 @@
-"""The partition of a resource: those that one SHOW answers lie together, so that one member asks it. Pure.
+"""Assignment of resources to shards. Resources covered by one SHOW share a shard, so one replica runs it.
 
-Only what the API server never lets change counts, as it is written: the namespace stands for the account, whose
-`providerRef` may be edited, and a reference isn't resolved. So all members agree, whatever their live copies hold, and
-a resource never moves. Where manifests name one scope in several ways, each way may cost a SHOW of its own.
+The shard depends only on immutable fields as written. The namespace stands in for the account, because `providerRef` is
+mutable, and references are not resolved. All replicas therefore agree regardless of their caches, and a resource never
+moves. If manifests spell one scope in several ways, each spelling may cost its own SHOW.
 """
 
 from __future__ import annotations
@@ -22,28 +22,28 @@ from freehold_controllers.runtime.dispatch import by_key
 from freehold_controllers.runtime.partitions import NotActive
 
 _CONTAINER = "(database|schema)(Name|Ref)"
-"""Fields that name what an object lies in."""
+"""Pattern for the fields that name an object's database or schema."""
 
 _SUBJECT = "on[A-Z].*|(object|table|view|target)(Name|Ref)|future|all"
-"""Fields that name what a slot is on."""
+"""Pattern for the fields that name a binding's target."""
 
 _OTHERWISE: Mapping[str, str] = {
     "AccountRoleAssignment": "role(Name|Ref)",
     "DatabaseRoleAssignment": "databaseRole(Ref)?",
     "GrantPrivilegesToShare": "share(Ref)?",
 }
-"""Kinds whose slots are listed by role or grantee."""
+"""Patterns for the kinds whose bindings are listed by role or grantee."""
 
 
 def place(found: Object) -> int:
-    """The partition of a resource of a Snowflake domain."""
+    """Return the shard of a resource in a Snowflake domain."""
     if found.kind == PROVIDER_CONFIG.kind:
-        # Those of a namespace hold Secrets and a RoleBinding in common (`in_use`).
+        # The ProviderConfigs of a namespace share Secrets and a RoleBinding (see `CredentialProtector`).
         return partition_of(found.namespace)
     if found.kind not in KINDS:
         return by_key(found.key)
     if KINDS[found.kind].surroundings:
-        # The tasks of a graph take turns within one process (`standstill.alone`), however they name their schema.
+        # `graph_lock` is local to a process, so all tasks share one shard however they name their schema.
         return partition_of(found.kind)
     scope = {name: found.spec[name] for name in scope_fields(found.kind) if name in found.spec}
     return partition_of(found.namespace, scope or KINDS[found.kind].object_class)
@@ -51,17 +51,17 @@ def place(found: Object) -> int:
 
 @cache
 def scope_fields(kind: str) -> tuple[str, ...]:
-    """The fields of a kind's manifests that name its scope; none where that is the account."""
+    """Return the spec fields that name a kind's scope. Account-level kinds have none."""
     pattern = _OTHERWISE.get(kind, _SUBJECT if KINDS[kind].slots else _CONTAINER)
     fixed = (each.name for each in properties(KINDS[kind].spec) if each.facts.change is Change.IDENTITY)
     return tuple(name for name in fixed if re.fullmatch(pattern, name))
 
 
 def require_placed(found: Object) -> None:
-    """Make sure that a resource, as it was just read, lies in the partition that the present pass works in.
+    """Check that a freshly read resource belongs to the shard of the current reconcile.
 
     Raises:
-        NotActive: it is another one of the same name, which the live copy doesn't show yet.
+        NotActive: The resource was recreated in another shard, and the cache does not show that yet.
     """
     held = tenure.present()
     if held is not None and place(found) != held.partition:

@@ -1,7 +1,7 @@
-"""From a ProviderConfig and its Secret to a log-in that the account controller has verified.
+"""Resolution of a ProviderConfig and its Secret to a login that the account controller has verified.
 
-A ProviderConfig is used only as it was verified: with the same generation and the same values of its Secret. So a
-wrong password is tried once, by the account controller, whoever waits for it.
+A ProviderConfig is usable only with the generation and Secret values that were verified. A wrong password is therefore
+tried once, by the account controller, however many resources depend on it.
 """
 
 from __future__ import annotations
@@ -35,13 +35,11 @@ from freehold_controllers.reconciler.secret import Secret, Secrets, secret_of
 
 @dataclass(frozen=True, slots=True)
 class Login:
-    """A way into an account that works, or did when it was last looked at.
+    """A login that worked when it was last verified.
 
     Attributes:
-        settings: for the session.
-        role: the session's role.
-        account: the proven account.
-        user: stored name of the user that logs in.
+        account: The verified account.
+        user: Exact name of the Snowflake user.
     """
 
     settings: ConnectionSettings
@@ -50,17 +48,17 @@ class Login:
     user: str = ""
 
     def acting_as(self, role: str | None) -> Login:
-        """The same for another role; None leaves the role as it is."""
+        """Return this login with another role. None keeps the current role."""
         return self if role is None else replace(self, settings=self.settings.acting_as(role), role=role)
 
 
 @dataclass(frozen=True, slots=True)
 class Intervals:
-    """How often objects are looked at without a reason, where a ProviderConfig says it.
+    """Resync intervals set by a ProviderConfig. None means the default.
 
     Attributes:
-        resync: between shallow looks.
-        deep: between deep ones.
+        resync: Time between shallow observations.
+        deep: Time between deep observations.
     """
 
     resync: timedelta | None = None
@@ -68,7 +66,7 @@ class Intervals:
 
 
 class Providers:
-    """The ProviderConfigs, for those who use them."""
+    """Provides logins and settings from the cached ProviderConfigs."""
 
     def __init__(
         self,
@@ -77,12 +75,11 @@ class Providers:
         following: Following,
         policy: LoginPolicy,
     ) -> None:
-        """
+        """Initialize the connector.
+
         Args:
-            configs: live copies by namespace and name.
-            secrets: their Secrets.
-            following: is told who depends on what.
-            policy: what the installation lets them log in to, and as.
+            configs: Informer cache of ProviderConfigs, by namespace and name.
+            policy: Hosts and identities that the installation allows for logins.
         """
         self._configs = configs
         self._secrets = secrets
@@ -91,16 +88,13 @@ class Providers:
         self._used: dict[str, Login] = {}
 
     async def login(self, asker: Key, namespace: str, name: str, *, winding_up: bool = True) -> Login:
-        """The verified log-in of a ProviderConfig; whoever asks is woken when that changes.
+        """Return the verified login of a ProviderConfig, and enqueue `dependent` when it changes.
 
         Args:
-            asker: the resource.
-            namespace: the ProviderConfig's namespace.
-            name: its name.
-            winding_up: whether the asker is being deleted; only then one that is being deleted itself still serves.
+            deleting: True if `dependent` is being deleted. Only then can it use a ProviderConfig that is being deleted.
 
         Raises:
-            Stopped: there is none (now).
+            ReconcileError: The ProviderConfig is missing, being deleted, not ready or not yet verified.
         """
         self._following.follow(asker, Key(PROVIDER_CONFIG.kind, namespace, name))
         config = self._configs.get((namespace, name))
@@ -109,7 +103,7 @@ class Providers:
         if config.deleting and not winding_up:
             raise _wait(f"ProviderConfig {namespace}/{name} is being deleted: use another one in spec.providerRef")
         if config.deleting and config.uid in self._used:
-            # Its Secret may be gone before the last resource that needs it, as when a namespace is deleted.
+            # Use the cached login. In a namespace deletion, the Secret can disappear before the last resource.
             return self._used[config.uid]
         status = _verified(config, asker)
         secret, settings = await self.settings(asker, config)
@@ -117,16 +111,16 @@ class Providers:
             raise _unverified(config)
         account = Account(key=status.account.key, name=status.account.name)
         role = settings.role or status.role or ""
-        # The role that we reason with is activated by name, also where it is the user's default: that may change.
+        # Always activate the role by name, because the user's default role can change.
         login = Login(settings.acting_as(role or None), role, account, status.user or "")
-        # A Secret that was written anew with the same values needs no new proof.
+        # A Secret that was rewritten with the same values needs no new verification.
         if secret.version != status.secret_resource_version and self._used.get(config.uid) != login:
             raise _unverified(config, " with its present Secret")
         self._remember(config, login)
         return login
 
     def intervals(self, namespace: str, name: str) -> Intervals:
-        """What a ProviderConfig, if there is one, says of the intervals of its resources."""
+        """Return the resync intervals of a ProviderConfig. They are unset if it does not exist."""
         config = self._configs.get((namespace, name))
         given = [config and config.spec.get(field) for field in ("resyncInterval", "deepResyncInterval")]
         return Intervals(*(interval(each) if each else None for each in given))
@@ -138,11 +132,11 @@ class Providers:
         self._used[config.uid] = login
 
     async def settings(self, asker: Key, config: Object) -> tuple[Secret, ConnectionSettings]:
-        """The Secret and settings of a ProviderConfig, verified or not.
+        """Return the Secret and connection settings of a ProviderConfig, whether or not it is verified.
 
         Raises:
-            ConfigurationError: they can't be used.
-            ApiError: the Secret can't be read now.
+            ConfigurationError: The spec or the Secret is unusable.
+            ApiError: The Secret cannot be read at the moment.
         """
         try:
             spec = config.parsed(ProviderConfigSpec)
@@ -166,27 +160,27 @@ class Providers:
 
 
 def revision(config: Object, secret: Secret) -> str:
-    """What changes with each change of a ProviderConfig or its Secret, whatever is changed."""
+    """Return a string that changes whenever the ProviderConfig's spec or its Secret changes."""
     uid = secret.head.uid if secret.head else ""
     return f"{config.uid}/{config.generation}/{uid}/{secret.version or ''}"
 
 
 def _verified(config: Object, asker: Key) -> ProviderConfigStatus:
-    """The status of a ProviderConfig that is ready for its own generation."""
+    """Return the status of a ProviderConfig. Raise unless it is Ready for its current generation."""
     ready = next((each for each in conditions_of(config) if each.type == "Ready"), None)
-    # A request for deletion counts the generation up, too, and changes nothing else.
+    # A deletion request increments the generation without changing the spec.
     current = ready is not None and (ready.observed_generation == config.generation or config.deleting)
     if ready is not None and current and ready.status == "True":
         return ProviderConfigStatus.model_validate(config.status)
     if ready is None or not current:
         raise _unverified(config)
-    # What is wrong in detail is the business of those who may read that namespace.
+    # Do not reveal the details to other namespaces.
     told = f"{ready.reason}: {ready.message}" if config.namespace == asker.namespace else ready.reason
     raise _wait(f"ProviderConfig {config.namespace}/{config.name} isn't ready: {told}")
 
 
 def _unverified(config: Object, what: str = "") -> Stopped:
-    """The account controller is at it."""
+    """Return the error for a ProviderConfig that the account controller has yet to verify."""
     return _wait(f"ProviderConfig {config.namespace}/{config.name} isn't verified yet{what}", brief=True)
 
 

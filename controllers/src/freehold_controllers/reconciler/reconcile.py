@@ -1,7 +1,7 @@
-"""The reconciler: from a key to an object that is as declared, one step after the other.
+"""Reconciler for all Snowflake kinds.
 
-Any step may be the last one before a crash. What it leaves is found again by the next pass in the claim, in the
-finalizer and in Snowflake; what is only in memory costs a few statements when it is lost.
+The steps are ordered so that a crash between any two is safe. The next reconcile recovers from the claim, the finalizer
+and the state in Snowflake. Losing in-memory state costs only a few extra statements.
 """
 
 from __future__ import annotations
@@ -35,10 +35,10 @@ from freehold_controllers.runtime.lines import Priority
 from freehold_controllers.runtime.work import Done, Forget, Hold, Result, Unfinished
 
 SLOW = timedelta(minutes=30)
-"""Least interval until what somebody has to change is looked at again, unless it changes."""
+"""Minimum resync interval for a resource whose failure needs user intervention."""
 
 DEEP = timedelta(hours=6)
-"""Interval at which parameters and further queries are read without a reason."""
+"""Default interval between deep observations, which also read parameters and run detail queries."""
 
 
 _log = logging.getLogger(__name__)
@@ -48,10 +48,6 @@ class Reconciler:
     """Reconciles the resources of Snowflake kinds."""
 
     def __init__(self, services: Services) -> None:
-        """
-        Args:
-            services: the outside world.
-        """
         self._services = services
         self._deep_at: dict[Key, float] = {}
         self._stuck: dict[Key, str] = {}
@@ -59,16 +55,14 @@ class Reconciler:
         self._freshness = Freshness()
 
     async def __call__(self, key: Key, not_before: float = math.inf) -> Result:
-        """Work on one resource.
+        """Reconcile one resource.
 
         Args:
-            key: the resource.
-            not_before: what was seen of its object before this instant (monotonic time) doesn't count; whatever others
-                see, by default.
+            not_before: Monotonic time. Shared observations older than this are not used. By default, none are used.
 
         Raises:
-            Unfinished: it isn't as it should be, for a cause that may go by itself; its status says so.
-            ApiError: the API server doesn't let us.
+            RetryableError: A retry may succeed. The failure is already reported in the status.
+            ApiError: A request to the API server failed.
         """
         services, path = self._services, KINDS[key.kind].resource.path
         if urgency.present().rank == Priority.RESYNC and not services.read_only:
@@ -78,7 +72,7 @@ class Reconciler:
                 with suppress(Outdated):
                     return await self._pass(copy, basis, "shallow", not_before)
         try:
-            # Live: the live copy may lack the status that the latest pass has written.
+            # Read live, because the cache may not have the status from the previous reconcile yet.
             found = await services.kube.get(path, key.name, key.namespace)
         except NotFound:
             self.forget(key)
@@ -87,12 +81,12 @@ class Reconciler:
 
     async def _pass(self, found: Object, basis: Basis, depth: Depth, not_before: float) -> Result:
         key = found.key
-        # Whatever this pass looks at, it follows anew.
+        # The reconcile registers its dependencies again.
         self._services.following.forget(key)
         require_placed(found)
         run = Run(self._services, found, basis, depth=depth, not_before=not_before, stuck=self._stuck.get(key))
         intervals = self._intervals(found)
-        # A deep observation waits for the next resync.
+        # A deep observation happens only on a resync, so the longer interval applies.
         self._freshness.expect(key, max(intervals.deep or DEEP, intervals.resync or SLOW).total_seconds())
         hold = None
         try:
@@ -121,7 +115,7 @@ class Reconciler:
             return hold
         if stop.soon or stop.reason in PASSING:
             raise Unfinished(stop.message, slowly=stop.slowly)
-        # What is seen of the object may change without a word to us: looked at as often as if all were well.
+        # The state in Snowflake can change without an event, so such failures keep the normal resync interval.
         return Done(every=self._intervals(found).resync) if stop.reason in OBSERVED else Done(resync=SLOW)
 
     def _succeeded(self, key: Key, run: Run) -> None:
@@ -132,11 +126,10 @@ class Reconciler:
             self._deep_at[key] = time.monotonic()
 
     def _depth(self, found: Object) -> Depth:
-        """How much to read of an object whose spec hasn't changed: all while not all is well, on request, and now and
-        then."""
+        """Choose the observation depth for an unchanged spec: deep if unhealthy, requested or due, otherwise shallow."""
         place = hash(found.key) % 1000 / 1000
         deep = (self._intervals(found).deep or DEEP).total_seconds()
-        # As if it had been looked at while we weren't there; and each in its own rhythm, so that none keep together.
+        # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
         looked = self._deep_at.setdefault(found.key, time.monotonic() - place * deep)
         due = looked + deep * (0.9 + place / 5)
         asked = asked_now(found) != status_of(found).last_handled_reconcile_now
@@ -146,7 +139,7 @@ class Reconciler:
         return self._services.providers.intervals(*provider_of(found))
 
     def forget(self, key: Key) -> None:
-        """Keep nothing of a key that is gone, or another member's."""
+        """Discard the state of a key that was deleted or has moved to another replica."""
         self._services.following.forget(key)
         self._deep_at.pop(key, None)
         self._stuck.pop(key, None)

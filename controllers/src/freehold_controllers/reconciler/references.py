@@ -1,5 +1,3 @@
-"""References of a resource to others: they must be ready, and are replaced by the names that they stand for."""
-
 from __future__ import annotations
 
 from dataclasses import replace
@@ -22,22 +20,20 @@ from freehold_controllers.reconciler.status import READY, REFERENCES_RESOLVED, V
 
 
 async def resolved(managed: Managed, account: str, get: Get) -> Managed:
-    """The resource with raw names beside its references, one to itself among them.
+    """Return the resource with the Snowflake name of each reference filled in. Self-references are allowed.
 
     Args:
-        managed: the resource.
-        account: ORGANIZATION.ACCOUNT that its object lives in.
-        get: reads resources.
+        account: ORGANIZATION.ACCOUNT of the resource's object.
 
     Raises:
-        Stopped: a resource that it refers to isn't there, isn't ready for its own generation, or lives in another
-            account or where it can't be meant, or has a name that the field can't take.
+        ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another account
+            or schema, or has a name that is invalid for the field.
     """
     if stray := await astray(managed.kind, managed.object.namespace, managed.spec, get):
         raise unresolved(stray)
     names: dict[str, tuple[str, ...]] = {}
     for requested in references_of(managed.spec, managed.object.namespace):
-        # Of itself a name is all that it takes, and its own readiness would be waited for in vain.
+        # A self-reference needs only the name. Waiting for its own readiness would deadlock.
         own = _key(requested) == managed.key
         found = managed.object if own else await _usable(managed.key, requested, account, get)
         names[requested.field] = await _parts(found, get)
@@ -50,7 +46,7 @@ async def resolved(managed: Managed, account: str, get: Get) -> Managed:
 
 
 def verdicts(managed: Managed) -> Verdicts:
-    """What is to be told of references that are resolved; nothing of a resource that has none."""
+    """Return the ReferencesResolved condition, or no update if the resource has no references."""
     here = managed.object.namespace
     referred = [f"{each.kind} {each.namespace}/{each.name}" for each in references_of(managed.spec, here)]
     referred += [f"Secret {here}/{each.name}" for each in secrets_of(managed.spec)]
@@ -61,7 +57,7 @@ def verdicts(managed: Managed) -> Verdicts:
 
 
 async def _parts(found: Object, get: Get) -> tuple[str, ...]:
-    """The stored name parts of a resource's object."""
+    """Return the exact name parts of a resource's object."""
     kind = KINDS[found.kind]
     outcome = await resolve(kind, found.namespace, kind.spec.model_validate(found.spec), get)
     if isinstance(outcome, Unresolved):
@@ -86,20 +82,20 @@ async def _usable(asker: Key, requested: Requested, account: str, get: Get) -> O
             )
         if ready is None:
             raise unresolved(f"{requested} isn't reconciled yet", passing=True, brief=True)
-        # Of those that wait in a row, the first one says what for.
+        # In a chain of waiting resources, only the first records an Event.
         waits = ready.reason == Reason.DEPENDENCY_NOT_READY
-        # Behind one that somebody has to mend, nothing looks at the object for however long that takes.
+        # A stalled dependency blocks observation indefinitely, so this resource must not stay Ready.
         stalled = any(each.type == STALLED and each.status == "True" for each in conditions_of(found))
         passing = not (waits or stalled or ready.reason in LOST)
         raise unresolved(f"{requested} isn't ready: {ready.reason}", passing=passing, brief=waits)
     if found.status.get("account") != account:
-        # A name in another account would be taken for the object of the same name in ours.
+        # A name from another account would be mistaken for the object with that name in this account.
         raise unresolved(f"{requested} lives in account {found.status.get('account')}, not in {account}")
     return found
 
 
 async def _circle(asker: Key, first: Object, get: Get) -> tuple[Key, ...]:
-    """The resources by which one that isn't ready refers back to the one that waits for it; none when it doesn't."""
+    """Return the cycle of references from `dependent` through `first` and back, or an empty tuple."""
     seen = {first.key}
     ways: list[tuple[Object, tuple[Key, ...]]] = [(first, (asker, first.key))]
     while ways:
@@ -115,7 +111,7 @@ async def _circle(asker: Key, first: Object, get: Get) -> tuple[Key, ...]:
 
 
 def _references_in(found: Object) -> tuple[Requested, ...]:
-    """The references of a resource that isn't ready; a ready one waits for nobody."""
+    """Return the references that a resource may be waiting for. A Ready resource has none."""
     ready = ready_now(found)
     if ready is not None and ready.status == "True":
         return ()
@@ -127,7 +123,7 @@ def _references_in(found: Object) -> tuple[Requested, ...]:
 
 
 def ready_now(found: Object) -> Condition | None:
-    """Whether a resource is ready, as far as that was told of its present generation."""
+    """Return the Ready condition if it applies to the resource's current generation, otherwise None."""
     told = (each for each in conditions_of(found) if each.type == READY)
     return next((each for each in told if each.observed_generation == found.generation), None)
 
@@ -141,12 +137,11 @@ def _key(requested: Requested) -> Key:
 
 
 def unresolved(message: str, *, passing: bool = False, brief: bool = False) -> Stopped:
-    """A stop at a reference; the resource is woken when what it refers to changes.
+    """Return the error for an unresolved reference. The resource is enqueued when the dependency changes.
 
     Args:
-        message: what is wrong with it.
-        passing: it is there all the same, and tells nothing new of an object that was made with it.
-        brief: it is being made ready.
+        keeps_ready: The dependency still exists, so an object already created with it is unaffected.
+        suppress_event: The dependency is still becoming ready, so no Event is needed.
     """
     stop = Stop(Reason.DEPENDENCY_NOT_READY, message, passing=passing, brief=brief, condition=REFERENCES_RESOLVED)
     return Stopped(stop)

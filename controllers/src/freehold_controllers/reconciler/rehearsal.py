@@ -1,4 +1,4 @@
-"""Mode ReadOnly: what a pass would send, found by deciding as if claims had been written, and sending nothing."""
+"""ReadOnly mode, which plans the statements of a reconcile without writing claims or sending them."""
 
 from __future__ import annotations
 
@@ -46,21 +46,16 @@ _PLANNED = Gauge(
 async def rehearse(
     services: Services, managed: Managed, remote: Remote, subject: Subject, view: Observation | Absence
 ) -> tuple[InSync | Tell, Observation]:
-    """Do all of a pass but what writes.
+    """Simulate a reconcile, and return its result if it would write nothing.
 
     Args:
-        services: the outside world.
-        managed: the resource.
-        remote: its object.
-        subject: what is known of it, with its claim or the one that it would have.
-        view: all that there is.
-
-    Returns:
-        How the pass ends where there is nothing to write.
+        inputs: Decision input with the resource's claim, or the claim it would acquire.
+        state: Result of a deep observation.
 
     Raises:
-        Stopped: as the pass would; or by what it would send.
-        SnowflakeError: what would be in the way can't be looked for.
+        ReconcileError: The reconcile would be blocked, or it would write. In the latter case the error carries the
+            plan.
+        SnowflakeError: A query for blockers failed.
     """
     settled, decision = foreseen(subject, view)
     dropped: Sequence[Sql] = ()
@@ -86,11 +81,10 @@ def _evidence(subject: Subject) -> Evidence | None:
 
 
 def withheld(statements: Sequence[Sql], consequence: str = "") -> Stop:
-    """The end of a pass that would have sent something, or have written whose an object is.
+    """Return the result of a reconcile that would have sent statements or recorded ownership.
 
     Args:
-        statements: what it would have sent.
-        consequence: what they would do that they don't say themselves, for people.
+        side_effects: Message suffix that describes effects which the statements do not show.
     """
     what = "what status.plan says isn't sent" if statements else "it isn't written whose the object is"
     message = f"the controllers run in mode ReadOnly: {what}{consequence}"
@@ -98,7 +92,7 @@ def withheld(statements: Sequence[Sql], consequence: str = "") -> Stop:
 
 
 def withheld_end(subject: Subject, decision: Release | HandOver) -> Stop | None:
-    """The end of a deletion that would send nothing, but let go what may be ours."""
+    """Return the result of a deletion that would release or transfer a claim, or None if the claim owns no object."""
     if subject.claim is None or not subject.claim.telling:
         return None
     if isinstance(decision, HandOver):
@@ -109,20 +103,20 @@ def withheld_end(subject: Subject, decision: Release | HandOver) -> Stop | None:
 
 
 def withheld_release() -> Stop:
-    """The end of a deletion that has nothing left to do but to let the resource go."""
+    """Return the result of a deletion that would only remove the finalizer."""
     return Stop(
         Reason.READ_ONLY, "the controllers run in mode ReadOnly: nothing is let go before they run in ReadWrite"
     )
 
 
 class Plans:
-    """The number of planned statements by kind and verb, as a metric."""
+    """Exports the number of planned statements by kind and verb."""
 
     def __init__(self) -> None:
         self._verbs: dict[Key, Counter[str]] = {}
 
     def note(self, key: Key, plan: tuple[str, ...]) -> None:
-        """Take in what is planned for a resource now."""
+        """Replace the plan that is counted for a resource."""
         after = Counter(statement.split(maxsplit=1)[0] for statement in plan)
         before = self._verbs.pop(key, Counter())
         for verb in before | after:

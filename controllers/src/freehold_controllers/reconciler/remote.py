@@ -1,4 +1,4 @@
-"""One object in Snowflake, as a pass works on it."""
+"""Client for one Snowflake object, with tracking of in-flight statements and taken names."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from freehold.sql import Sql
 from freehold_controllers.reconciler.outcome import Stopped
 
 SETTLING = timedelta(seconds=60)
-"""How long a step may take to show its effect."""
+"""Maximum time to wait for a step's effect to appear in SHOW."""
 
 _LOOK_AGAIN = 1.0
 
@@ -30,24 +30,24 @@ _log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class Remote(Sight):
-    """An object in an account, which its role owns and changes.
+    """Observes and changes one Snowflake object using the role that owns it.
 
     Attributes:
-        require_active: raises when another process may be working on the same object.
-        user: stored name of the user that logs in.
+        require_active: Raises if another process may be working on the same object.
+        user: Exact name of the Snowflake user.
     """
 
     require_active: Callable[[], None] = field(kw_only=True)
     user: str = field(default="", kw_only=True)
 
     async def send(self, statement: Sql) -> None:
-        """Send a statement that writes."""
+        """Execute a write statement."""
         limit = self.kind.statement_limit
         await self.snowflake.execute(self.settings, statement, self.tag, limit=limit, require=self.require_active)
 
     @contextmanager
     def as_owner(self, seen: Observation) -> Iterator[None]:
-        """Where what is sent takes the ownership of an object, a refusal tells who has that by now."""
+        """Add the current owner to permission errors from statements that require OWNERSHIP."""
         try:
             yield
         except SnowflakeError as error:
@@ -59,21 +59,19 @@ class Remote(Sight):
             raise
 
     def is_same(self, view: Observation | Absence | None, seen: Observation) -> bool:
-        """Whether what was seen is still there: this incarnation of an object, or the same in a slot."""
+        """Return True if `state` is the same object instance as `observed` and, for a binding, has the same value."""
         if not isinstance(view, Observation) or view.created_on != seen.created_on:
             return False
         return fingerprint.held(self.kind, view) == fingerprint.held(self.kind, seen)
 
     async def take_all(self, steps: Sequence[Step], seen: Observation) -> None:
-        """Take the steps of a plan until one fails, and then those that undo what others have done.
+        """Run the steps of a plan. After a failure, run only the steps that resume suspended objects.
 
         Args:
-            steps: the plan.
-            seen: the object that it was made for; no other one is sent anything.
+            observed: The object instance that the plan was made for. No statement is sent to any other instance.
 
         Raises:
-            Stopped: the first failure.
-            SnowflakeError: likewise.
+            ReconcileError, SnowflakeError: The first failure.
         """
         failure: Stopped | SnowflakeError | None = None
         sent = False
@@ -81,7 +79,7 @@ class Remote(Sight):
             if failure is not None and not step.resumes:
                 continue
             try:
-                # Right before each: what the plan was made from may be minutes old by now.
+                # Check before every step, because the observation may be minutes old.
                 await self._require_same(seen, sent=sent)
                 if await self.needs(step):
                     sent = True
@@ -93,24 +91,24 @@ class Remote(Sight):
 
     async def _require_same(self, seen: Observation, *, sent: bool) -> None:
         now = await self.look("shallow")
-        # What was sent already may have changed what is in a slot.
+        # Earlier steps may have changed a binding's value, so then compare only created_on.
         same = now is not None and now.created_on == seen.created_on if sent else self.is_same(now, seen)
         if not same:
             raise Stopped(Stop(Reason.RECONCILE_ERROR, f"{self.target} was replaced while it was worked on", soon=True))
 
     async def needs(self, step: Step) -> bool:
-        """Whether a step of a plan is to be taken."""
+        """Return True if none of the step's guard queries returns a row."""
         for query in step.only_if_empty:
             if await self.query(query):
                 return False
         return True
 
     async def take(self, step: Step) -> None:
-        """Send a step of a plan, and wait for its effect.
+        """Execute a step and wait for its effect.
 
         Raises:
-            Stopped: it doesn't show its effect.
-            SnowflakeError: it was refused, or may have been.
+            ReconcileError: The effect did not appear in time.
+            SnowflakeError: The statement failed or its outcome is unknown.
         """
         try:
             await self.send(step.statement)

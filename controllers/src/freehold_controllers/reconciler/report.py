@@ -1,4 +1,8 @@
-"""What is told of a pass over a resource: its status, written when it changed, and Events, when they are news."""
+"""Status updates and Events for managed resources.
+
+The status is written only when it changes. Warnings about the effect of one resource on another are based on the cache
+and never block a reconcile.
+"""
 
 from __future__ import annotations
 
@@ -41,12 +45,10 @@ _CORRECTIONS = Counter(
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """One of the things that a resource stands for, at the end of a pass.
+    """Final state of one object or binding after a reconcile.
 
     Attributes:
-        target: the object or slot.
-        end: whether it is as declared.
-        seen: what was seen of it last.
+        observed: The last observation.
     """
 
     target: Target
@@ -55,22 +57,22 @@ class Found:
 
 
 class Report:
-    """Tells of one pass.
+    """Writes the status and Events of one reconcile.
 
     Attributes:
-        found: the resource, as it was read or written last.
-        name: its object's name, for people; empty as long as it isn't known.
-        references: what is told of its references.
-        drift: what was changed from outside, by object or slot.
-        applied: what the spec sets, as `fingerprint.applied` tells it.
-        applied_hash: hash of that; empty before the references are resolved.
+        resource: The resource as last read or written.
+        name: Display name of the object. Empty until it is resolved.
+        references: Update of the ReferencesResolved condition.
+        drift: External changes by object or binding.
+        applied: Hash of each field that the spec sets.
+        applied_hash: Hash of `applied`. Empty until the references are resolved.
     """
 
     def __init__(self, services: Services, found: Object, basis: Basis) -> None:
         self._basis = basis
         self._services = services
         self._kind = KINDS[found.key.kind]
-        # There from the first pass on: a series that begins at 1 has no increase.
+        # Create the series at 0, because Prometheus sees no increase in a series that starts at 1.
         self._corrections = _CORRECTIONS.labels(self._kind.name)
         self.found = found
         self.name = ""
@@ -85,19 +87,21 @@ class Report:
 
     @property
     def tracked(self) -> Mapping[str, str] | None:
-        """The fields that were ever sent, each with a hash of its value; None where that isn't known."""
+        """Value hashes of all fields that were ever sent, or None if unknown."""
         return status_of(self.found).tracked_parameters
 
     async def track(self, changed: Collection[str]) -> None:
-        """Remember the names of all fields that are about to be sent; of those that the user has changed no value, for
-        after a crash it isn't known which one was applied last."""
+        """Record the names of the fields about to be sent.
+
+        The hashes of changed fields are cleared, because after a crash it is unknown which value was applied.
+        """
         before = self.tracked or {}
         tracked = {**dict.fromkeys(self.applied, ""), **before, **dict.fromkeys(changed, "")}
         if tracked != before:
             await self._apply(status_of(self.found).model_copy(update={"tracked_parameters": tracked}))
 
     async def stopped(self, stop: Stop) -> None:
-        """Tell why the pass has ended early."""
+        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
         verdicts = {**status.verdicts_of(stop, self.found), **self._drift_told()}
         if not stop.brief and not says(self.found, stop.message, reason=stop.reason):
             note = f"{stop.message} ({stop.trace})" if stop.trace else stop.message
@@ -105,13 +109,7 @@ class Report:
         await self._write(verdicts, {"plan": list(stop.plan) or None})
 
     async def ended(self, spec: SnowflakeSpec, login: Login, found: Sequence[Found]) -> None:
-        """Tell that there is nothing left to do.
-
-        Args:
-            spec: of the resource.
-            login: the way into the account.
-            found: all that it stands for.
-        """
+        """Set Ready and Synced to True and write the observed state of all objects and bindings."""
         observe_only = spec.management_policies.observe_only
         state = f"{self} exists" if observe_only else f"{self} is as declared"
         left = {each.target: each.end.differences for each in found if isinstance(each.end, Tell)}
@@ -139,7 +137,10 @@ class Report:
         await self._write(verdicts, facts)
 
     def uncovered(self, schemas: Sequence[str]) -> None:
-        """Tell in which schemas a grant has no effect, by their quoted names. Until then that is as it was told."""
+        """Set the Overridden condition from the quoted names of the schemas where a future grant has no effect.
+
+        If this is not called, the condition keeps its value.
+        """
         self._overridden = {}
         if not schemas:
             return
@@ -152,20 +153,20 @@ class Report:
         self._overridden = {OVERRIDDEN: Verdict("True", Reason.SCHEMAS_NOT_COVERED, note)}
 
     def updated(self, update: Update) -> None:
-        """Tell what was altered."""
+        """Record Events for corrected drift and for applied spec changes."""
         wanted = [each for each in update.differences if each not in update.drift]
         for reason, differences in ((Reason.DRIFT_CORRECTED, update.drift), (Reason.UPDATED, wanted)):
             if differences:
                 self.tell(reason, "; ".join(each.mended for each in differences))
 
     def tell(self, reason: Reason, note: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
-        """Record an Event about the resource."""
+        """Record an Event on the resource, and count drift corrections."""
         if reason is Reason.DRIFT_CORRECTED:
             self._corrections.inc()
         self._services.tell(self.found, reason, note, type_=type_)
 
     def _drift_told(self) -> dict[str, Verdict | None]:
-        """What was changed from outside, for as long as it is, with an Event when it is news."""
+        """Return the DriftDetected condition if there is drift, and record an Event if the drift is new."""
         drifted = [(target, each) for target, differences in self.drift.items() for each in differences]
         if not drifted:
             return {}
@@ -191,7 +192,7 @@ class Report:
 
 
 def _common(rows: Iterable[Row]) -> Row:
-    """One row for several: of a column in which they differ, all values."""
+    """Merge rows into one. A column whose values differ becomes a sorted, comma-separated list."""
     columns: dict[str, dict[object, None]] = {}
     for row in rows:
         for name, value in row.items():

@@ -1,5 +1,3 @@
-"""One pass over one resource: the steps, in the order that makes a crash between any two of them harmless."""
-
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Hashable, Sequence
@@ -52,28 +50,26 @@ from freehold_controllers.reconciler.services import Services
 from freehold_controllers.reconciler.updating import update
 
 _ROUNDS = 10
-"""Decisions in one pass; an object that changes more often is looked at again later."""
+"""Maximum number of decisions in one reconcile. An object that keeps changing is retried later."""
 
 
 class Run:
-    """A pass over a resource.
+    """One reconcile of one resource.
 
     Attributes:
-        report: what is told of it.
-        looked_deep: whether all of the object was read.
+        observed_deep: True if the reconcile made a deep observation.
     """
 
     def __init__(
         self, services: Services, found: Object, basis: Basis, *, depth: Depth, not_before: float, stuck: str | None
     ) -> None:
-        """
+        """Initialize the reconcile.
+
         Args:
-            services: the outside world.
-            found: the resource.
-            basis: whether that is as it is now; it must be, where it is being deleted.
-            depth: how much is to be read of an object whose spec hasn't changed.
-            not_before: monotonic time; how others have seen the object after it will do to find that all is well.
-            stuck: hash of a spec that updates didn't bring about.
+            cached: Cached reads so far. A resource that is being deleted must have been read live.
+            depth: Observation depth to use if the spec is unchanged.
+            not_before: Monotonic time. A shared observation made after it is enough to find the object in sync.
+            non_converging_hash: Hash of a spec that earlier updates failed to converge to.
         """
         self._services = services
         self._kind = KINDS[found.key.kind]
@@ -85,13 +81,13 @@ class Run:
         self.looked_deep = False
 
     async def delete(self) -> None:
-        """Let the resource go, and drop its object if it is ours.
+        """Drop the object if the resource owns it, then remove the finalizer.
 
         Raises:
-            Stopped: it can't go yet, and why.
-            SnowflakeError: Snowflake said no, or didn't answer.
-            ConfigurationError: there is no way into the account.
-            ApiError: the API server doesn't let us.
+            ReconcileError: The deletion is blocked.
+            SnowflakeError: Snowflake returned an error or did not respond.
+            ConfigurationError: The ProviderConfig cannot be used to log in.
+            ApiError: A request to the API server failed.
         """
         found = self.report.found
         managed = Managed.read(found, self._kind)
@@ -99,28 +95,28 @@ class Run:
         await delete(self._services, managed)
 
     async def reconcile(self) -> None:
-        """Make the object as the resource declares it.
+        """Bring the Snowflake object in line with the spec.
 
         Raises:
-            Outdated: there is something to do, and the basis doesn't hold.
-            Stopped: it can't be, and why.
-            SnowflakeError: Snowflake said no, or didn't answer.
-            ConfigurationError: there is no way into the account.
-            ApiError: the API server doesn't let us.
+            StaleCache: A write is needed, but the cached reads are stale.
+            ReconcileError: The reconcile is blocked.
+            SnowflakeError: Snowflake returned an error or did not respond.
+            ConfigurationError: The ProviderConfig cannot be used to log in.
+            ApiError: A request to the API server failed.
         """
         services, report = self._services, self.report
-        # The manifest first: what isn't understood, or paused, must not lead to as much as a question. Until the
-        # finalizer, steps only read: a crash leaves nothing.
+        # Validate first, so that an invalid or paused resource causes no queries. All steps before the finalizer is
+        # added only read, so a crash leaves nothing behind.
         managed = Managed.read(report.found, self._kind)
         if stop := paused(managed.spec):
             raise Stopped(stop)
-        # The account before the names: an identity is one in a proven account.
+        # Get the login before resolving names, because an identity includes the verified account.
         login = await services.providers.login(managed.key, *managed.provider, winding_up=False)
-        # The names before what is behind the references: without permission not even whether that is there is told.
+        # Check names and permissions before references, so that a denied resource cannot probe what exists.
         resolved = await naming.resolved(services, managed)
-        # As written, which is all that admission knows as well.
+        # Hash the spec as written, because the webhook sees only that form.
         spec_hash = fingerprint.spec_hash(self._kind, managed.spec)
-        # The references before the claim: who waits for them holds nothing that others may want.
+        # Resolve references before claiming, so that a waiting resource does not block others.
         managed = await references.resolved(managed, login.account.name, services.get_for(managed.key))
         if not managed.spec.management_policies.observe_only:
             managed = await inputs.resolved(managed, services.secrets)
@@ -142,27 +138,27 @@ class Run:
             for each in owned.holdings
             if not bulk.of(each.spec.identity.identity.name)
         ]
-        # After that what isn't asked for any more, so that whoever needs one of the two is never without.
+        # Revoke stale bindings after adding the new ones, so that access is never interrupted.
         works += [partial(take_away, services, managed, each) for each in owned.surplus]
         found = await all_of(works)
         if self.looked_deep:
             await self._basis.confirm()
-            # The slots of a resource are all on the same.
+            # All bindings of a resource have the same target, so checking the first is enough.
             report.uncovered(await uncovered(remote_of(resolved.names[0])))
-        # Status last: it is worth nothing before, and after a crash here the next pass finds all in order.
+        # Write the status last. After a crash here, the next reconcile finds everything in sync.
         await report.ended(managed.spec, login, [each for each in found if each is not None])
 
     async def _own(self, managed: Managed, declared: Sequence[Identity], login: Login, sight_of: SightOf) -> Owned:
-        """Hold the claims to all that the resource stands for."""
+        """Add the finalizer and acquire the claims for all objects and bindings of the resource."""
         services, report = self._services, self.report
         if not self._basis.confirmed and (owned := at_rest(services, self._basis, managed, declared)):
             return owned
         await self._basis.confirm()
-        # The finalizer before the claim: from now on deletion passes by us, and after a crash no claim is left behind.
+        # Add the finalizer before claiming, so that deletion always releases the claims, even after a crash.
         if not services.read_only:
             report.found = await finalizer.add(services.kube, self._kind.resource.path, report.found, services.manager)
         wanted = await expand(declared, managed.spec, managed.holder, services.store, sight_of, self._not_before)
-        # The claim before any statement: two resources never work on one object. After a crash it is ours already.
+        # Claim before any write statement, so that two resources never change the same object.
         return await hold(
             services, managed, wanted.identities, login.account.name, ceded=wanted.ceded, read=wanted.read
         )
@@ -170,16 +166,16 @@ class Run:
     async def _bring_about(
         self, managed: Managed, remote_of: Callable[[Name | Slot], Remote], holding: Holding, spec_hash: str
     ) -> Found:
-        """Make one of the things that the resource stands for as it declares it."""
+        """Reconcile one object or binding."""
         services, remote = self._services, remote_of(holding.spec.identity.identity.name)
-        # Later it is known whose the object is, whoever owns it.
+        # Once ownership is recorded, it no longer depends on the owner role.
         if holding.spec.evidence is None:
             await require_recorded(services, managed, holding.spec.identity.identity)
         subject = replace(
             self._subject(managed, remote, holding.spec),
             order=managed.force_new,
             spec_hash=spec_hash,
-            # Of an earlier pass: what it sent just before a crash may arrive only now.
+            # A statement sent just before a crash may still reach Snowflake.
             under_way=dropping.under_way(services, holding.uid, holding.spec, managed),
         )
         if services.read_only:
@@ -203,7 +199,7 @@ class Run:
         return with_changes(subject, tracked, applied)
 
     async def _watch(self, managed: Managed, remotes: Sequence[Remote], login: Login) -> None:
-        """Only look: who watches owns nothing."""
+        """Reconcile an observe-only resource, which holds no claims."""
         report = self.report
         if not holds_nothing(self._services, managed):
             await self._let_go(managed)
@@ -221,13 +217,13 @@ class Run:
     async def _let_go(self, managed: Managed) -> None:
         report = self.report
         await self._basis.confirm()
-        # The claims before the finalizer: after a crash in between, the next pass finds none and goes straight on.
+        # Release the claims before the finalizer. After a crash, the next reconcile finds none and continues.
         if not self._services.read_only and await let_go(self._services, managed):
             path = self._kind.resource.path
             report.found = await finalizer.remove(self._services.kube, path, report.found, self._services.manager)
 
     async def _rehearse(self, managed: Managed, remote: Remote, subject: Subject) -> tuple[InSync | Tell, Observation]:
-        """Look at all of the object, and tell what would be sent."""
+        """Observe the object deeply and plan the statements that would be sent."""
         evidence = subject.claim.evidence if subject.claim else None
         self.looked_deep, view = True, await remote.view("deep", evidence)
         self.report.drift[remote.target] = drifted(subject, view)
@@ -236,11 +232,13 @@ class Run:
     async def _converge(
         self, managed: Managed, remote: Remote, holding: Holding, subject: Subject
     ) -> tuple[InSync | Tell, Observation]:
-        """Decide, act, look, until there is nothing left to do. After a crash at any step, what it has written to the
-        claim leads the next pass to the same decision, or to the one that follows."""
+        """Decide, act and observe until the object is in sync.
+
+        After a crash at any step, the claim leads the next reconcile to the same decision or the following one.
+        """
         report = self.report
         view: View | None = None
-        # Of an object that is new to us, nothing is drift.
+        # On a newly created or adopted object, no difference counts as drift.
         everything = frozenset({*report.applied, *(report.tracked or ())})
         for _ in range(_ROUNDS):
             subject = replace(subject, claim=holding.spec)
@@ -252,21 +250,22 @@ class Run:
                     if view is Absence.UNPROVED and self._services.taken.holds(holding.uid, self._asked(remote)):
                         view = Hidden()
                 case Create(), _:
-                    # Remembered before they are sent: after a crash, a field that leaves the spec is still reset.
+                    # Track fields before sending them, so that a field removed from the spec after a crash is still
+                    # reset.
                     await report.track(subject.changed)
                     view = await self._create(managed, remote, holding)
                     unsent = planning.untold_by_create(self._kind, managed.spec)
                     subject = replace(subject, changed=everything, unsent=unsent)
                 case Withdraw(), _:
-                    # Before anything is altered: after a crash in the middle of that, nothing is waited for in vain.
+                    # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
                     await holding.withdraw()
                 case Recreate(), Observation() as seen:
-                    # All that may be in the way before the intent: what has to wait leaves none.
+                    # Check for blockers first, so that a blocked drop leaves no intent.
                     identity = holding.spec.identity.identity
                     await dropping.require_way(self._services, managed, identity, remote, subject)
                     view = await dropping.drop(self._services, managed, holding, remote, seen, "RECREATE")
                 case Record(how=how), Observation() as seen:
-                    # Before it is altered, which only evidence allows.
+                    # An ALTER requires proof of ownership, so record it first.
                     before = holding.spec
                     await record(remote, holding, how, seen, force_new=managed.force_new)
                     self._nothing_redefined_yet(holding, before)
@@ -275,12 +274,12 @@ class Run:
                     subject = replace(subject, changed=everything, unsent=everything)
                     view = await remote.view("deep", holding.spec.evidence)
                 case Update() as decided, Observation() as seen:
-                    # Remembered first, as above. After a crash between statements the next pass finds what is left.
+                    # Track fields first, as for Create. After a crash, the next reconcile applies the rest.
                     await report.track(subject.changed)
                     async with standstill.for_transfer(remote, holding, managed.spec):
                         await self._update(managed, remote, holding, seen, decided)
                     report.updated(decided)
-                    # What counts is what is seen now, not what was sent.
+                    # Verify the update with a new observation instead of assuming that it worked.
                     passes = subject.passes + 1
                     tracked = {*report.applied, *create_or_alter.still_tracked(decided.differences, subject.tracked)}
                     subject = replace(subject, tracked=tracked, unsent=frozenset(), passes=passes)
@@ -290,7 +289,7 @@ class Run:
                 case Stop() as stop, _:
                     raise Stopped(stop)
                 case (InSync() | Tell()) as end, Observation() as seen:
-                    # A crash, or a lost answer, has left open which of two values a slot holds by our doing.
+                    # A crash or lost response may have left two values of the binding recorded as ours.
                     await holding.refilled(fingerprint.held(self._kind, seen))
                     return end, seen
         raise Stopped(Stop(Reason.RECONCILE_ERROR, f"{remote.target} keeps changing while it is worked on"))
@@ -314,7 +313,7 @@ class Run:
             raise
 
     async def _look(self, remote: Remote, subject: Subject) -> View:
-        """The first look of a pass. What others have seen is enough to find that there is nothing to do, no more."""
+        """Make the first observation. A shared result can show that the object is in sync, but cannot justify a write."""
         self.looked_deep = bool(subject.changed) or self._depth == "deep"
         depth: Depth = "deep" if self.looked_deep else "shallow"
         evidence = subject.claim.evidence if subject.claim else None
@@ -344,11 +343,11 @@ class Run:
         return view
 
     def _nothing_redefined_yet(self, holding: Holding, before: ClaimSpec) -> None:
-        """What was nobody's until now has no CREATE OR ALTER of another process under way."""
+        """Record that no CREATE OR ALTER can be in flight for an object that had no owner until now."""
         if before.evidence is None:
             self._services.attempts.over(holding.uid, "CREATE OR ALTER")
 
     def _asked(self, remote: Remote) -> Hashable:
-        """What a CREATE is sent for: as long as it is the same, its answer is, too."""
+        """Return the `NameTakenCache` key. A CREATE with an unchanged key is assumed to fail the same way."""
         found = self.report.found
         return found.generation, asked_now(found), remote.role

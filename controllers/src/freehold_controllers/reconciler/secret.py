@@ -1,4 +1,4 @@
-"""The Secrets that resources name, each watched on its own: no other Secret is ever read."""
+"""Cache of referenced Secrets. Each Secret has its own watch, so no other Secret is ever read."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ from freehold_controllers.runtime.process import Process
 from freehold_controllers.runtime.watches import Wake, Watch
 
 BINDING = "freehold-secrets"
-"""Name of the RoleBinding by which a namespace lets its Secrets be read, and of the ClusterRole that it binds."""
+"""Name of the ClusterRole, and of the RoleBinding in each namespace, that lets Freehold read Secrets."""
 
 _PATIENCE = 10.0
-"""Seconds that the first answer about a Secret may take."""
+"""Time to wait for the first list of a Secret."""
 
 _SWEEP = 60.0
-"""Seconds between two looks for Secrets that nobody names."""
+"""Time between checks for Secrets that are no longer referenced."""
 
 _ESCAPES = str.maketrans({each: f"\\{each}" for each in "\\,="})
-"""Of values in field selectors (`EscapeValue` of Kubernetes' apimachinery/pkg/fields)."""
+"""Escapes for field selector values (`EscapeValue` in Kubernetes' apimachinery/pkg/fields)."""
 
 Name = tuple[str, str]
 """Namespace and name."""
@@ -35,12 +35,12 @@ Name = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Secret:
-    """A Secret as it is now.
+    """The current state of a Secret. All fields are None if it does not exist.
 
     Attributes:
-        version: its resourceVersion.
-        data: values by key; None when there is no such Secret.
-        head: its metadata alone; None likewise.
+        version: The Secret's resourceVersion.
+        data: Decoded values by key.
+        partial: The Secret with only its metadata.
     """
 
     version: str | None
@@ -49,33 +49,28 @@ class Secret:
 
 
 class Secrets:
-    """Named Secrets, live from the first time that each is asked for."""
+    """Watches each Secret from the first time it is requested."""
 
     def __init__(self, process: Process, following: Following) -> None:
-        """
-        Args:
-            process: runs the watches.
-            following: knows whom a change wakes.
-        """
         self._process = process
         self._following = following
         self._watched: dict[Name, Reflector] = {}
         self._unused: set[Name] = set()
 
     async def follow(self, asker: Key, namespace: str, name: str) -> None:
-        """Have a key woken by each change of a Secret from now on, and of whether Freehold may read it.
+        """Enqueue `dependent` whenever the Secret, or Freehold's permission to read it, changes.
 
         Raises:
-            ApiError: there is no answer.
+            ApiError: The API server did not respond.
         """
         await self._copy(asker, namespace, name)
 
     async def read(self, asker: Key, namespace: str, name: str) -> Secret:
-        """A Secret; whoever asks is woken when it changes.
+        """Return a Secret, and enqueue `dependent` when it changes.
 
         Raises:
-            SecretNotFound: Freehold may not read it.
-            ApiError: there is no answer.
+            SecretNotFound: Freehold is not allowed to read the Secret.
+            ApiError: The API server did not respond.
         """
         copy = await self._copy(asker, namespace, name)
         if isinstance(copy.failure, Forbidden):
@@ -89,20 +84,20 @@ class Secrets:
         return Secret(found.resource_version, _decoded(found), Object({"metadata": found.metadata}))
 
     async def sweeping(self) -> None:
-        """End the watches of Secrets that nobody names any more, and forget their values; until cancelled."""
+        """Periodically stop the watches of unreferenced Secrets and discard their values. Runs until canceled."""
         while True:
             await asyncio.sleep(_SWEEP)
             self._sweep()
 
     def _sweep(self) -> None:
-        # Not at first sight: a pass lets go of all that it follows, before it asks again.
+        # Evict only after two consecutive checks, because a reconcile briefly clears its dependencies.
         unused = {each for each in self._watched if not self._following.followed(Key(SECRETS.kind, *each))}
         for each in unused & self._unused:
             self._process.unwatch(self._watched.pop(each))
         self._unused = unused
 
     async def _copy(self, asker: Key, namespace: str, name: str) -> Reflector:
-        """The live copy of a Secret, once that was listed or forbidden."""
+        """Return the reflector of a Secret once its first list has succeeded or was forbidden."""
         self._following.follow(asker, Key(SECRETS.kind, namespace, name))
         self._unused.discard((namespace, name))
         copy = self._watched.get((namespace, name)) or self._watch(namespace, name)
@@ -118,14 +113,15 @@ class Secrets:
         forbidden = False
 
         def fails(failure: ApiError | None) -> Iterable[Wake]:
-            # All resources follow the Secret of their provider. An outage changes nothing of what they have read, and
-            # would have them all look anew just when the API server is weak.
+            # Every resource depends on its provider's Secret. An outage does not invalidate the cached value, and
+            # enqueuing them all would add load while the API server is struggling.
             nonlocal forbidden
             was, forbidden = forbidden, isinstance(failure, Forbidden)
             return self._following.wakes(topic, None) if forbidden != was or not copy.synced.is_set() else ()
 
         def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
-            # The first list is no news to those who wait for it, and another pass would repeat what was refused.
+            # Skip the initial list. Its callers are already waiting for it, and a second reconcile would repeat a
+            # request that has just failed.
             return self._following.wakes(before, after) if copy.synced.is_set() else ()
 
         watch = Watch(
@@ -140,7 +136,7 @@ class Secrets:
 
 
 def secret_of(config: Object) -> str:
-    """Name of the Secret that a ProviderConfig logs in with; empty where it needs none."""
+    """Return the name of a ProviderConfig's credentials Secret, or an empty string if it needs none."""
     return secret_name(config.spec)
 
 

@@ -1,4 +1,4 @@
-"""What every step of the reconciler works with."""
+"""Inputs of a reconcile: the shared dependencies, the parsed resource and the cached reads."""
 
 from __future__ import annotations
 
@@ -36,32 +36,23 @@ from freehold_controllers.reconciler.taken import Taken
 
 @dataclass(frozen=True, slots=True)
 class Services:
-    """The outside world, as the reconciler sees it.
+    """Clients, caches and settings shared by all reconcilers of a controller.
 
     Attributes:
-        kube: the API server.
-        namespace: of the installation.
-        manager: field manager of what is written there, `freehold-<domain>`.
-        store: the claims.
-        snowflake: the accounts.
-        providers: the ways into them.
-        secrets: reads Secrets that resources name.
-        recorder: of Events.
-        following: who is woken by what.
-        inventory: the claims by container.
-        reflectors: live copies of all our kinds that aren't disabled, by kind.
-        attempts: which statements may still be under way.
-        allowed_privileged_roles: what the installation lets resources work with, as `permissions.check` takes it.
-        conflict_detail: what is told of the owner of an object that a resource can't have.
-        require_active: raises when another process may be working on the same objects.
-        read_only: whether nothing is written but statuses: no statement, claim or finalizer.
-        disabled: kinds that the installation has switched off.
-        protect_secrets: whether what ProviderConfigs log in with is held by a finalizer.
-        field_exports: whether the installation lets values of statuses be written elsewhere.
-        statements: what the installation lets people run.
-        lacking: accounts and object types that have no CREATE OR ALTER, as they have answered this process.
-        taken: which names something invisible has.
-        graphs: who works on objects that hang together, of which one process has all.
+        namespace: Namespace of the installation.
+        manager: Field manager for all writes, `freehold-<domain>`.
+        reflectors: Informer caches of all enabled kinds, by kind.
+        allowed_privileged_roles: Privileged roles that the installation allows resources to use.
+        conflict_detail: How much a conflict message reveals about the owner.
+        require_active: Raises if another process may be working on the same objects.
+        read_only: If True, only statuses are written. Statements, claims and finalizers are not.
+        disabled: Names of the disabled kinds.
+        protect_secrets: If True, finalizers protect the credentials of ProviderConfigs.
+        field_exports: If True, FieldExports are enabled.
+        sql_policy: Restrictions on SQLStatements.
+        create_or_alter_unsupported: Pairs of account key and object type for which this process found that CREATE OR
+            ALTER is unsupported.
+        graph_locks: Locks for task graphs. They are local, because one process reconciles all tasks.
     """
 
     kube: Kube
@@ -90,13 +81,13 @@ class Services:
 
     @property
     def now(self) -> datetime:
-        """The API server's time."""
+        """The API server's current time."""
         return self.kube.server_time
 
     def get_for(self, asker: Key) -> Get:
-        """Reads resources from the live copies, and has the asker woken when they change.
+        """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
 
-        A read of a kind that is disabled raises `Stopped`.
+        The getter falls back to a live read on a cache miss. It raises `ReconcileError` for a disabled kind.
         """
         fallback = live(self.kube)
 
@@ -111,7 +102,7 @@ class Services:
         return get
 
     def remote(self, managed: Managed, login: Login, target: Target, details: frozenset[str] = frozenset()) -> Remote:
-        """The resource's object, as its role reaches it; `details` as `planning.details` has them."""
+        """Return a client for the resource's object, using its role. `details` names the detail queries to run."""
         acting = login.acting_as(managed.spec.use_role)
         return Remote(
             self.snowflake,
@@ -121,7 +112,7 @@ class Services:
             target,
             managed.tag,
             details,
-            # Only further queries read what it was made of, and spec is complete where these are asked.
+            # The spec is used to redact errors from detail queries. It is complete whenever those are requested.
             managed.spec if details else None,
             require_active=self.require_active,
             user=acting.user,

@@ -1,6 +1,3 @@
-"""What is suspended while an object is changed, and runs again afterwards whatever comes of the change: the claim names
-it before it stands still."""
-
 from __future__ import annotations
 
 import json
@@ -26,28 +23,26 @@ _log = logging.getLogger(__name__)
 
 
 def alone(services: Services, kind: Kind, identity: Identity) -> AbstractAsyncContextManager[object]:
-    """Of objects that may hang together, as the tasks of a schema, one is worked on at a time: a root that stands still
-    for one would look to another as if it were meant to, or be resumed too early. Which graph an object is in, or is to
-    join, only a look tells, so that all of a container take turns."""
+    """Return a lock that serializes reconciles of the tasks in one schema. Other kinds are not locked.
+
+    Without it, one reconcile could mistake a root task that another has suspended for the desired state, or resume it
+    too early. The lock covers the whole schema, because a task's graph is known only after observing it.
+    """
     if not kind.surroundings:
         return nullcontext()
     return services.graphs.turn(digest(json.dumps([identity.account, *identity.parts[:-1]])), lambda _note: None)
 
 
 def of(steps: Iterable[Step]) -> tuple[str, ...]:
-    """Quoted names of what the steps suspend meanwhile, in the order in which it is resumed."""
+    """Return the quoted names of the objects that the steps suspend, in the order they are resumed."""
     return tuple(step.resumes.name.text for step in steps if step.resumes)
 
 
 async def end(remote: Remote, holding: Holding) -> None:
-    """Let run what an earlier pass has left suspended, because it died or was refused.
-
-    Args:
-        remote: the object that was changed.
-        holding: its claim.
+    """Resume the objects that the claim lists as suspended, including those left by a crash or a failed reconcile.
 
     Raises:
-        SnowflakeError: something can't be resumed; the claim still names it.
+        SnowflakeError: An object cannot be resumed. The claim still lists it.
     """
     if not holding.spec.suspended:
         return
@@ -55,12 +50,12 @@ async def end(remote: Remote, holding: Holding) -> None:
     kind = (moved or remote).kind
     if kind.resume is None:
         return
-    # Its new owner may have resumed what we may not.
+    # The new owner may already have resumed an object that our role cannot resume.
     for name in () if await transfer.running(remote) else holding.spec.suspended:
         try:
             await remote.send(kind.resume(kind.target(split(name))))
         except SnowflakeError as error:
-            # What was given away may be out of sight, and still there.
+            # A transferred object may still exist although our role can no longer see it.
             if moved and await moved.view_anyway() is not Absence.PROVED:
                 error.remedy = (
                     f"{moved.target} was suspended for its transfer, and still is: to resume it, role {remote.role} "
@@ -69,23 +64,18 @@ async def end(remote: Remote, holding: Holding) -> None:
                 raise
             if error.error_class is not ErrorClass.MISSING:
                 raise
-            # Whoever dropped it in the meantime doesn't want it to run.
+            # The object was dropped in the meantime, so there is nothing to resume.
             _log.warning("%s was not resumed: %s", name, error)
     await holding.suspend(())
 
 
 @asynccontextmanager
 async def for_transfer(remote: Remote, holding: Holding, spec: SnowflakeSpec) -> AsyncIterator[None]:
-    """Have what runs stand still while a slot gives it another owner; of all else nothing is asked.
-
-    Args:
-        remote: the slot.
-        holding: its claim.
-        spec: names the new owner.
+    """Suspend a running object while its ownership is transferred. Does nothing for other updates.
 
     Raises:
-        Stopped: it is left as it is, for that couldn't run it, or it can't change hands by itself.
-        SnowflakeError: it can't be suspended, or as `end`.
+        ReconcileError: The new owner could not run the object, or the object cannot be transferred on its own.
+        SnowflakeError: The object cannot be suspended or resumed.
     """
     runs = await transfer.prospect(remote, spec)
     if runs is None:
@@ -98,7 +88,7 @@ async def for_transfer(remote: Remote, holding: Holding, spec: SnowflakeSpec) ->
         await remote.send(runs.suspend)
         yield
     except (Stopped, SnowflakeError) as error:
-        # A statement that may yet arrive would stop it again: the claim leaves that to the next pass.
+        # An in-flight statement could suspend the object again. In that case the next reconcile resumes it.
         if isinstance(error, Stopped) or error.outcome_known:
             await end(remote, holding)
         raise

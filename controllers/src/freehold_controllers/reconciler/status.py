@@ -1,4 +1,4 @@
-"""The status of a resource: from what a pass found to conditions, written by server-side apply when they changed."""
+"""Conversion of reconcile results to conditions, and status updates by server-side apply."""
 
 from __future__ import annotations
 
@@ -21,28 +21,21 @@ DRIFT_DETECTED = "DriftDetected"
 CONVERGING = "Converging"
 REFERENCES_RESOLVED = "ReferencesResolved"
 DELETE_BLOCKED = "DeleteBlocked"
-"""The word of kstatus, by which kubectl, Flux and others tell a failure from what takes its time."""
 OVERRIDDEN = "Overridden"
-"""Of a grant that is as declared: True where others keep it from having an effect."""
+"""True on a grant that is in sync but has no effect because other grants override it."""
 IN_USE = "InUse"
 CREDENTIALS_HELD = "CredentialsHeld"
-"""Of a ProviderConfig: False where its Secret may go before what needs it."""
+"""False on a ProviderConfig whose Secret could be deleted before the resources that need it."""
 CIRCUIT_OPEN = "CircuitOpen"
-"""Of a ProviderConfig: True where nothing is sent for it, by its controller at least."""
+"""True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
 
 _ABNORMAL = frozenset({DRIFT_DETECTED, DELETE_BLOCKED, STALLED, IN_USE, CIRCUIT_OPEN})
-"""Types that are True where something is out of order; the others are False then."""
+"""Condition types for which True indicates a problem."""
 
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """A condition without its times.
-
-    Attributes:
-        status: whether it holds.
-        reason: word for programs.
-        message: for people.
-    """
+    """The new status, reason and message of a condition."""
 
     status: Literal["True", "False"]
     reason: Reason
@@ -50,11 +43,11 @@ class Verdict:
 
 
 Verdicts = Mapping[str, Verdict | None]
-"""Verdicts by type of condition; None leaves the condition as it was. Types that aren't named go."""
+"""Updates by condition type. None keeps the existing condition. Types that are not listed are removed."""
 
 
 def verdicts_of(stop: Stop, found: Object) -> Verdicts:
-    """What a stop means for the conditions of a resource."""
+    """Return the condition updates for a blocked reconcile."""
     no, yes = (Verdict(status, stop.reason, stop.message) for status in ("False", "True"))
     verdicts: dict[str, Verdict | None] = {
         READY: None if stays_ready(stop, found) else no,
@@ -70,35 +63,30 @@ def verdicts_of(stop: Stop, found: Object) -> Verdicts:
 
 
 def stays_ready(stop: Stop, found: Object) -> bool:
-    """Whether a resource is as ready as it was, since nothing new is known of it."""
+    """Return True if a Ready resource remains Ready, because the failure reveals nothing about its object."""
     ready = next((each for each in conditions_of(found) if each.type == READY), None)
     if ready is None or ready.status != "True":
         return False
-    # An outage tells nothing of a new spec; a pause is a new spec itself, which asks for nothing.
+    # After an outage, Ready is valid only for the same generation. Pausing changes the generation but requests no
+    # change to the object.
     current = ready.observed_generation == found.generation
     return (stop.passing and current) or stop.reason is Reason.RECONCILE_PAUSED
 
 
 def stalls(stop: Stop) -> bool:
-    """Whether a stop is a failure in the eyes of those who wait for the resource: it doesn't end by itself."""
+    """Return True if the failure needs intervention. Tools that use kstatus treat Stalled as failed."""
     return not (stop.passing or stop.soon or stop.reason in PASSING or stop.reason in AWAITED)
 
 
 def well(found: Object) -> bool:
-    """Whether all that a resource's conditions say is in order."""
+    """Return True if the resource is Ready and Synced and no condition other than Overridden reports a problem."""
     told = [each for each in conditions_of(found) if each.type != OVERRIDDEN]
     fine = all(each.status == ("False" if each.type in _ABNORMAL else "True") for each in told)
     return fine and {READY, SYNCED} <= {each.type for each in told}
 
 
 def conditions(found: Object, verdicts: Verdicts, now: datetime) -> list[Condition]:
-    """The conditions that verdicts make of a resource's present ones.
-
-    Args:
-        found: the resource.
-        verdicts: what a pass found.
-        now: API server's time.
-    """
+    """Apply updates to the resource's current conditions and return the result. `now` is the API server's time."""
     previous = conditions_of(found)
     kept = [each for each in previous if each.type in verdicts and verdicts[each.type] is None]
     new = [
@@ -118,29 +106,21 @@ def conditions(found: Object, verdicts: Verdicts, now: datetime) -> list[Conditi
 
 
 def has(found: Object, status: Status) -> bool:
-    """Whether a resource has a status already."""
+    """Return True if the resource already has this status."""
     present = _present(found, type(status))
     return present is not None and _body(present) == _body(status)
 
 
 async def write(kube: Kube, path: GroupResource, found: Object, status: Status, manager: str) -> Object:
-    """Apply a status, unless the resource has it already. It is that of the resource which was read: of one that was
-    deleted and applied anew meanwhile it would tell fields that were never sent. (The API server takes no notice of a
-    uid in the status of a custom resource.)
+    """Apply the complete status if it has changed, and return the updated resource.
 
-    Args:
-        kube: client.
-        path: resource type.
-        found: the resource as it was read.
-        status: all of its new status.
-        manager: field manager.
-
-    Returns:
-        The resource afterwards.
+    The write is conditional on the resourceVersion. Otherwise a deleted and recreated resource could receive a status
+    that lists fields which were never sent. A uid would not prevent this, because the API server ignores it in status
+    updates of custom resources.
 
     Raises:
-        Conflict: it changed since it was read.
-        NotFound: it is gone.
+        Conflict: The resource has changed since it was read.
+        NotFound: The resource no longer exists.
     """
     if has(found, status):
         return found

@@ -1,5 +1,7 @@
-"""Sweeping: claims that bind nobody and tell of no object are removed, slowly; who holds nothing, and what is held by
-nobody, is counted. One process does it for the installation."""
+"""Garbage collection of stale claims, and metrics for orphaned claims and unclaimed resources.
+
+Only claims that cannot own an object are deleted. One process per installation runs the collector.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +25,7 @@ from freehold_controllers.reconciler.inventory import Inventory
 from freehold_controllers.reconciler.services import Services
 
 PACE = timedelta(seconds=0.2)
-"""Least time between two claims that are looked at, each by a few live reads."""
+"""Minimum time between two claim checks. Each check costs a few live reads."""
 
 _UNCLAIMED = Gauge(
     "freehold_unclaimed_resources",
@@ -39,7 +41,6 @@ _WITHOUT_HOLDER = Gauge(
 )
 
 _CLAIMING = tuple(name for name, each in DECLARED.items() if isinstance(each, Kind) or each.identities)
-"""Kinds whose resources hold claims."""
 
 _log = logging.getLogger(__name__)
 
@@ -50,12 +51,12 @@ def _everywhere(_namespace: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Census:
-    """What the live copies show.
+    """Claim statistics computed from the informer cache.
 
     Attributes:
-        unclaimed: resources that hold nothing, by kind.
-        without_holder: claims that tell of an object and whose resource isn't there, by kind.
-        suspects: names of the claims that tell of no object: these may bind nobody.
+        unclaimed: Number of resources that hold no claim, by kind.
+        orphaned: Number of claims that may own an object and whose holder does not exist, by kind.
+        candidates: Names of the claims that own no object and may therefore be stale.
     """
 
     unclaimed: Mapping[str, int]
@@ -90,7 +91,7 @@ def census(
 
 
 def _asks(resource: Object) -> bool:
-    """Whether a resource should own something."""
+    """Return True if the resource is expected to hold a claim."""
     policies: Mapping[str, object] = resource.spec.get("managementPolicies") or {}
     return not resource.deleting and not policies.get("observeOnly")
 
@@ -98,19 +99,18 @@ def _asks(resource: Object) -> bool:
 async def sweeping(
     services: Services, interval: timedelta, covers: Callable[[str], bool] = _everywhere, pace: timedelta = PACE
 ) -> None:
-    """Go round after round, until cancelled.
+    """Garbage-collect claims until canceled.
 
     Args:
-        services: the outside world.
-        interval: that a round is spread over.
-        covers: whether a namespace is ours to work in.
-        pace: least time between two claims; a round of many takes longer.
+        interval: Time over which the checks of one round are spread.
+        covers: Returns True for namespaces that this installation manages.
+        min_check_interval: Minimum time between two checks. With many claims, a round takes longer than `interval`.
     """
     try:
         while True:
             await go_round(services, interval, covers, pace)
     finally:
-        # Who sweeps no more must not go on telling what was true then.
+        # A process that no longer collects must not keep exporting stale values.
         _UNCLAIMED.clear()
         _WITHOUT_HOLDER.clear()
 
@@ -118,7 +118,7 @@ async def sweeping(
 async def go_round(
     services: Services, interval: timedelta, covers: Callable[[str], bool] = _everywhere, pace: timedelta = PACE
 ) -> None:
-    """Count, then look at one suspect after the other. The arguments are those of `sweeping`."""
+    """Update the metrics, then check each candidate. Takes the same arguments as `run_claim_gc`."""
     reflectors = services.reflectors
     suspects: Sequence[str] = ()
     if reflectors[CLAIM.kind].synced.is_set():

@@ -1,7 +1,7 @@
-"""`python -m freehold_controllers.reconciler.table [--check]`: the decisions as a table, printed by asking for each.
+"""Generate the decision table in the reference documentation.
 
-What is known of a claim, what is seen and what the user wants are few cases each; the functions that decide are asked
-about every combination, so that the page can't say anything else than what is done.
+The decision functions are evaluated for every combination of claim state, observed state and user input, so the page
+always matches the code.
 """
 
 from __future__ import annotations
@@ -62,11 +62,11 @@ CLAIMS: Mapping[str, Mapping[str, Any]] = {
     },
     "a DROP was under way": {"evidence": _evidence(), "intent": Intent(statement="DROP", created_on=BORN)},
 }
-"""What a claim may say of the object."""
+"""Claim states, by row label."""
 
 
 def seen(owner: str = "R", **columns: str) -> Observation:
-    """The object, as Snowflake may show it."""
+    """Return an observation of the example object."""
     return Observation({"name": "X", "created_on": BORN, "owner": owner, "comment": "c", **columns}, {}, {})
 
 
@@ -81,10 +81,10 @@ VIEWS: Mapping[str, View | None] = {
     "not seen": Absence.UNPROVED,
     "the name is taken, and not seen": Hidden(),
 }
-"""What may be seen of it."""
+"""Observed states, by row label."""
 
 _Wish = Mapping[str, Any]
-"""Attributes of a subject; `spec` adds to the spec."""
+"""Overrides for the attributes of a reconcile input. The `spec` key extends the spec."""
 
 ORDER = "hash"
 _POLICIES = "management_policies"
@@ -99,7 +99,7 @@ UPKEEP: Mapping[str, _Wish] = {
     "`driftPolicy: detect-only`": {"spec": {_POLICIES: {"drift_policy": "detect-only"}}},
     "`vanishedPolicy: Recreate`": {"spec": {"vanished_policy": "Recreate"}},
 }
-"""What a user may want of a resource that stays."""
+"""User inputs for a resource that is not being deleted, by column label."""
 
 DELETION: Mapping[str, _Wish] = {
     "nothing else said": {},
@@ -111,11 +111,11 @@ DELETION: Mapping[str, _Wish] = {
     "`hand-over-to`, the heir is there": {"heir": Heir(_HOLDER, ready=True)},
     "`hand-over-to`, it isn't": {"heir": Heir(_HOLDER, ready=False)},
 }
-"""Likewise of one that is being deleted."""
+"""User inputs for a resource that is being deleted, by column label."""
 
 
 def subject(kind: str, claim: Mapping[str, Any], wish: _Wish) -> Subject:
-    """A resource in one of the cases."""
+    """Build the reconcile input for one combination of kind, claim state and user input."""
     declared = KINDS[kind]
     immutable = {"transient": False} if kind == "Database" else {"warehouse_type": "STANDARD"}
     spec = declared.spec.model_validate({"name": "X", "comment": "c", **immutable, **wish.get("spec", {})})
@@ -132,7 +132,7 @@ def subject(kind: str, claim: Mapping[str, Any], wish: _Wish) -> Subject:
 
 
 def told(decision: object) -> str:
-    """A decision in few words."""
+    """Format a decision as a table cell."""
     match decision:
         case Stop(reason=reason):
             return f"`{reason}`"
@@ -159,7 +159,7 @@ _WORDS: Mapping[type, str] = {
 
 
 def page() -> str:
-    """The page with both tables, for a kind that holds data and for one that doesn't."""
+    """Return the page with the reconcile and deletion tables, each for a kind with data and a kind without."""
     return "\n".join(
         (
             "# Decisions",
@@ -197,7 +197,7 @@ def write(
     *,
     check: Annotated[bool, typer.Option(help="Write nothing; fail when the page is stale.")] = False,
 ) -> None:
-    """Write the page about decisions."""
+    """Generate the decision table page."""
     path, text = root / PAGE, page()
     if path.exists() and path.read_text() == text:
         return

@@ -1,4 +1,4 @@
-"""How many resources there are, by kind and by what their condition Ready says: what alerts ask for."""
+"""Resource metrics for alerts: counts by Ready condition, drift, and time since the last successful reconcile."""
 
 from __future__ import annotations
 
@@ -21,20 +21,16 @@ _DRIFTED = LiveGauge("freehold_drifted_resources", "Resources whose condition Dr
 _REASONS = frozenset(Reason)
 
 _OWN_REASONS = frozenset(path.kind for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES))
-"""Kinds whose reasons aren't those of Snowflake's."""
+"""Kinds whose condition reasons are not members of `Reason`."""
 
 _Series = tuple[str, ...]
-"""Values of the labels."""
 
 
 class Tally:
-    """A live count; every replica comes to the same one."""
+    """Counts resources from watch events. Every replica reports the same values."""
 
     def __init__(self, covers: Callable[[str], bool] = lambda _: True) -> None:
-        """
-        Args:
-            covers: whether a namespace is ours to work in; what is in others doesn't count.
-        """
+        """Count only resources in namespaces for which `covers` returns True."""
         self._covers = covers
         self._counts: Counter[_Series] = Counter()
         self._drifted: Counter[_Series] = Counter()
@@ -42,10 +38,10 @@ class Tally:
         _DRIFTED.read_from(self._drifted.items)
 
     def note(self, before: Object | None, after: Object | None) -> None:
-        """Take a change of a resource in."""
+        """Update the counts from a resource watch event."""
         for resource, step in (before, -1), (after, 1):
             if resource is not None and self._covers(resource.namespace):
-                # Read as it is: this is done for every change of everything.
+                # Use the raw status. This runs for every watch event, so parsing would be too slow.
                 told = {each["type"]: each for each in resource.status.get("conditions") or ()}
                 _count(self._counts, _series(resource.kind, told.get(READY)), step)
                 if told.get(DRIFT_DETECTED, {}).get("status") == "True":
@@ -59,7 +55,7 @@ def _count(counts: Counter[_Series], series: _Series, step: int) -> None:
 
 
 def _series(kind: str, ready: Mapping[str, str] | None) -> _Series:
-    # A reason that isn't ours, somebody else has written: there may be any number of them.
+    # Unknown reasons come from other writers and would make the label cardinality unbounded.
     if ready and (ready["reason"] in _REASONS or kind in _OWN_REASONS):
         return kind, ready["status"], ready["reason"]
     return kind, "", ""

@@ -1,4 +1,8 @@
-"""Updating an object that is ours: by ALTER, or as a whole where the user wants that and the account can."""
+"""Updates of owned objects by ALTER, or by CREATE OR ALTER if it is requested and the account supports it.
+
+Objects that must be suspended for a change are first recorded in the claim, so they are resumed even if the change
+fails.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +29,11 @@ _LACKS = frozenset({ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
 
 
 def _tells_of_lack(error: SnowflakeError, object_type: str, decided: Update) -> bool:
-    """Whether an account has no CREATE OR ALTER. What redefines an object may be refused for what it says of it, which
-    is named after the type then, and tells nothing of other objects."""
+    """Return True if the error shows that the account does not support CREATE OR ALTER for the object type.
+
+    A redefinition can also fail because of one clause. The message then names that clause after the object type, and
+    the error does not apply to other objects.
+    """
     itself = rf"CREATE OR ALTER(?! {object_type} \w)|unexpected '(?:OR|ALTER)'"
     return error.error_class in _LACKS and (
         not create_or_alter.redefines(decided.differences)
@@ -35,7 +42,7 @@ def _tells_of_lack(error: SnowflakeError, object_type: str, decided: Update) -> 
 
 
 def lock_out_by(remote: Remote, decided: Update) -> Stop | None:
-    """What of an update would shut us out of the account."""
+    """Return a blocker if the update would lock Freehold out of the account, otherwise None."""
     credential = remote.settings.credential
     fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
     return lock_out.by_update(remote.kind, remote.target, decided.differences, remote.user, fingerprint)
@@ -44,22 +51,17 @@ def lock_out_by(remote: Remote, decided: Update) -> Stop | None:
 async def update(
     services: Services, managed: Managed, remote: Remote, holding: Holding, seen: Observation, decided: Update
 ) -> None:
-    """Send what mends an object.
+    """Send the statements that bring an object in line with its spec.
 
-    Should the object vanish right before a CREATE OR ALTER, this makes another one, which is nobody's: it is neither
-    altered nor dropped by us.
+    If the object is dropped just before a CREATE OR ALTER, the statement creates a new instance. Freehold treats that
+    instance as foreign and never alters or drops it.
 
     Args:
-        services: the outside world.
-        managed: the resource.
-        remote: its object.
-        holding: its claim.
-        seen: the object as it was when this was decided.
-        decided: what differs.
+        observed: The observation that the decision was based on.
 
     Raises:
-        Stopped: as `Remote.take_all` has it.
-        SnowflakeError: likewise.
+        ReconcileError: The update is blocked, or the object was replaced in the meantime.
+        SnowflakeError: A statement failed or its outcome is unknown.
     """
     kind, spec = managed.kind, managed.spec
     require(lock_out_by(remote, decided))
@@ -67,7 +69,7 @@ async def update(
     steps = altering.alter(kind, remote.target, spec, seen, decided.differences)
     whole = as_a_whole(kind, remote.target, spec, seen, decided)
     if whole is not None and (account, kind.object_type) not in services.lacking:
-        # One that gets no answer counts from now on.
+        # If the response is lost, the in-flight period starts no earlier than now.
         services.attempts.begin(holding.uid, "CREATE OR ALTER")
         try:
             with remote.as_owner(seen):
@@ -80,7 +82,8 @@ async def update(
                 raise
             services.lacking.add((account, kind.object_type))
             if create_or_alter.redefines([each for each in decided.differences if each.reset]):
-                # No ALTER resets that, and after an update it would be forgotten. The next pass tells what it takes.
+                # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
+                # reports what is needed.
                 told = f"{remote.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
                 raise Stopped(Stop(Reason.RECONCILE_ERROR, told, soon=True)) from error
         else:
@@ -90,5 +93,5 @@ async def update(
     await holding.suspend((*by_caller, *standstill.of(steps)))
     with remote.as_owner(seen):
         await remote.take_all(steps, seen)
-    # Where a step has failed, the next pass sees to it that all runs again.
+    # If a step fails, the names stay in the claim and the next reconcile resumes the objects.
     await holding.suspend(by_caller)

@@ -1,4 +1,4 @@
-"""What the reconcilers of utilities share: a pass over a resource, with its finalizer, claims, status and Events."""
+"""Base reconciler for custom kinds. It handles finalizers, claims, status and Events."""
 
 from __future__ import annotations
 
@@ -37,12 +37,10 @@ _log = logging.getLogger(__name__)
 
 
 class Pass:
-    """A pass over a resource of a utility.
+    """State of one reconcile of a custom kind.
 
     Attributes:
-        services: the outside world.
-        utility: its declaration.
-        found: the resource, as it was read or written last.
+        resource: The resource as last read or written.
     """
 
     fills_slots = False
@@ -58,36 +56,36 @@ class Pass:
 
     @property
     def holder(self) -> Holder:
-        """Who it is as the holder of a claim."""
+        """The resource as a claim holder."""
         found = self.found
         group = self.utility.resource.path.group
         return Holder(group=group, kind=self.utility.name, namespace=found.namespace, name=found.name, uid=found.uid)
 
     @property
     def abandoned(self) -> bool:
-        """Whether a resource that is being deleted is to leave behind whatever it has made."""
+        """True if deleting the resource must leave everything it created in place."""
         return abandoned(self.found.annotations)
 
     def spec(self, model: type[M]) -> M:
-        """Its spec; of one that is being deleted, whatever it says.
+        """Parse and validate the spec. The kind's own validation is skipped while the resource is being deleted.
 
         Raises:
-            Stopped: it can't be used.
+            ReconcileError: The spec is invalid.
         """
         try:
             spec = model.model_validate(self.found.spec)
         except ValidationError as error:
             raise Stopped(Stop(Reason.VALIDATION_FAILED, f"the manifest can't be used: {describe(error)}")) from error
-        # What admission asks, too; it may be off.
+        # Repeat the webhook's validation, because the webhook may be disabled.
         if not self.found.deleting and (faults := self.utility.faults(spec)):
             raise Stopped(Stop(Reason.VALIDATION_FAILED, "; ".join(faults)))
         return spec
 
     async def own(self, identities: Sequence[Identity], account_name: str) -> Owned:
-        """Hold the resource, and after that what it claims: no claim is left behind by a crash.
+        """Add the finalizer, then acquire the claims. In this order, a crash cannot leak a claim.
 
         Raises:
-            Stopped: another resource holds a claim.
+            ReconcileError: Another resource holds one of the claims.
         """
         services, path = self.services, self.utility.resource.path
         if not services.read_only:
@@ -95,7 +93,7 @@ class Pass:
         return await hold(services, self, identities, account_name)
 
     async def release(self) -> None:
-        """Give up all claims, and at last the resource, by which we come back here after a crash."""
+        """Release all claims, then remove the finalizer. In this order, a crash leads to a retry."""
         services = self.services
         for claim in await services.store.of_holder(self.holder):
             if claim.spec.holder.same(self.holder):
@@ -103,12 +101,11 @@ class Pass:
         await finalizer.remove(services.kube, self.utility.resource.path, self.found, services.manager)
 
     async def ended(self, message: str, facts: Mapping[str, object], drift: str = "") -> None:
-        """Tell that there is nothing left to do.
+        """Set Ready and Synced to True.
 
         Args:
-            message: what is so, for people.
-            facts: fields of the status.
-            drift: what isn't as declared, and is left so; empty for nothing.
+            fields: Other status fields to set.
+            drift: Description of uncorrected drift. Empty if there is none.
         """
         verdicts: dict[str, Verdict | None] = {
             READY: Verdict("True", Reason.AVAILABLE, message),
@@ -121,11 +118,11 @@ class Pass:
         await self._write(verdicts, facts)
 
     async def note(self, **facts: object) -> None:
-        """Keep fields of the status, before what they are about is done."""
+        """Write status fields ahead of the action they describe."""
         await self._apply(facts)
 
     async def stopped(self, stop: Stop) -> None:
-        """Tell why the pass has ended early."""
+        """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
         if not stop.brief and not says(self.found, stop.message, reason=stop.reason):
             note = f"{stop.message} ({stop.trace})" if stop.trace else stop.message
             self.services.tell(self.found, stop.reason, note, type_="Warning")
@@ -152,38 +149,34 @@ class Pass:
 
 
 class UtilityReconciler(ABC):
-    """Reconciles the resources of one utility."""
+    """Base class for the reconciler of one custom kind."""
 
     utility: Utility
 
     def __init__(self, services: Services) -> None:
-        """
-        Args:
-            services: the outside world.
-        """
         self._services = services
 
     @abstractmethod
     async def bring_about(self, run: Pass) -> Done:
-        """Do what a resource declares.
+        """Bring the external state in line with the spec.
 
         Raises:
-            Stopped: it can't be done, and why.
-            SnowflakeError: Snowflake said no, or didn't answer.
-            ConfigurationError: there is no way into the account.
-            ApiError: the API server doesn't let us.
+            ReconcileError: The reconcile is blocked.
+            SnowflakeError: Snowflake returned an error or did not respond.
+            ConfigurationError: The ProviderConfig cannot be used to log in.
+            ApiError: A request to the API server failed.
         """
 
     @abstractmethod
     async def let_go(self, run: Pass) -> None:
-        """Undo what a resource did that is being deleted, and release it. The errors are those of `bring_about`."""
+        """Clean up after a resource that is being deleted, and release it. Raises the same errors as `reconcile`."""
 
     async def __call__(self, key: Key, _not_before: float) -> Result:
-        """Work on one resource.
+        """Reconcile or finalize one resource.
 
         Raises:
-            Unfinished: it isn't as it should be, for a cause that may go by itself; its status says so.
-            ApiError: the API server doesn't let us.
+            RetryableError: A retry may succeed. The failure is already reported in the status.
+            ApiError: A request to the API server failed.
         """
         services = self._services
         services.following.forget(key)

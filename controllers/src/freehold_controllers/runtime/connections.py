@@ -1,10 +1,3 @@
-"""What this process has written, but the kernel hasn't delivered.
-
-While the network is cut the kernel keeps a statement and sends it again and again, also after its socket was closed.
-It would arrive when the network is back, and another member has long taken over. Snowflake's driver doesn't hand out
-its sockets, so they are looked for among the files of the process.
-"""
-
 from __future__ import annotations
 
 import ctypes
@@ -16,14 +9,20 @@ from contextlib import suppress
 from pathlib import Path
 
 _NO_ADDRESS = bytes(16)
-"""A `sockaddr` of the family AF_UNSPEC: to connect to it ends a connection, and discards what is queued. Source:
-connect(2) of Linux. Python's sockets take no such address."""
+"""An AF_UNSPEC `sockaddr`. Connecting to it resets a connection and discards queued data (Linux connect(2)). Python's
+socket API does not accept this address.
+"""
 
 
 def reset_unacknowledged() -> None:
-    """Reset each TCP connection that holds data which its peer hasn't acknowledged; its user gets an error."""
+    """Reset every TCP connection that has unacknowledged data. Users of these connections get an error.
+
+    During a network partition the kernel keeps retransmitting a statement, even after its socket is closed. The
+    statement could then arrive long after another replica has taken over. The Snowflake driver does not expose its
+    sockets, so this function scans the open file descriptors.
+    """
     for file in Path("/dev/fd").iterdir():
-        # It is no connection, or another thread has just closed it.
+        # The descriptor is not a socket, or another thread just closed it.
         with suppress(OSError):
             descriptor = os.dup(int(file.name))
             try:

@@ -1,8 +1,3 @@
-"""Dispatch: of all keys that a process hears of, those of its open partitions go to the queue, and on to their passes.
-
-Nothing is remembered of what woke the others: whoever opens a partition begins with all its keys.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
@@ -20,18 +15,18 @@ from freehold_controllers.runtime.work import Forget, Reconcile, Result
 
 
 def by_key(key: Key) -> int:
-    """The partition of a key that has nothing to share with others."""
+    """Return the shard of a key that does not need to share a shard with other keys."""
     return partition_of(key.kind, key.namespace, key.name)
 
 
 @dataclass(frozen=True, slots=True)
 class Keys:
-    """What a controller knows of its keys.
+    """Controller-specific handling of keys.
 
     Attributes:
-        place: the partition of a watched resource. It must follow from what never changes in that, and nothing else.
-        unwatched: all keys of kinds that the process doesn't watch itself; they are placed `by_key`.
-        forget: drops what is kept in memory of a key that is another member's from now on.
+        shard: Returns the shard of a watched resource. It must depend only on immutable fields of the resource.
+        unwatched: Returns all keys of kinds that the manager does not watch. They are sharded by `default_shard`.
+        forget: Drops the in-memory state of a key that has moved to another replica.
     """
 
     place: Callable[[Object], int] = lambda found: by_key(found.key)
@@ -40,19 +35,14 @@ class Keys:
 
 
 class Dispatch:
-    """Between watches, queue and partitions."""
+    """Routes keys of open shards from the watches to the queue, and from the queue to the reconciler.
+
+    Events for other shards are discarded, because opening a shard enqueues all of its keys.
+    """
 
     def __init__(
         self, settings: Settings, keys: Keys, queue: Queue, partitions: Partitions, reflectors: Mapping[str, Reflector]
     ) -> None:
-        """
-        Args:
-            settings: how the process runs.
-            keys: what the controller knows of them.
-            queue: where they wait.
-            partitions: those of this member.
-            reflectors: live copies, by kind.
-        """
         self._settings = settings
         self._keys = keys
         self._queue = queue
@@ -62,27 +52,27 @@ class Dispatch:
         partitions.listen(self._moved)
 
     def changed(self, before: Object | None, after: Object | None) -> None:
-        """Take in a change of a resource that is reconciled."""
+        """Handle a watch event for a reconciled resource."""
         if after is not None and self._settings.covers(after.namespace):
             if before is None or before.uid != after.uid:
                 self._places[after.key] = self._keys.place(after)
             if (priority := urgency(before, after)) is not None and self._ours(after.key):
-                # It may come with a long list.
+                # The event may be part of a large list, so resyncs are paced.
                 self._queue.begin([(after.key, priority)], self._settings.resync)
         elif before is not None and self._ours(before.key):
-            # Once more, so that whoever reconciles it finds it gone and forgets it.
+            # Reconcile once more, so that the reconciler sees the deletion and drops its state.
             self._queue.add(before.key, Priority.RETRY)
         elif before is not None:
             self._drop(before.key)
 
     def wake(self, wakes: Iterable[Wake]) -> None:
-        """Have keys reconciled, as far as they are this member's."""
+        """Enqueue the keys that belong to this replica's open shards."""
         for key, priority in wakes:
             if self._ours(key):
                 self._queue.add(key, priority)
 
     async def reconcile(self, reconcile: Reconcile, key: Key, not_before: float) -> Result:
-        """Let a key be reconciled, if it still is this member's when its turn has come."""
+        """Reconcile a key if its shard is still open on this replica."""
         partition, result = self._partition(key), None
         try:
             if partition is not None and partition in self._partitions.open:

@@ -1,5 +1,3 @@
-"""What live copies keep of an object: only what is read. Such a copy is never to be written back as a whole. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -15,34 +13,34 @@ _METADATA = (
 
 
 def ours(entries: Mapping[str, str]) -> dict[str, str]:
-    """Those labels or annotations that are Freehold's."""
+    """Return only Freehold's labels or annotations."""
     return {key: value for key, value in entries.items() if key.startswith(f"{FREEHOLD_GROUP}/")}
 
 
 def content(received: Object) -> Object:
-    """All but the metadata of others: their labels and annotations, owner references, managed fields."""
+    """Drop foreign labels and annotations, owner references and managed fields."""
     return Object(
         {**received.raw, **_head(received, labels=ours(received.labels), annotations=ours(received.annotations))}
     )
 
 
 def referent(received: Object) -> Object:
-    """Of a resource that another controller reconciles: of its status only where it lives and how it is."""
+    """Trim a resource that another controller reconciles. Only the account and conditions remain in its status."""
     return Object({**content(received).raw, "status": _only(received.status, "account", "conditions")})
 
 
 def claim(received: Object) -> Object:
-    """Of a Claim, whose label and annotation only repeat its spec."""
+    """Trim a Claim to its spec. Its label and annotation only repeat the spec."""
     return Object({**_head(received), "spec": received.spec})
 
 
 def namespace(received: Object) -> Object:
-    """Of a Namespace, which a ProviderConfig may select by any label."""
+    """Trim a Namespace but keep all labels, because a ProviderConfig may select by any of them."""
     return Object(_head(received, labels=received.labels))
 
 
 def definition(received: Object) -> Object:
-    """Of a CustomResourceDefinition, whose schema may take megabytes: whether it is served, or being deleted."""
+    """Trim a CRD, whose schema may take megabytes, to the fields that show whether it is served or being deleted."""
     versions = [_only(each, "name", "served") for each in received.spec.get("versions") or ()]
     return Object({**_head(received), "spec": {"versions": versions}, "status": _only(received.status, "conditions")})
 

@@ -1,11 +1,12 @@
-"""Who is next among the keys that are ready. Pure.
+"""Choose the next ready key by priority, with fair sharing between groups and namespaces.
 
-A *group* is the keys that work with the same thing, which may hang. Each has some workers to itself, so that nobody
-waits for what others hang on. More it gets from a pool, as long as it leaves more there than it has taken.
+A group is the set of keys that use the same external system, which may hang. Each group has reserved workers, so a
+hanging group cannot block the others. It borrows more from a shared pool, as long as it has borrowed fewer than remain
+there.
 
-In a group, each tenant (namespace) has a line for each priority. The most urgent priority goes first, unless another
-has been passed over too often; of its tenants the one with the fewest workers; of its keys the oldest. What somebody
-has just asked for needn't even wait for a worker, as long as no other key of its line has one: a few are spare.
+Within a group, each namespace has one queue per priority. The highest priority is served first, unless another has been
+skipped too often. Within a priority, the namespace with the fewest workers is served first, oldest key first. A
+user-initiated key may use one of a few spare workers if no other key of its queue is running.
 """
 
 from __future__ import annotations
@@ -19,16 +20,16 @@ from typing import Self
 from freehold.kube.objects import Key
 
 PATIENCE = 8
-"""How often in a row a priority is passed over before it goes first: none starves."""
+"""Consecutive times that a priority may be skipped before it is served first. Prevents starvation."""
 
 
 class Priority(IntEnum):
-    """What goes first."""
+    """Queue priority of a key. Lower values are served first."""
 
     CHANGE = 0
-    """Somebody has just edited it."""
+    """The resource was just edited."""
     CREATION = 1
-    """Somebody has just applied it, perhaps among thousands."""
+    """The resource was just created, possibly along with thousands of others."""
     DELETION = 2
     RETRY = 3
     RESYNC = 4
@@ -39,12 +40,12 @@ _ASKED_FOR = (Priority.CHANGE, Priority.CREATION, Priority.DELETION)
 
 @dataclass(frozen=True, slots=True)
 class Workers:
-    """How many keys are worked on at a time.
+    """Limits on concurrent reconciles.
 
     Attributes:
-        own: of each group, whatever the others do.
-        pool: of all groups, beyond these.
-        most: of one group, own and from the pool.
+        reserved: Workers guaranteed to each group.
+        pool: Additional workers shared by all groups.
+        max_per_group: Limit for one group, reserved and pooled workers combined.
     """
 
     own: int = 4
@@ -53,24 +54,18 @@ class Workers:
 
     @classmethod
     def of(cls, most: int) -> Self:
-        """So many for a group, and a pool to match."""
+        """Return limits with the pool and the reservation scaled to a per-group maximum."""
         return cls(own=min(most, cls().own), pool=3 * most, most=most)
 
     @property
     def spare(self) -> int:
-        """Of each group beyond all these, for what was just asked for."""
+        """Extra workers per group, beyond all other limits, for user-initiated keys."""
         return self.most // 8
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """Where a key stands in line.
-
-    Attributes:
-        priority: its priority.
-        group: its group.
-        since: when it became ready.
-    """
+    """Priority and group of a ready key, and the time at which it became ready."""
 
     priority: Priority
     group: str
@@ -78,13 +73,13 @@ class Place:
 
 
 class _Group:
-    """The lines of a group, and its workers.
+    """Queues and worker counts of one group.
 
     Attributes:
-        lines: by priority and tenant; none is empty.
-        working: how many workers each line has.
-        regular: how many of them aren't spare ones.
-        spared: the keys that have those.
+        queues: Ready keys by priority and namespace. Empty queues are removed.
+        running: Busy workers per queue.
+        regular: Busy workers, not counting spare ones.
+        on_spare: Keys that are running on spare workers.
     """
 
     def __init__(self) -> None:
@@ -95,36 +90,32 @@ class _Group:
         self._passed: dict[Priority, int] = {}
 
     def first(self) -> Key:
-        """Whose turn it is; somebody must wait."""
+        """Return the next key to serve. The group must have a ready key."""
         overdue = [each for each in self.lines if self._passed.get(each, 0) >= PATIENCE]
         return self._first_of(min(overdue or self.lines))
 
     def unattended(self) -> Key | None:
-        """Who may have a spare worker."""
+        """Return a key that qualifies for a spare worker, or None."""
         firsts = ((each, self._first_of(each)) for each in _ASKED_FOR if each in self.lines)
         return next((key for priority, key in firsts if not self.working[priority, key.namespace]), None)
 
     def served(self, priority: Priority, tenant: str) -> None:
-        """A line gets a worker: the others come before it now."""
+        """Count a worker against a queue and move the queue to the back of the rotation."""
         self.working[priority, tenant] += 1
         self.lines[priority][tenant] = self.lines[priority].pop(tenant)
         self._passed = {each: self._passed.get(each, 0) + 1 for each in self.lines if each is not priority}
 
     def _first_of(self, priority: Priority) -> Key:
         tenants = self.lines[priority]
-        # Among so many there is one without any worker.
+        # At most len(running) namespaces have a worker, so one more is enough to find an idle one.
         tenant = min(islice(tenants, len(self.working) + 1), key=lambda each: self.working[priority, each])
         return next(iter(tenants[tenant]))
 
 
 class Lines:
-    """Keys that are ready, and those that have a worker."""
+    """Ready keys and the allocation of workers to them."""
 
     def __init__(self, workers: Workers) -> None:
-        """
-        Args:
-            workers: how many there are.
-        """
         self._workers = workers
         self._free = workers.pool
         self._groups: defaultdict[str, _Group] = defaultdict(_Group)
@@ -132,25 +123,25 @@ class Lines:
         self._taken: dict[Key, Place] = {}
 
     def length(self, priority: Priority) -> int:
-        """How many keys of a priority are ready."""
+        """Return the number of ready keys with the given priority."""
         return sum(each.priority is priority for each in self._places.values())
 
     def age(self, now: float) -> float:
-        """Seconds for which the oldest key has been ready; 0 when none is."""
+        """Return the seconds that the oldest ready key has waited, or 0 if no key is ready."""
         return now - min((each.since for each in self._places.values()), default=now)
 
     def place(self, key: Key) -> Place | None:
-        """Where a key stands; None when it isn't ready."""
+        """Return the entry of a key, or None if the key is not ready."""
         return self._places.get(key)
 
     def add(self, key: Key, place: Place) -> None:
-        """Line up a key that has no worker, instead of where it stood before."""
+        """Queue a key that is not running, replacing its previous entry."""
         self.remove(key)
         self._places[key] = place
         self._groups[place.group].lines[place.priority].setdefault(key.namespace, OrderedDict())[key] = None
 
     def remove(self, key: Key) -> None:
-        """Take a key out of its line, if it stands in one."""
+        """Remove a key if it is queued."""
         if place := self._places.pop(key, None):
             lines = self._groups[place.group].lines
             tenants = lines[place.priority]
@@ -162,17 +153,17 @@ class Lines:
             self._tidy(place.group)
 
     def peek(self) -> Key | None:
-        """The key that `take` would give a worker to."""
+        """Return the key that `take` would return, without allocating a worker."""
         firsts = filter(None, (self._first(each) for each in self._groups.values() if each.lines))
         return min(firsts, key=lambda key: self._places[key].priority, default=None)
 
     def take(self) -> tuple[Key, Place] | None:
-        """Give a worker to the next key, until it is `back`; None where no key that may have one is ready."""
+        """Allocate a worker to the next key until `release`. Return None if no ready key can get one."""
         key = self.peek()
         if key is None:
             return None
         place = self._taken[key] = self._places[key]
-        # The other groups are first now.
+        # Round robin: move this group to the back.
         group = self._groups[place.group] = self._groups.pop(place.group)
         if self._has_room(group):
             self._free -= group.regular >= self._workers.own
@@ -184,7 +175,7 @@ class Lines:
         return key, place
 
     def back(self, key: Key) -> None:
-        """The worker that a key had is free."""
+        """Free the worker allocated to a key."""
         place = self._taken.pop(key)
         group = self._groups[place.group]
         group.working -= Counter([(place.priority, key.namespace)])

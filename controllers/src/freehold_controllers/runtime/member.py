@@ -1,14 +1,14 @@
-"""Membership: the processes of a controller divide its partitions among them, and none is their leader.
+"""Leaderless distribution of a controller's shards among its replicas.
 
-In each *round* a member renews its Lease, reads all Leases as of one moment, and writes the assignment by
-compare-and-set: with what it takes and releases, or just as it was. Only a whole round extends its time. So whoever
-takes from a member that seems to have expired, and that member coming back, can't both succeed. And the assignment's
-Lease keeps changing while anybody works, which keeps out other releases (`rivals`) and versions without partitions.
+In each round a replica renews its Lease, lists all Leases in one consistent read, and writes the assignment by
+compare-and-set, even if it is unchanged. Only a complete round extends the replica's right to act. A takeover from an
+apparently expired replica and that replica's return therefore cannot both succeed. The writes also keep the assignment
+Lease changing, which locks out overlapping installations and versions without sharding.
 
-A member that has renewed in time needn't win that write, which a slow one among quick ones rarely would: nobody can
-have taken it for expired, and the winner has changed the assignment's Lease for both.
+A replica that renewed in time does not need to win the write, which a slow replica rarely would. No peer can have
+considered it expired, and the winner has already changed the assignment Lease.
 
-Rounds follow the clock, and whatever a watch shows to have changed. Nothing but speed depends on the watch.
+Rounds run periodically and on watch events. The watch only reduces latency and is not needed for correctness.
 """
 
 from __future__ import annotations
@@ -51,11 +51,11 @@ _log = logging.getLogger(__name__)
 
 
 class Member:
-    """This process among those of its controller.
+    """Membership of this process among the replicas of its controller.
 
     Attributes:
-        identity: its name in the assignment.
-        partitions: what it holds.
+        identity: Name of this replica in the assignment.
+        shards: Shards that this replica holds.
     """
 
     def __init__(
@@ -70,16 +70,14 @@ class Member:
         wall_clock: Callable[[], float] = time.time,
         end: Callable[[int], object] = os._exit,
     ) -> None:
-        """
+        """Create a replica that holds no shards.
+
         Args:
-            kube: client.
-            settings: how to run.
-            rivals: other releases.
-            tells: what its Lease tells others besides.
-            lost: called when its partitions are lost, before their passes are aborted.
-            clock: monotonic seconds.
-            wall_clock: seconds of the time of day; they count for nothing but to notice that `clock` has stood still.
-            end: ends the process.
+            lease_annotations: Returns extra annotations for this replica's Lease.
+            on_lost: Called when the shards are lost, before their reconciles are aborted.
+            clock: Monotonic time in seconds.
+            wall_clock: Wall time in seconds. Used only to detect that `clock` was paused.
+            exit_process: Terminates the process with an exit code.
         """
         self._stirred = asyncio.Event()
         self.identity = f"{settings.instance}_{uuid4().hex[:8]}"
@@ -111,22 +109,22 @@ class Member:
 
     @property
     def active(self) -> bool:
-        """Whether no other member can take this one for lost, now or for a third of the Lease's duration."""
+        """True if no peer can consider this replica expired for at least a third of the Lease duration."""
         self._check_clock()
         return self._clock() < self._valid_until
 
     def require_active(self) -> None:
-        """The fence: to be called right before anything is sent, with nothing awaited in between.
+        """Check the fence. Call this immediately before sending anything, with no await in between.
 
         Raises:
-            NotActive: another process may be working on what the present task works on.
+            NotActive: Another process may be working on the current task's key.
         """
         held = tenure.present()
         if not self.active or (held is not None and not self.partitions.holds(held)):
             raise NotActive("the Lease was lost or could not be renewed in time; another process takes over")
 
     def note(self, before: Object | None, after: Object | None) -> tuple[()]:
-        """Take in a change of a Lease with the controller's label, which wakes no key."""
+        """Handle a watch event for a Lease of this controller. No keys are enqueued."""
         if after is not None:
             self._roster.note(after)
         if _news(before) != _news(after):
@@ -134,18 +132,18 @@ class Member:
         return ()
 
     def stir(self) -> None:
-        """Have the next round begin at once."""
+        """Start the next round immediately."""
         self._stirred.set()
 
     def leave(self) -> None:
-        """Begin nothing more, release partitions as they drain, and abort what outlasts the grace period."""
+        """Stop starting reconciles, release shards as they drain, and abort the rest after the grace period."""
         self._stopping = True
         self.partitions.drain()
         asyncio.get_running_loop().call_later(self._settings.grace.total_seconds(), self.partitions.abort)
         self._stirred.set()
 
     async def run(self) -> None:
-        """Go round after round, until it has left."""
+        """Run rounds until the replica has left."""
         try:
             while not self._stopping or self.partitions.busy:
                 self._stirred.clear()
@@ -196,7 +194,7 @@ class Member:
                 if await self._settle():
                     break
         if self._standing.aside and not self._leaving:
-            # It must have time for all that a round needs to take partitions.
+            # Prove that a round also has time for the overlap check, which taking shards requires.
             await self._rivals.look()
             self._stirred.set()
         self._standing.finished(working=bool(self.partitions.held))
@@ -205,7 +203,7 @@ class Member:
             await self._lease.release()
 
     async def _settle(self) -> bool:
-        """Read all Leases and act on them; answers whether that is done, or is to be tried again."""
+        """Read all Leases and update the assignment. Return False if this must be retried."""
         name, as_of = self._settings.name, self._clock()
         listed = await self._kube.list_all(LEASES, self._settings.namespace, label_selector=f"!{TURN}")
         leases = {each.name: each for each in listed}
@@ -228,7 +226,7 @@ class Member:
     async def _assign(self, stored: Object | None, before: Assignment, roll: Roll) -> None:
         me, partitions = self.identity, self.partitions
         wanted = placement.wanted(roll.staying | {me})[me] if self._willing else frozenset()
-        # Closed before they are released, and opened only after they are taken: the answer may be lost.
+        # The response may be lost, so close shards before releasing them and open them only after taking them.
         partitions.drain(but=wanted)
         may_take = bool(wanted) and stored is not None and await self._may_take(stored, roll)
         after = before.revised(me, alive=roll.alive, keeps=wanted | partitions.busy, takes=wanted if may_take else ())
@@ -251,7 +249,10 @@ class Member:
             self._stirred.set()
 
     async def _may_take(self, stored: Object, roll: Roll) -> bool:
-        """Whether all who could be working go by this assignment. Each tells before it looks: none is missed."""
+        """Return True if all replicas that may be active follow this assignment.
+
+        Each replica publishes its assignment UID before it checks the others, so none is missed.
+        """
         told = self.active and stored.uid == self._follows and holder_of(stored) == MEMBERS
         return told and roll.follows(stored) and (bool(self.partitions.held) or await self._rivals.look())
 
@@ -268,12 +269,12 @@ class Member:
         return await lease.write(self._kube, stored, metadata, MEMBERS if needed else "", seconds)
 
     def _extend(self) -> bool:
-        """Count a round as whole; answers whether it came in time."""
+        """Extend the right to act after a complete round. Return False if it had already lapsed."""
         late = "the Lease could not be renewed in time"
         if not (in_time := self.active):
             self._lose(late)
             self._stirred.set()
-        # The last third is kept for aborting, for statements on their way, and for clocks of different speeds.
+        # The last third is a margin for aborting reconciles, in-flight statements and clock drift.
         self._valid_until = self._lease.expires - self._duration / 3
         if self._lapse is not None:
             self._lapse.cancel()
@@ -281,8 +282,8 @@ class Member:
         return in_time
 
     def _check_clock(self) -> None:
-        """A machine that was paused may not have counted that time, and learns of it when its time of day is set."""
-        # As bounds, since the process may be held up between two readings.
+        """Exit if the wall clock jumped. The monotonic clock of a paused machine may not count the pause."""
+        # Track the offset as a range, because the process may be descheduled between readings.
         earlier, wall, later = self._clock(), self._wall_clock(), self._clock()
         (least, most), self._offset = self._offset, (wall - later, wall - earlier)
         if (jump := max(wall - later - most, least - wall + earlier)) > self._duration:
@@ -300,6 +301,6 @@ class Member:
 
 
 def _news(found: Object | None) -> object:
-    """What of a Lease calls for a round when it changes."""
+    """Return the parts of a Lease whose change triggers a round."""
     told = (ASSIGNMENT_ANNOTATION, FOLLOWS_ANNOTATION, LEAVING_ANNOTATION)
     return found and (holder_of(found), [found.annotations.get(each) for each in told])

@@ -1,7 +1,7 @@
-"""The partitions that this process holds, and the passes under way in them.
+"""Shards held by this replica and the reconciles running in them.
 
-A partition is *open* while passes may begin in it. One that another member is to have *drains*: what was begun goes on.
-When one is lost, its passes are aborted.
+Reconciles start only in open shards. A shard that is moving to another replica is closed and drains, so its running
+reconciles can finish. The reconciles of a lost shard are aborted.
 """
 
 from __future__ import annotations
@@ -19,25 +19,26 @@ from freehold.tenure import Tenure
 _HELD = Gauge("freehold_partitions", "Partitions that this process holds, of its domain's 64.", registry=REGISTRY)
 
 Moved = Callable[[frozenset[int], frozenset[int]], None]
-"""Told of (partitions that were opened, partitions that were closed)."""
+"""Callback that receives the opened shards and the closed shards."""
 
 
 class NotActive(Exception):
-    """Another process may be working on the same key: nothing may be sent any more."""
+    """Another process may be working on the same key, so no further request may be sent."""
 
 
 class Partitions:
-    """What one member holds.
+    """Shards held by one replica.
 
     Attributes:
-        held: partitions with their epochs.
-        open: those of them in which passes may begin.
+        held: Epoch of each held shard.
+        open: Held shards in which reconciles may start.
     """
 
     def __init__(self, drained: Callable[[], None]) -> None:
-        """
+        """Create an empty set.
+
         Args:
-            drained: told when the last pass in a closed partition has ended.
+            on_drained: Called when the last reconcile in a closed shard has ended.
         """
         self.held: Mapping[int, int] = {}
         self.open: frozenset[int] = frozenset()
@@ -47,25 +48,25 @@ class Partitions:
 
     @property
     def busy(self) -> frozenset[int]:
-        """Partitions with a pass under way."""
+        """Shards with a running reconcile."""
         return frozenset(each.partition for each in self._passes.values())
 
     @property
     def overdue(self) -> float:
-        """Seconds for which a pass has gone on although it was aborted."""
+        """Longest time, in seconds, that a reconcile has kept running after it was aborted."""
         now = asyncio.get_running_loop().time()
         return max((now - aborted for each in self._passes if (aborted := each.when()) is not None), default=0.0)
 
     def listen(self, moved: Moved) -> None:
-        """Have somebody told whenever partitions are opened or closed."""
+        """Register a callback for shards being opened or closed."""
         self._listeners.append(moved)
 
     def holds(self, held: Tenure) -> bool:
-        """Whether a tenure lasts."""
+        """Return True if the fencing token is still valid."""
         return self.held.get(held.partition) == held.epoch
 
     def hold(self, held: Mapping[int, int], wanted: frozenset[int]) -> None:
-        """Hold these partitions, by these epochs, and no others; those of them that aren't wanted drain."""
+        """Replace the held shards and their epochs. Held shards that are not desired drain."""
         unbroken = {each for each in self.open if held.get(each) == self.held[each]}
         before, self.held, self.open = self.open, held, frozenset(held.keys() & wanted)
         _HELD.set(len(held))
@@ -77,19 +78,19 @@ class Partitions:
                 moved(self.open - unbroken, before - self.open)
 
     def drain(self, *, but: frozenset[int] = frozenset()) -> None:
-        """Close all partitions but some."""
+        """Close all shards except those in `keep`."""
         self.hold(self.held, self.open & but)
 
     def abort(self) -> None:
-        """Hold nothing any more."""
+        """Drop all shards and abort their reconciles."""
         self.hold({}, frozenset())
 
     @asynccontextmanager
     async def passing(self, partition: int) -> AsyncIterator[None]:
-        """A pass in an open partition, which isn't released meanwhile.
+        """Run a reconcile in an open shard, which is not released until the context exits.
 
         Raises:
-            NotActive: it was aborted, by cancellation.
+            NotActive: The reconcile was canceled because the shard was lost.
         """
         deadline, by = asyncio.timeout(None), Tenure(partition, self.held[partition])
         self._passes[deadline] = by

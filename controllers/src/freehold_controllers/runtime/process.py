@@ -1,9 +1,10 @@
-"""A controller's process: reflectors feed the queue with the keys of this member's partitions, and workers empty it.
+"""The controller manager: runs the reflectors, the work queue, the workers and shard membership.
 
-It joins the other members once it has its first lists, so that no partition waits for a process that is starting; where
-there are none, it begins with the first pages.
+A replica joins its peers only after its initial lists, so that no shard waits for a process that is still starting. If
+no peer is active, work begins with the first pages.
 
-On SIGTERM or SIGINT no key is begun any more, partitions are released as they drain, and at last the Lease.
+On SIGTERM or SIGINT the manager starts no new reconciles, releases each shard once it has drained, and finally releases
+its Lease.
 """
 
 from __future__ import annotations
@@ -35,23 +36,23 @@ from freehold_controllers.runtime.watches import Wake, Watch
 from freehold_controllers.runtime.work import Reconcile, work
 
 _FIRST_LISTS = 30.0
-"""Seconds that a new member waits for the first lists; one that hangs must not hold up the others."""
+"""Time that a new replica waits for its initial lists. One hanging list must not block the rest."""
 
 _HEAD_START = 2.5
-"""Seconds between the very first page of many objects and the next. That page is work for as long, and a process that
-starts needs its processor to list other types, join and log in."""
+"""Pause between the first two pages of a large initial list. The first page is enough work for this long, and a
+starting process needs the CPU to list other types, join its peers and log in.
+"""
 
 Beside = Callable[[], Coroutine[None, None, None]]
-"""Work that no event brings about."""
+"""A background task that is not triggered by events."""
 
 
 class Process:
-    """One controller.
+    """Runs one controller process.
 
     Attributes:
-        member: whether this process may act.
-        recorder: of Events.
-        reflectors: the live copies of what is watched from the beginning, by kind.
+        replica: Shard membership, which decides whether this process may act.
+        reflectors: Caches of the initial watches, by kind.
     """
 
     def __init__(
@@ -66,16 +67,15 @@ class Process:
         unready: Callable[[], str | None] = lambda: None,
         dead: Callable[[], str | None] = lambda: None,
     ) -> None:
-        """
+        """Create a manager.
+
         Args:
-            kube: client.
-            settings: how to run.
-            watches: what is watched from the beginning; readiness waits for it.
-            keys: what the controller knows of its keys; by default each is placed by itself.
-            tells: what the Lease of this process tells others.
-            lost: as `Member` has it.
-            unready: why a part that the process doesn't run itself isn't ready; None when it is.
-            dead: why such a part is beyond recovery, which fails the liveness probe; None when it isn't.
+            watches: Initial watches. The process is not ready until they have synced.
+            key_hooks: Controller-specific key handling. By default each key is sharded independently.
+            lease_annotations: Returns extra annotations for this replica's Lease.
+            on_lost: Called when the replica loses its shards, before their reconciles are aborted.
+            readiness_check: Returns the reason an external component is not ready, or None.
+            liveness_check: Returns the reason an external component cannot recover, or None.
         """
         self._rivals = Rivals(kube, settings.namespace, settings.name, settings.works_in, found=self._tell_of_rival)
         self.member = Member(kube, settings, self._rivals, tells=tells, lost=lost)
@@ -98,33 +98,32 @@ class Process:
         self.member.partitions.listen(self._resume_watches)
 
     def stop(self) -> None:
-        """End in good order."""
+        """Begin a graceful shutdown."""
         self._stop.set()
 
     def wake(self, wakes: Iterable[Wake]) -> None:
-        """Have keys reconciled, as far as they are this member's."""
+        """Enqueue the keys that belong to this replica's shards."""
         self._dispatch.wake(wakes)
 
     def release(self, group: str) -> None:
-        """What a group works with is in order again."""
+        """Resume the parked keys of a group whose external system has recovered."""
         self._queue.release(group)
 
     def watch(self, watch: Watch) -> Reflector:
-        """Watch something more, from now on until `unwatch`; only while the process runs."""
+        """Start an additional watch that lasts until `unwatch`. The manager must be running."""
         reflector = self._reflector(watch)
         self._start(reflector)
         return reflector
 
     def unwatch(self, reflector: Reflector) -> None:
-        """End what `watch` began."""
+        """Stop a watch that was started by `watch`."""
         self._running.pop(reflector).cancel()
 
     async def run(self, reconcile: Reconcile, *beside: Beside) -> None:
         """Run until SIGTERM, SIGINT or `stop`.
 
         Args:
-            reconcile: works on one resource.
-            beside: what this member does besides, until it is asked to stop.
+            background: Tasks that run on this replica until shutdown begins.
         """
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
@@ -141,7 +140,7 @@ class Process:
                 task.cancel()
 
     async def alone(self, chore: Beside) -> None:
-        """Do what one member does for all, whenever the first partition is this one's; until cancelled."""
+        """Run a task on only one replica, the owner of shard 0. Return only when canceled."""
         partitions, moved = self.member.partitions, asyncio.Event()
         partitions.listen(lambda opened, closed: moved.set() if 0 in opened | closed else None)
         async with asyncio.TaskGroup() as tasks:
@@ -153,7 +152,7 @@ class Process:
                     doing.cancel()
 
     async def _work(self, reconcile: Reconcile, beside: Sequence[Beside]) -> None:
-        """Be a member, until asked to stop and all is handed over."""
+        """Join the peers and reconcile until shutdown is requested and all shards are released."""
         settings = self._settings
         ours = f"{CONTROLLER_LABEL}={settings.name}"
         self.watch(Watch(LEASES, namespace=settings.namespace, label_selector=ours, wakes=self.member.note))
@@ -185,19 +184,19 @@ class Process:
                 await each.attempted.wait()
 
     async def _head_start(self) -> None:
-        """Hold up a long list for work on its first page, unless no work begins before the last one."""
+        """Pause a large list so that its first page can be reconciled, unless work waits for the full list."""
         with suppress(TimeoutError):
             await asyncio.wait_for(self._needs_whole_lists.wait(), _HEAD_START)
 
     async def _deserted(self) -> bool:
-        """Whether nobody works meanwhile."""
+        """Return True if no other replica is active."""
         try:
             return not holder_of(await self._kube.get(LEASES, self._settings.name, self._settings.namespace))
         except ApiError as error:
             return isinstance(error, NotFound)
 
     def _group(self, key: Key) -> str:
-        """What a resource works with; nothing, where it is gone, or no reflector watches its kind."""
+        """Return the group of a key, or "" if the resource is gone or its kind is not cached."""
         reflector = self.reflectors.get(key.kind)
         found = reflector.store.get((key.namespace, key.name)) if reflector else None
         return self._groups[key.kind](found) if found else ""
@@ -219,7 +218,7 @@ class Process:
     def _start(self, reflector: Reflector) -> None:
         if self._tasks is None:
             raise RuntimeError("only a running process can watch")
-        # It serves all, and outlives the pass that may have asked for it: it has neither its urgency nor its tenant.
+        # The watch outlives the reconcile that may have started it, so it must not inherit its priority or tenant.
         self._running[reflector] = self._tasks.create_task(reflector.run(), context=Context())
 
     def _changed(self, watch: Watch, before: Object | None, after: Object | None) -> None:
@@ -238,14 +237,21 @@ class Process:
         self.wake(watch.fails(failure))
 
     def _resume_watches(self, opened: frozenset[int], _closed: frozenset[int]) -> None:
-        """Who gets partitions reaches the API server, and mustn't work from copies whose watches wait out a delay."""
+        """Retry unavailable watches at once when shards are acquired.
+
+        Acquiring a shard proves that the API server is reachable, and work must not use caches that are still in
+        backoff.
+        """
         for reflector in self._running:
             if opened and isinstance(reflector.failure, Unavailable) and not reflector.failure.retry_after:
                 reflector.hurry()
 
     def _definition_of(self, watch: Watch) -> Watch:
-        """The definition of a type tells when that is served again, and when it is being deleted: then resources whose
-        deletion is blocked are let go, though nothing changes in them."""
+        """Return a watch on the CRD of a watched type.
+
+        It retries the type's watch as soon as the type is served again. When the CRD is being deleted, it enqueues all
+        resources of the type, so that blocked deletions finish although the resources have not changed.
+        """
         reflector = self._watches[watch]
 
         def wakes(_before: Object | None, after: Object | None) -> Iterable[Wake]:

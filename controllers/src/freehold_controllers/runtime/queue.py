@@ -1,11 +1,11 @@
-"""The keyed queue: what is to be reconciled, when, and in which order.
+"""The work queue, which decides when and in which order keys are reconciled.
 
-The life of a key: it is *added*, waits until it is *ready* (at once, or after a delay), and is handed to one worker.
-While that worker has it, it is handed to no other; whatever is added meanwhile is remembered and makes it ready again
-when the worker is *done*. A key that waits is in the queue once, at the highest priority and the earliest time asked
-for.
+An added key becomes ready immediately or after a delay and is then given to exactly one worker. If it is added again
+while it is running, it becomes ready again when the worker finishes. A waiting key is queued only once, with the
+highest priority and the earliest time requested.
 
-A key whose group can't go on is *held* instead: one key of the group tries again, and the others follow when it could.
+A key whose group cannot make progress is parked. One key of the group retries, and the others follow once it gets
+through.
 """
 
 from __future__ import annotations
@@ -39,34 +39,33 @@ _WAIT = Histogram(
 
 
 LATELY = 0.6
-"""Part of the time until a resync within which what was seen is recent enough for it.
+"""Fraction of the resync delay within which an observation is fresh enough for that resync.
 
-Whoever shares what was seen looks twice an interval at most, as intervals are spread by a tenth; and an object is seen
-as it was less than two intervals ago, whoever looked.
+With 10% jitter on intervals, a shared observation is refreshed at most twice per interval, and no object's observation
+is older than two intervals.
 """
 
 RETRIES = Backoff(first=1.0, most=1200.0)
-"""Delays after failures in a row: 10 to 20 minutes in the end, so that hopeless keys leave the budget to the others."""
+"""Backoff after consecutive failures. It ends at 10 to 20 minutes, so that failing keys do not use up the rate limit.
+"""
 
 PACE = 100
-"""Keys a second with which a first pass goes on, unless it would take longer than a resync interval."""
+"""Pace of the initial sync. It is exceeded if the sync would otherwise take longer than one resync interval."""
 
 STALLED = 60.0
-"""Seconds that a worker may be free beside a key that is ready for it."""
+"""Time that a ready key may wait while a worker is free before the queue counts as stalled."""
 
 OVERDUE = 900.0
-"""Seconds that a worker may have a key: well beyond those after which its reconcile is cancelled."""
+"""Time that a worker may hold a key before the queue counts as stalled. Well above the reconcile timeout."""
 
 
 @dataclass(frozen=True, slots=True)
 class Turn:
-    """A key in the hands of a worker.
+    """A key that was handed to a worker.
 
     Attributes:
-        key: the key.
-        not_before: monotonic time; what was seen earlier tells nothing of what woke the key, or of what the turn before
-            has written.
-        priority: how urgent it is.
+        not_before: Monotonic time. Older observations may predate the event that enqueued the key or the writes of its
+            previous reconcile.
     """
 
     key: Key
@@ -75,11 +74,11 @@ class Turn:
 
 
 class Closed(Exception):
-    """The queue hands out no more keys."""
+    """The queue is closed and returns no more keys."""
 
 
 class Queue:
-    """Keys to be worked on."""
+    """A deduplicating queue of keys with priorities, delays and backoff."""
 
     def __init__(
         self,
@@ -89,12 +88,13 @@ class Queue:
         group: Callable[[Key], str] = lambda _: "",
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        """
+        """Create an empty queue.
+
         Args:
-            backoff: delays after consecutive failures of a key.
-            lines: where the ready wait.
-            group: what a key works with.
-            clock: monotonic seconds.
+            backoff: Delays after consecutive failures of a key.
+            ready: Holds the ready keys and allocates workers.
+            group: Returns the group of a key.
+            clock: Monotonic time in seconds.
         """
         self._backoff = backoff
         self._lines = lines
@@ -117,12 +117,11 @@ class Queue:
             _READY.labels(priority.name.lower()).set_function(partial(lines.length, priority))
 
     def add(self, key: Key, priority: Priority = Priority.CHANGE, *, after: float = 0.0) -> None:
-        """Ask for a key to be worked on.
+        """Enqueue a key.
 
         Args:
-            key: whose turn it is to be.
-            priority: its place among the ready; a CHANGE or CREATION makes earlier failures forgotten.
-            after: seconds to wait.
+            priority: CHANGE and CREATION also reset the key's backoff.
+            after: Delay in seconds.
         """
         if priority <= Priority.CREATION:
             self._failures.pop(key, None)
@@ -133,11 +132,10 @@ class Queue:
             self._make_ready(key, priority)
 
     def begin(self, wakes: Iterable[tuple[Key, Priority]], resync: timedelta) -> None:
-        """Add keys, of a first pass perhaps. Those that only need a resync are spread by jitter, the more the wider.
+        """Enqueue keys in bulk. Keys that only need a resync are spread over a window that grows with their number.
 
         Args:
-            wakes: the keys, and how urgent each is.
-            resync: the longest that one is put off.
+            resync: Maximum delay of any key.
         """
         idle = []
         for key, priority in wakes:
@@ -149,15 +147,15 @@ class Queue:
         window = min(max(self._spread_until - now, 0) + len(idle) / PACE, resync.total_seconds())
         self._spread_until = now + window
         for key in idle:
-            # One look at a scope serves the whole pass, however long it takes.
+            # One observation of a scope serves the whole initial sync, however long that takes.
             not_before = max(now, self._not_before.get(key, now))
             self.add(key, Priority.RESYNC, after=(window - 1 / PACE) * self._backoff.random())
             self._not_before[key] = not_before
 
     def stalled(self) -> str | None:
-        """Why the queue makes no progress although it could; None when it does. To be asked again and again.
+        """Return the reason the queue is stalled, or None. Call this periodically.
 
-        Keys that wait for the workers of their group are no sign of that: what these hang on, no restart would mend.
+        Keys that wait for their group's busy workers do not count, because a restart would not fix the external system.
         """
         now = self._clock()
         for key, begun in self._begun.items():
@@ -173,10 +171,10 @@ class Queue:
         return None
 
     async def get(self) -> Turn:
-        """The next key, which is the caller's until `done`, `failed` or `hold`.
+        """Wait for the next key. The caller owns it until `done`, `failed` or `park`.
 
         Raises:
-            Closed: there are no more.
+            QueueClosed: The queue was closed.
         """
         while not self._closed:
             next_due = self._promote()
@@ -189,34 +187,30 @@ class Queue:
         raise Closed
 
     def done(self, key: Key, *, again: float | None = None) -> None:
-        """Give a key back after success.
+        """Finish a key after a successful reconcile.
 
         Args:
-            key: the key.
-            again: seconds until it is ready again by itself; None for never.
+            requeue_after: Seconds until the next resync, or None for no resync.
         """
         self._failures.pop(key, None)
         self._went_on(key)
         self._give_back(key, again, Priority.RESYNC)
 
     def failed(self, key: Key, *, earlier: int = 0) -> None:
-        """Give a key back after a failure; it is ready again after a growing delay.
+        """Finish a key after a failed reconcile and requeue it with backoff.
 
         Args:
-            key: the key.
-            earlier: failures in a row that it counts as having had at least.
+            prior_failures: Minimum number of earlier consecutive failures to assume.
         """
         self._failures[key] = max(self._failures.get(key, 0), earlier) + 1
         self._went_on(key)
         self._give_back(key, self._backoff.delay(self._failures[key]), Priority.RETRY)
 
     def hold(self, key: Key, retry_in: float) -> None:
-        """Give a key back that can't go on before its group can: it is ready again when another key of the group could,
-        or at `release`. For as long as nobody knows, the first that was held tries again.
+        """Finish a key and park it until another key of its group gets through or `resume_group` is called.
 
         Args:
-            key: the key.
-            retry_in: seconds until that makes sense.
+            retry_in: Seconds until the group's probe, its first parked key, is retried.
         """
         group = self._working[key]
         if self._held.group(key) != group:
@@ -225,19 +219,18 @@ class Queue:
         self._give_back(key, retry_in if tries else None, Priority.RETRY)
 
     def release(self, group: str) -> None:
-        """A group can go on: all that was held is ready again, and what is being worked on is so afterwards, since it
-        may be about to be held."""
+        """Requeue the parked keys of a group, and also its running keys, which may be about to be parked."""
         working = [key for key, other in self._working.items() if other == group]
         for key in [*self._held.release(group), *working]:
             self.add(key, Priority.RETRY)
 
     def close(self) -> None:
-        """Hand out no more keys."""
+        """Stop returning keys."""
         self._closed = True
         self._stirred.set()
 
     def _went_on(self, key: Key) -> None:
-        """Whatever it ended in, what it works with didn't keep it from that."""
+        """Unpark a key that its group did not block, whatever the result, and enqueue the group's next probe."""
         if tries := self._held.remove(key):
             self.add(tries, Priority.RETRY)
 
@@ -279,7 +272,7 @@ class Queue:
         self._stirred.set()
 
     def _promote(self) -> float | None:
-        """Make ready what is due; answers with the seconds until the next is, None when nothing waits."""
+        """Make all due keys ready. Return the seconds until the next one is due, or None if no key is delayed."""
         now = self._clock()
         while self._heap:
             due, priority, key = self._heap[0]

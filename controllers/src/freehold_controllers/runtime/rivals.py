@@ -1,10 +1,3 @@
-"""Other releases in the cluster: no two may work in one namespace, or two controllers would work on one object.
-
-Every release has a Lease of the same name in its own namespace, annotated with the namespaces that it works in. Whoever
-has taken its Lease looks for others that are held and overlap, and gives it back where there is one. As each takes
-before it looks, no two find themselves alone. An admission policy of the chart keeps tenants from writing such Leases.
-"""
-
 from __future__ import annotations
 
 import logging
@@ -17,13 +10,13 @@ from freehold.kube.objects import LEASES, Object
 from freehold.placement import holder_of
 
 WATCHED_ANNOTATION = "freehold.dev/watch-namespaces"
-"""Annotation of a Lease: namespaces that its holder works in, joined by commas; empty for all."""
+"""Lease annotation with the comma-separated namespaces that the holder reconciles. Empty means all."""
 
 _log = logging.getLogger(__name__)
 
 
 def watched_by(leases: Iterable[Object]) -> dict[str, str]:
-    """The annotation that tells where any of some members works: during a rolling update they may differ."""
+    """Return the annotation for the union of the replicas' namespaces, which may differ during a rolling update."""
     each = [_watched(lease) for lease in leases]
     return {WATCHED_ANNOTATION: ",".join(sorted(frozenset().union(*each))) if all(each) else ""}
 
@@ -33,10 +26,15 @@ def _watched(lease: Object) -> frozenset[str]:
 
 
 class Rivals:
-    """Those who may work where we want to.
+    """Detects other installations that reconcile the same namespaces, and so the same objects.
+
+    Every installation has a Lease of the same name in its own namespace, annotated with the namespaces it reconciles.
+    An installation takes its Lease, then checks for overlapping held Leases, and releases its own if it finds one.
+    Because taking comes first, two installations cannot both conclude that they are alone. An admission policy in the
+    chart prevents tenants from writing such Leases.
 
     Attributes:
-        hindrance: why we must not work, as of the latest look; None when we may.
+        blocker: Reason this installation must not run, as of the last check, or None.
     """
 
     def __init__(
@@ -48,13 +46,13 @@ class Rivals:
         *,
         found: Callable[[str], None] = lambda _: None,
     ) -> None:
-        """
+        """Create a detector that blocks until its first check.
+
         Args:
-            kube: client.
-            namespace: of our Lease.
-            name: of our Lease and theirs.
-            works_in: namespaces that we work in; none means all.
-            found: told of each rival that a look finds.
+            namespace: Namespace of this installation's Lease.
+            name: Lease name, which is the same in all installations.
+            watch_namespaces: Namespaces that this installation reconciles. Empty means all.
+            on_overlap: Called with the message whenever a check finds an overlap.
         """
         self.hindrance: str | None = "not known yet whether other releases work here"
         self._found = found
@@ -66,11 +64,11 @@ class Rivals:
 
     @property
     def annotations(self) -> dict[str, str]:
-        """What our Lease tells others."""
+        """Annotations that publish this installation's namespaces on its Lease."""
         return {WATCHED_ANNOTATION: ",".join(sorted(self._works_in))}
 
     async def look(self) -> bool:
-        """Bring `hindrance` up to date; answers whether we may work."""
+        """Refresh `blocker` and return True if this installation may run."""
         before = self.hindrance
         try:
             self.hindrance = await self.find()
@@ -83,16 +81,16 @@ class Rivals:
         return self.hindrance is None
 
     async def find(self) -> str | None:
-        """Why we must not work now, and what to do; None where nobody works where we would.
+        """Return a message that describes an overlap and its remedy, or None if there is no overlap.
 
         Raises:
-            ApiError: it can't be told.
+            ApiError: The Leases could not be listed.
         """
         leases = await self._kube.list_all(LEASES, field_selector=f"metadata.name={self._name}")
         return min(filter(None, map(self._overlap, leases)), default=None)
 
     def _overlap(self, lease: Object) -> str | None:
-        """How another release's namespaces overlap with ours, if they do and it is at work."""
+        """Describe the overlap with the installation that holds a Lease. Return None if it is inactive or disjoint."""
         if lease.namespace == self._namespace or not holder_of(lease) or self._sightings.expired(lease):
             return None
         theirs = _watched(lease)

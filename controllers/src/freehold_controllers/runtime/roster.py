@@ -1,7 +1,7 @@
-"""The roster: which members of a controller are alive, as one of them sees it.
+"""Track the live replicas of a controller and detect overlapping installations.
 
-A member is alive until it says goodbye, or until its Lease hasn't changed for its duration by the observer's own clock.
-The deletion of a Lease counts as its last change: its holder may have renewed it just before, and not know yet.
+A replica is alive until it releases its Lease, or until the Lease has not changed for its duration on the observer's
+clock. Deleting a Lease counts as its last change, because the holder may have just renewed it and not know yet.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from freehold.placement import FOLLOWS_ANNOTATION, LEAVING_ANNOTATION, MEMBERS, 
 
 @dataclass(frozen=True, slots=True)
 class Roll:
-    """The members at one moment.
+    """State of all replicas at one moment.
 
     Attributes:
-        alive: all who may be working, each with the Lease that tells of it.
-        staying: those of them that want partitions.
-        dead: Leases that are left over.
-        excluded: whether a process of a version without partitions may be working, which does so on all keys.
+        alive: Lease of each replica that may be active.
+        accepting: Live replicas that accept shards.
+        dead: Leftover Leases of replicas that are no longer alive.
+        unsharded_peer: True if a version without sharding, which reconciles all keys, may be active.
     """
 
     alive: dict[str, Object]
@@ -33,7 +33,7 @@ class Roll:
     excluded: bool
 
     def follows(self, assignment: Object) -> bool:
-        """Whether nobody may be working by an earlier assignment, which was deleted."""
+        """Return True if no replica can still be using an earlier, deleted assignment."""
         return all(_followed(each) in ("", assignment.uid) for each in self.alive.values())
 
 
@@ -44,36 +44,32 @@ class _Sighting:
 
 
 class Roster:
-    """What one member has seen of all."""
+    """One replica's record of the Leases of all replicas."""
 
     def __init__(self, controller: str, clock: Callable[[], float]) -> None:
-        """
-        Args:
-            controller: its name.
-            clock: monotonic seconds.
-        """
+        """Track the replicas of the named controller. `clock` returns monotonic seconds."""
         self._controller = controller
         self._clock = clock
         self._seen: dict[str, _Sighting] = {}
 
     def next_expiry(self, after: float) -> float:
-        """The first instant after another at which somebody expires unless it renews."""
+        """Return the earliest time later than `after` at which a replica expires unless it renews."""
         return min((each.expires for each in self._seen.values() if each.expires > after), default=math.inf)
 
     def note(self, lease: Object) -> None:
-        """Take in a Lease from a watch. That may be behind, so it can make a member last longer, and no more."""
+        """Record a Lease from a watch. The watch may lag, so this can only extend a replica's lifetime."""
         if is_member(lease, self._controller) and (member := holder_of(lease)):
             known = self._seen.get(member)
             if known is None or _followed(known.lease) == _followed(lease):
                 self._sight(member, lease)
 
     def call(self, leases: Collection[Object], seated: Collection[str], as_of: float) -> Roll:
-        """Call the roll.
+        """Record a list of Leases and return the resulting state of all replicas.
 
         Args:
-            leases: all that the namespace has, as of one moment.
-            seated: members that the assignment among them names.
-            as_of: when they were asked for.
+            leases: All Leases in the namespace, from one consistent list.
+            assigned: Replicas named in the assignment from that list.
+            as_of: Time at which the list was requested.
         """
         members = [each for each in leases if is_member(each, self._controller)]
         shared = [each for each in leases if each.name == self._controller]
@@ -104,21 +100,21 @@ class Roster:
             self._seen[member] = _Sighting(lease, self._clock() + seconds_of(lease))
 
     def _miss(self, member: str, *, gave_up: bool) -> None:
-        """No Lease names a member any more: it was given up, or deleted."""
+        """Record that no Lease names the replica anymore, because its Lease was released or deleted."""
         last = self._seen[member].lease
         self._sight(member, Object({**last.raw, "metadata": {**last.metadata, "resourceVersion": ""}}))
         if gave_up:
             self._seen[member].expires = NEVER
 
     def _stand_in(self, member: str, assignment: Object) -> Object:
-        """For the Lease of a member that was never seen: the assignment lasts as long as the longest of them."""
+        """Build a Lease for a replica that was never seen. The assignment has the longest duration of all replicas."""
         annotations = {**assignment.annotations, FOLLOWS_ANNOTATION: assignment.uid}
         metadata = {"name": lease_name(self._controller, member), "annotations": annotations}
         return Object({"metadata": metadata, "spec": assignment.spec})
 
 
 def lease_name(controller: str, member: str) -> str:
-    """The name of a member's Lease."""
+    """Return the name of a replica's Lease."""
     return f"{controller}-{digest(member)[:10]}"
 
 

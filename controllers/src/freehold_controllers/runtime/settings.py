@@ -1,4 +1,4 @@
-"""How a controller's process runs."""
+"""Settings and command-line options of a controller process."""
 
 from __future__ import annotations
 
@@ -17,18 +17,17 @@ from freehold_controllers.runtime.lines import Workers
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """How a process runs.
+    """Settings of a controller process.
 
     Attributes:
-        name: of the controller, its assignment and its Events, for example `freehold-schema`.
-        namespace: where its Leases live.
-        instance: this process among its equals, for example the pod's name.
-        endpoints: of /healthz, /readyz and /metrics.
-        lease_duration: whole seconds until others take over from a member that was lost without goodbye.
-        resync: interval after which a resource is reconciled without a reason.
-        workers: how many resources are reconciled at the same time; `Watch.group` groups them.
-        grace: how long work may go on after the process was asked to stop.
-        works_in: namespaces whose resources are reconciled; none means all.
+        name: Controller name, such as `freehold-schema`. Used for the assignment Lease and in Events.
+        namespace: Namespace of the controller's Leases.
+        instance: Name of this replica, such as the pod name.
+        lease_duration: Time until peers take over from a crashed replica, in whole seconds.
+        resync: Interval between periodic reconciles of a resource.
+        workers: Concurrency limits for the groups defined by `Watch.group`.
+        grace: Time that running reconciles get to finish at shutdown.
+        watch_namespaces: Namespaces to reconcile. Empty means all.
     """
 
     name: str
@@ -42,13 +41,13 @@ class Settings:
     works_in: frozenset[str] = frozenset()
 
     def covers(self, namespace: str) -> bool:
-        """Whether resources of a namespace are reconciled; those without one are, always."""
+        """Return True if resources in the namespace are reconciled. Cluster-scoped resources always are."""
         return not self.works_in or not namespace or namespace in self.works_in
 
 
 @dataclass(frozen=True, slots=True)
 class Options:
-    """What the command line of every controller says of its settings."""
+    """Command-line options shared by all controllers."""
 
     namespace: Annotated[str, typer.Option(help="Namespace of the installation, where its Leases live.")]
     watch_namespaces: Annotated[
@@ -63,7 +62,7 @@ class Options:
     ] = 32
 
     def settings(self, domain: Domain, endpoints: Endpoints) -> Settings:
-        """The settings of a domain's controller."""
+        """Build the settings for the controller of a domain."""
         return Settings(
             name=f"freehold-{domain.value}",
             namespace=self.namespace,

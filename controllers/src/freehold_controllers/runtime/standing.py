@@ -1,38 +1,37 @@
-"""A member that renews its Lease but finishes no round would keep partitions from the others without working. Pure.
-
-So it *stands aside*: its Lease says that it wants none. If that round fails, too, it falls *silent*: it goes on without
-renewing, and so either releases its partitions or expires. Each round that it finishes takes it one step back, and it
-waits for nothing in between. An outage doesn't count, since no Lease is renewed in one.
-"""
-
 from __future__ import annotations
 
 _PATIENCE = 3
-"""Futile rounds after which a member stands aside."""
+"""Failed rounds after which a replica yields its shards."""
 
 
 class Standing:
-    """How the rounds of a member have gone since it last held a partition."""
+    """Tracks failed rounds since a replica last held a shard.
+
+    A replica that renews its Lease but never completes a round would keep shards from its peers without doing any work.
+    It therefore first yields, by marking its Lease as accepting no shards. If that round also fails, it stops renewing,
+    and so either releases its shards or expires. Each completed round undoes one step, with no delay in between. An
+    outage does not count, because no renewal succeeds during one.
+    """
 
     def __init__(self) -> None:
         self._futile = 0
 
     @property
     def aside(self) -> bool:
-        """Whether it wants no partitions."""
+        """True if the replica accepts no shards."""
         return self._futile >= _PATIENCE
 
     @property
     def silent(self) -> bool:
-        """Whether it doesn't renew its Lease either."""
+        """True if the replica has also stopped renewing its Lease."""
         return self._futile > _PATIENCE
 
     def futile(self) -> None:
-        """Count a round that renewed the Lease and then failed, while the member held nothing."""
+        """Count a round that renewed the Lease and then failed while the replica held no shards."""
         self._futile += 1
 
     def finished(self, *, working: bool) -> None:
-        """Count a round that came to its end, after which the member is `working` on partitions or not."""
+        """Count a completed round."""
         if self.silent:
             self._futile = _PATIENCE
         elif self.aside or working:

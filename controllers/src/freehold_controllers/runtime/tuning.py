@@ -1,5 +1,3 @@
-"""What the interpreter is told for a process that lives long and keeps many connections open."""
-
 from __future__ import annotations
 
 import gc
@@ -9,12 +7,12 @@ from contextlib import suppress
 
 
 def tune() -> None:
-    """To be called once, after the imports."""
-    # What was imported stays: each full collection would stop all work to go through it.
+    """Tune the interpreter for a long-lived process with many connections. Call once, after all imports."""
+    # Imported objects are never freed. Without this, every full collection would pause to scan them.
     gc.freeze()
-    # Each kind and each worker has a connection, and each of these a buffer of 256 KiB; a TLS record has 16 at most.
+    # Each kind and worker has a connection with a 256 KiB buffer, but a TLS record is at most 16 KiB.
     SSLProtocol.max_size = 32 * 1024
-    # So has each Secret in use. Container runtimes may allow 1,024 files until the process asks for more.
+    # Each Secret in use also needs a connection. Container runtimes may set a soft limit of 1,024 files.
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
-    with suppress(ValueError, OSError):  # macOS tells of no limit, and refuses to set none
+    with suppress(ValueError, OSError):  # macOS reports an unlimited hard limit but refuses to set it
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))

@@ -1,4 +1,7 @@
-"""What a controller watches, and which keys a change wakes. Pure."""
+"""Watch declarations, event priorities and cache transforms.
+
+The transforms keep only the fields that a controller reads. A cached object must never be written back as a whole.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.lines import Priority
 
 Wake = tuple[Key, Priority]
-"""A key to be reconciled, and how urgent that is."""
+"""A key to reconcile and its priority."""
 
 _SECRET_REFERENCE = frozenset(SecretKeyReference.model_fields)
 
@@ -27,25 +30,23 @@ def _none(*_: object) -> Iterable[Wake]:
 
 
 def works_with_nothing(_: Object) -> str:
-    """The group of what works with nothing that may hang."""
+    """Return the group for resources that use no external system that could hang."""
     return ""
 
 
 @dataclass(frozen=True, slots=True)
 class Watch:
-    """A resource type to be watched.
+    """A resource type to watch.
 
     Attributes:
-        path: resource type.
-        reconciled: whether its objects are reconciled themselves: they wake themselves by `urgency`.
-        wakes: (before, after) a change to the further keys that it wakes.
-        fails: (failure, or None when failing ends) to the keys that it wakes.
-        group: object to the name of what it works with, which may hang; empty where that is nothing.
-        keep: what the live copy keeps of an object; `wakes` and `group` see no more.
-        many: whether there may be thousands: they are kept packed, and work may begin before all are listed.
-        namespace: only this one; None for all.
-        label_selector: only objects with these labels.
-        field_selector: only objects with these fields.
+        reconciled: True if the objects themselves are reconciled, at the priority from `change_priority`.
+        map_change: Maps (before, after) to additional keys to enqueue.
+        map_failure: Maps a watch failure, or None on recovery, to keys to enqueue.
+        group: Names the external system that an object uses and that may hang, or returns "".
+        transform: Trims an object for the cache. `map_change` and `group` see only the result.
+        large: True if there may be thousands of objects. They are cached compressed, and work may start before the list
+            is complete.
+        namespace: Namespace to watch, or None for all.
     """
 
     path: GroupResource
@@ -61,13 +62,10 @@ class Watch:
 
 
 def urgency(before: Object | None, after: Object) -> Priority | None:
-    """How urgent a change makes an object's own reconcile; None when it means nothing to us.
+    """Return the priority at which a change enqueues the object itself, or None if it needs no reconcile.
 
-    What we write ourselves, status and finalizers, must not wake us, or each reconcile would cause the next one.
-
-    Args:
-        before: the object before the change; None when it is new to us.
-        after: the object now.
+    Changes to status and finalizers are ignored. The controller writes those, so each reconcile would otherwise trigger
+    the next. `before` is None for an object that is new to this process.
     """
     if before is None or before.uid != after.uid:
         return at_first_sight(after)
@@ -77,28 +75,28 @@ def urgency(before: Object | None, after: Object) -> Priority | None:
 
 
 def at_first_sight(found: Object) -> Priority:
-    """How urgent an object is that is new to this process, by what its status says was done for it."""
+    """Return the priority of an object that is new to this process, based on its status."""
     if found.deleting:
         return Priority.DELETION
     seen = found.status.get("observedGeneration", UNOBSERVED)
     if seen != found.generation:
         return Priority.CREATION if seen == UNOBSERVED else Priority.CHANGE
-    # What waits for something is woken by it only once a pass has noted what that is. It may be ready meanwhile.
+    # A dependency enqueues a waiting object only after a reconcile has registered it. It may be ready already.
     conditions = found.status.get("conditions") or ()
     waits = any(each["type"] in ("Ready", "Synced") and each["status"] != "True" for each in conditions)
     asked = found.annotations.get(RECONCILE_NOW) not in (None, found.status.get("lastHandledReconcileNow"))
-    # Likewise what passes on values of other objects: a new password mustn't wait for a paced first look.
+    # The same applies to objects that propagate values. A new password must not wait for the paced initial sync.
     passes_on = found.kind in (PROVIDER_CONFIG.kind, FIELD_EXPORT.name) or _names_secret(found.spec)
     return Priority.RETRY if waits or asked or passes_on else Priority.RESYNC
 
 
 def _names_secret(part: object) -> bool:
-    """Whether a part of a spec refers to a Secret. Told by its shape: parsing every spec would hold up the start."""
+    """Return True if part of a spec has the shape of a Secret reference. Parsing every spec would slow startup."""
     if isinstance(part, dict):
         return part.keys() == _SECRET_REFERENCE or any(map(_names_secret, part.values()))
     return isinstance(part, list) and any(map(_names_secret, part))
 
 
 def _wishes(resource: Object) -> object:
-    """What people ask for by means of a resource."""
+    """Return the parts of a resource that users control."""
     return resource.generation, resource.deleting, kept.ours(resource.annotations)

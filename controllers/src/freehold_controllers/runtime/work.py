@@ -1,4 +1,4 @@
-"""Work: take keys from the queue, let each be reconciled, and give it back with what comes next."""
+"""Dispatch keys to the work queue, reconcile them, and requeue them according to the result."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from freehold_controllers.runtime.partitions import NotActive
 from freehold_controllers.runtime.queue import Closed, Queue, Turn
 
 LONGEST = timedelta(minutes=10)
-"""A reconcile that takes longer is cancelled and counts as failed: whatever hangs, its worker is needed."""
+"""A reconcile that takes longer is canceled and counts as failed, which frees its worker."""
 
 _HEAD_START = 6
-"""Failures that what isn't to be hurried counts as having had: its delay begins at half a minute."""
+"""Failure count assumed for a delayed first retry, so that its backoff starts at about 30 seconds."""
 
 _RECONCILES = Counter(
     "freehold_reconciles",
@@ -44,11 +44,11 @@ _log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True)
 class Done:
-    """Nothing is to be done before the next change or resync.
+    """Result: nothing to do until the next change or resync.
 
     Attributes:
-        every: interval of resyncs, where it isn't the process's.
-        resync: least interval until this one, where it is to be rarer; at most it is twice as long.
+        interval: Overrides the resync interval of the process.
+        requeue_after: Minimum delay until the next resync, for rare resyncs. Jitter may double it.
     """
 
     every: timedelta | None = None
@@ -57,10 +57,10 @@ class Done:
 
 @dataclass(frozen=True, slots=True)
 class Hold:
-    """What the resource works with is out of order, and so for all others of its group.
+    """Result: the external system is unavailable, so the whole group is paused.
 
     Attributes:
-        retry_in: when one of them is to try again.
+        retry_in: Delay until one key of the group is retried.
     """
 
     retry_in: timedelta
@@ -68,14 +68,14 @@ class Hold:
 
 @dataclass(frozen=True, slots=True)
 class Forget:
-    """The resource is gone: nothing is to be done before there is one of its name again."""
+    """Result: the resource is gone, so the key is not requeued."""
 
 
 class Unfinished(Exception):
-    """The resource isn't as it should be, for a cause that may go by itself; it is tried again, ever later.
+    """The reconcile did not finish for a reason that may be temporary. It is retried with backoff.
 
     Attributes:
-        slowly: whether the first try, too, is to wait.
+        delay_first_retry: True to start with a long delay.
     """
 
     def __init__(self, message: str, *, slowly: bool = False) -> None:
@@ -85,10 +85,10 @@ class Unfinished(Exception):
 
 @dataclass(frozen=True, slots=True)
 class _Failed:
-    """The reconcile failed.
+    """Result: the reconcile failed.
 
     Attributes:
-        earlier: failures that it counts as having had before.
+        prior_failures: Minimum number of earlier failures to assume for the backoff.
     """
 
     earlier: int = 0
@@ -99,23 +99,24 @@ Result = Done | Hold | Forget
 _RESULT_LABELS = {Done: "done", Hold: "hold", Forget: "forget", _Failed: "failed"}
 
 Reconcile = Callable[[Key, float], Awaitable[Result]]
-"""Works on one resource, not content with what was seen before an instant (monotonic time, `Turn.not_before`); an
-exception means: try again after a growing delay."""
+"""Reconciles one key, using no observation older than the given monotonic time (`WorkItem.not_before`). An exception
+causes a retry with backoff.
+"""
 
 
 async def work(queue: Queue, reconcile: Reconcile, resync: timedelta) -> None:
-    """Reconcile keys, each in a task of its own, until the queue is closed and what was begun has ended.
+    """Reconcile each key in its own task until the queue is closed and all tasks have ended.
 
     Args:
-        queue: where keys come from, no more than there are workers.
-        reconcile: works on one of them.
-        resync: interval for what is done and hasn't its own.
+        queue: Source of keys. It also enforces the concurrency limits.
+        resync: Default interval between reconciles of a key.
     """
     async with asyncio.TaskGroup() as workers:
         with suppress(Closed):
             while True:
                 workers.create_task(_take_turn(await queue.get(), queue, reconcile, resync))
-                # A resync may never have to wait. Begun all at once, all would go before each step of what is urgent.
+                # Yield between starts. Resyncs may never block, so a burst of them would delay every step of urgent
+                # work.
                 await asyncio.sleep(0)
 
 
@@ -152,7 +153,7 @@ async def _attempt(turn: Turn, reconcile: Reconcile) -> Result | _Failed:
         async with asyncio.timeout(LONGEST.total_seconds()):
             return await reconcile(turn.key, turn.not_before)
     except Unfinished as error:
-        # Its condition and Event tell of it once; here it would be told at each try.
+        # The condition and the Event report this once. A higher log level would repeat it on every retry.
         _log.debug("to be tried again: %s", error)
         return _Failed(_HEAD_START if error.slowly else 0)
     except Conflict as error:

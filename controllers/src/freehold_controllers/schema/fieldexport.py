@@ -1,7 +1,7 @@
-"""FieldExports: a value of a status is written into one key of a ConfigMap or Secret, and taken out of it again.
+"""FieldExport reconciler, which copies a status value to one key of a ConfigMap or Secret.
 
-Each key is written by server-side apply under a field manager of its FieldExport's own, never by force: the API server
-itself keeps who owns a key, so nothing is overwritten or removed that somebody else has set.
+Each FieldExport writes by server-side apply with its own field manager and never forces. The API server tracks the
+owner of each key, so keys set by others are never overwritten or removed.
 """
 
 from __future__ import annotations
@@ -26,13 +26,13 @@ from freehold_controllers.reconciler.utility import Pass, UtilityReconciler
 from freehold_controllers.runtime.work import Done
 
 BINDING = "freehold-exports"
-"""Name of the RoleBinding by which a namespace lets values be written there, and of the ClusterRole that it binds."""
+"""Name of the ClusterRole, and of the RoleBinding in each namespace, that lets Freehold write exports."""
 
 MANAGED_BY = {"app.kubernetes.io/managed-by": "freehold-fieldexport"}
-"""Label of a ConfigMap or Secret that was made for an export, and goes when the last key does."""
+"""Label on a ConfigMap or Secret created for an export. Such an object is deleted with its last key."""
 
 ANNOTATIONS = "export.freehold.dev/"
-"""Beginning of the annotations that say for people where a key comes from."""
+"""Prefix of the informational annotations that record the source of each key."""
 
 
 class FieldExports(UtilityReconciler):
@@ -45,7 +45,7 @@ class FieldExports(UtilityReconciler):
             message = "this installation writes no exports: have fieldExports.enabled set in the values of its chart"
             raise Stopped(Stop(Reason.NOT_SUPPORTED, message))
         spec = run.spec(FieldExportSpec)
-        # The claim before all else: a key has one writer, and who isn't that has no business with the value.
+        # Acquire the claim first. A key has one writer, and other resources must not read the value.
         await run.own(FIELD_EXPORT.claims(spec, run.found.key, KUBERNETES), "Kubernetes")
         text = await self._value(run, spec)
         await _Target(run, spec.to).write(text, f"{spec.from_.path} of {_source(run, spec)}")
@@ -59,13 +59,13 @@ class FieldExports(UtilityReconciler):
     async def let_go(self, run: Pass) -> None:
         if self._services.read_only:
             raise Stopped(Stop(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the key stays"))
-        # What was never written to needs no right to be cleared.
+        # A target that was never written needs no cleanup, and therefore no permission.
         if not run.abandoned and run.found.status.get("target"):
             await _Target(run, run.spec(FieldExportSpec).to).clear()
         await run.release()
 
     async def _value(self, run: Pass, spec: FieldExportSpec) -> str:
-        """The value as text. What was exported stays for as long as there is none."""
+        """Return the source value as a string. While it is unavailable, raise and keep the last exported value."""
         source = _source(run, spec)
         self._services.following.follow(run.key, source, closely=True)
         path = KINDS[source.kind].resource.path
@@ -82,7 +82,7 @@ class FieldExports(UtilityReconciler):
 
 
 class _Target:
-    """The key that a FieldExport writes."""
+    """The ConfigMap or Secret key that a FieldExport writes."""
 
     def __init__(self, run: Pass, to: To) -> None:
         self._run = run
@@ -93,17 +93,17 @@ class _Target:
         self._path = TARGETS[to.kind]
         self._label = run.holder.label
         self._owner = str(run.holder)
-        # Of the resource's name, not its uid: applied again, it finds what it has written.
+        # Based on the name, not the uid, so that a recreated FieldExport still owns its key.
         self._manager = f"freehold-export-{run.holder.label}"
 
     def __str__(self) -> str:
         return f"{self._to.kind} {self._namespace}/{self._to.name}"
 
     async def write(self, text: str, origin: str) -> None:
-        """Have the key hold a text.
+        """Set the key to `text`.
 
         Raises:
-            Stopped: it is somebody else's, or can't be written.
+            ReconcileError: The key belongs to another field manager or cannot be written.
         """
         value = base64.b64encode(text.encode()).decode() if self._path == SECRETS else text
         try:
@@ -118,20 +118,20 @@ class _Target:
             await self._run.note(target=_place(self._to))
             found = found or await self._create()
             annotation = {f"{ANNOTATIONS}{self._label}": f"{self._to.key}: {origin}, by {self._owner}"}
-            # Without force: a key that somebody has set since it was looked at stays his.
+            # The apply is not forced, so it does not overwrite a key that was set since the read.
             await self._apply(found, {self._to.key: value}, annotation)
         except Forbidden as error:
             raise self._refused(error) from error
         except Invalid as error:
-            # What the API server says may quote the value.
+            # Omit the API server's message, which may contain the value.
             message = f"{self} doesn't take the value: it is immutable, full, or takes no key of this name"
             raise Stopped(Stop(Reason.TERMINAL_ERROR, message)) from error
 
     async def clear(self) -> None:
-        """Take the key out, where it is ours, and the object, where it was made for exports and holds nothing else.
+        """Remove the key if this export owns it. Delete the object if it was created for exports and is now empty.
 
         Raises:
-            Stopped: that isn't allowed.
+            ReconcileError: The API server denied the request.
         """
         try:
             found = await self._get()
@@ -155,7 +155,7 @@ class _Target:
             return None
 
     async def _create(self) -> Object:
-        """Make the object, empty: only of one that was made so, it is known that it is ours to delete."""
+        """Create the empty object. Only a successful create proves that Freehold may delete it later."""
         metadata = {"name": self._to.name, "namespace": self._namespace, "labels": MANAGED_BY}
         body = {"apiVersion": self._path.api_version, "kind": self._path.kind, "metadata": metadata}
         try:
@@ -164,7 +164,7 @@ class _Target:
             raise Conflict(error.status, error.reason, error.message) from error
 
     async def _apply(self, found: Object, data: Mapping[str, str], annotations: Mapping[str, str]) -> Object:
-        # The uid, so that nothing is made anew that was deleted meanwhile.
+        # The uid prevents the apply from recreating an object that was deleted since the read.
         metadata = {"name": found.name, "namespace": found.namespace, "uid": found.uid, "annotations": annotations}
         body = {"apiVersion": self._path.api_version, "kind": self._path.kind, "metadata": metadata, "data": data}
         return await self._kube.apply(
@@ -183,7 +183,7 @@ class _Target:
         raise Stopped(Stop(Reason.CONFLICT_DETECTED, message))
 
     def _holds(self, entry: Mapping[str, Mapping[str, Mapping[str, object]]]) -> bool:
-        """Whether an entry of managedFields is about our key."""
+        """Return True if a managedFields entry covers the exported key."""
         return f"f:{self._to.key}" in entry.get("fieldsV1", {}).get("f:data", {})
 
     def _refused(self, error: Forbidden) -> Stopped:
@@ -191,7 +191,7 @@ class _Target:
             f"Freehold may not write {self}: bind the ClusterRole {BINDING} to the service account of its schema "
             f"controller by a RoleBinding {BINDING} in namespace {self._namespace} ({error.reason})"
         )
-        # Nothing tells us of a RoleBinding.
+        # RoleBindings are not watched, so retry.
         return Stopped(Stop(Reason.TERMINAL_ERROR, message, soon=True, slowly=True))
 
 

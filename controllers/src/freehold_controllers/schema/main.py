@@ -1,5 +1,3 @@
-"""The process `freehold-schema`."""
-
 from __future__ import annotations
 
 from freehold.kinds.kind import Domain
@@ -11,5 +9,5 @@ from freehold_controllers.schema.sqlstatement import SQLStatements
 
 
 def main() -> None:
-    """Entry point."""
+    """Run the `freehold-schema` controller."""
     start(Domain.SCHEMA, {FIELD_EXPORT.resource.path: FieldExports, SQL_STATEMENT.resource.path: SQLStatements})

@@ -1,5 +1,3 @@
-"""Running the statements of one SQLStatement: each once, with a mark before it that no crash can lose."""
-
 from __future__ import annotations
 
 import logging
@@ -22,19 +20,17 @@ from freehold_controllers.reconciler.services import Services
 from freehold_controllers.schema.statement_decision import Effect, Purpose, done_of, text_of
 
 MOST_ROWS = 10_000
-"""Rows of `observe` that are looked at."""
+"""Maximum number of rows read from `spec.observe`."""
 
 _log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
 class Runner:
-    """Runs the statements of a resource in an account.
+    """Runs the scripts of one SQLStatement.
 
     Attributes:
-        services: the outside world.
-        settings: the log-in, in the role and context of the resource.
-        tag: of every statement.
+        settings: Connection settings with the resource's role and session context.
     """
 
     services: Services
@@ -42,10 +38,10 @@ class Runner:
     tag: QueryTag
 
     async def observe(self, spec: SQLStatementSpec) -> Effect | None:
-        """What `observe` shows; None where there is none.
+        """Run `spec.observe` and return its result, or None if the field is not set.
 
         Raises:
-            Stopped: it can't be told.
+            ReconcileError: The query failed, or reached the row limit without a match.
         """
         if spec.observe is None:
             return None
@@ -65,27 +61,27 @@ class Runner:
         return Effect(len(rows), matched)
 
     async def run(self, holding: Holding, spec: SQLStatementSpec, purpose: Purpose, effect: Effect | None) -> None:
-        """Run what of a text hasn't run yet. Afterwards all are marked as run, until what follows from that is written.
+        """Run the remaining statements of a script, recording progress in the claim before each one.
+
+        On return, the claim lists all statements as completed. The caller must record the result and clear the
+        progress.
 
         Args:
-            holding: the claim.
-            spec: of the resource.
-            purpose: which of its texts.
-            effect: what was seen right before.
+            effect: Result of `spec.observe` immediately before the run.
 
         Raises:
-            Stopped: a statement was refused, or its answer lost.
+            ReconcileError: A statement failed or its response was lost.
         """
         found, earlier = script.statements(text_of(spec, purpose)), holding.spec.progress
         done = done_of(earlier, purpose, tuple(each.hash for each in found))
         telling = effect is not None and effect.matched is (purpose == "revert")
         for number, each in enumerate(found[len(done) :], len(done) + 1):
             mark = Progress(purpose=purpose, done=done, sent=each.hash, since=self.services.now, telling=telling)
-            # Without the mark, a statement that ran before a crash would be sent again.
+            # Without this record, a statement that ran just before a crash would be sent again.
             await holding.progress(mark)
             self.services.attempts.begin(holding.uid, number)
             what = f"statement {number} of {len(found)} of spec.{purpose} ({each.verb})"
-            # While nothing of this text has run, what is known of another still tells what there is.
+            # If the first statement fails, restore the progress of the earlier script, which is still accurate.
             before = Progress(purpose=purpose, done=done) if done else earlier
             await self._send(holding, each, before, what, limit_of(spec))
             done, telling = (*done, each.hash), False
@@ -110,7 +106,7 @@ class Runner:
 
 
 def _refused(error: SnowflakeError, what: str) -> Stop:
-    """A refusal without the server's words, which may quote what was sent."""
+    """Describe a failed statement without Snowflake's message, which may quote the SQL."""
     number = "" if error.number is None else f" with error {error.number:06d}"
     state = f" ({error.sqlstate})" if error.sqlstate else ""
     hint = advice(error.number)
@@ -119,7 +115,7 @@ def _refused(error: SnowflakeError, what: str) -> Stop:
 
 
 def _matches(row: Row, expected: list[Expectation]) -> bool:
-    """Whether a row holds all that is expected."""
+    """Return True if the row meets all expectations."""
     cells = {name.upper(): value for name, value in row.items()}
     return all(
         each.column.upper() in cells and _text(cells[each.column.upper()]) == each.value.casefold() for each in expected
@@ -127,5 +123,5 @@ def _matches(row: Row, expected: list[Expectation]) -> bool:
 
 
 def _text(value: object) -> str:
-    """A cell as it is compared: NULL as the empty text, which nothing else but that is equal to."""
+    """Return a value as a case-folded string for comparison. NULL becomes the empty string."""
     return "" if value is None else str(value).casefold()

@@ -1,7 +1,7 @@
-"""SQLStatements: what people write is run once, and undone when its resource goes.
+"""SQLStatement reconciler, which runs user-supplied SQL once and reverts it on deletion.
 
-Whether a statement has run is told by the claim alone, which is written before each is sent. One whose answer was lost,
-with a process or a connection, is never sent again before it is known that it hasn't run.
+The claim is the only record of which statements have run, and is written before each statement is sent. If a crash or a
+broken connection loses the response, the statement is not sent again until that is known to be safe.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ from freehold_controllers.schema.statement_decision import (
 )
 
 _ROUNDS = 8
-"""Decisions in one pass."""
+"""Maximum number of decisions in one reconcile."""
 
 
 class SQLStatements(UtilityReconciler):
@@ -93,7 +93,7 @@ class SQLStatements(UtilityReconciler):
         await run.release()
 
     async def _undo(self, run: Pass, spec: SQLStatementSpec, claim: Claim) -> None:
-        """Undo what has run, or may have."""
+        """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""
         services, progress = self._services, claim.spec.progress
         begun = progress is not None and (progress.done or progress.sent or progress.purpose == "revert")
         if claim.spec.evidence is None and not begun:
@@ -107,7 +107,8 @@ class SQLStatements(UtilityReconciler):
             raise Stopped(Stop(Reason.DELETE_BLOCKED, message))
         if services.read_only:
             raise Stopped(Stop(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",)))
-        # What undoes it is any SQL, and admission lets a resource that is being deleted be changed at will.
+        # Check permissions again. `spec.revert` is arbitrary SQL, and the webhook allows any change to a resource that
+        # is being deleted.
         login = await self._login(run, spec, winding_up=True)
         self._require_account(claim, login)
         runner, holding = self._runner(run, spec, login), Holding(services.store, claim)
@@ -120,8 +121,10 @@ class SQLStatements(UtilityReconciler):
     async def _settle_first(
         self, run: Pass, spec: SQLStatementSpec, holding: Holding, effect: Effect | None, progress: Progress
     ) -> None:
-        """Find out what became of the last statement, before it is undone: where it was to make something, it is enough
-        that it is over."""
+        """Resolve the in-flight statement before reverting.
+
+        The outcome of a revert statement must be known. Any other statement only has to have finished.
+        """
         subject = self._subject(run, spec, holding, effect)
         if progress.purpose == "revert":
             decision = settle(subject, progress)
@@ -132,7 +135,7 @@ class SQLStatements(UtilityReconciler):
             raise Stopped(Stop(Reason.DELETING, "a statement whose answer was lost may still be running", soon=True))
 
     async def _kept(self, run: Pass, spec: SQLStatementSpec, claim: Claim) -> str | None:
-        """Why what has run is not undone."""
+        """Return the reason not to run `spec.revert`, or None."""
         self._services.following.follow(run.key, Key(PROVIDER_CONFIG.kind, *_provider(run, spec)))
         config = await self._services.store.get(PROVIDER_CONFIG.path, *_provider(run, spec)) or Object({})
         default = (config.spec.get("deletion") or {}).get("default")
@@ -158,7 +161,7 @@ class SQLStatements(UtilityReconciler):
     async def _converge(
         self, run: Pass, spec: SQLStatementSpec, runner: Runner, holding: Holding, login: Login
     ) -> None:
-        """Decide, act, look, until there is nothing left to do."""
+        """Decide, act and observe until the resource is in sync."""
         effect = await runner.observe(spec)
         for _ in range(_ROUNDS):
             decision = decide(self._subject(run, spec, holding, effect))
@@ -188,7 +191,7 @@ class SQLStatements(UtilityReconciler):
     async def _undo_first(
         self, spec: SQLStatementSpec, runner: Runner, holding: Holding, effect: Effect | None
     ) -> None:
-        """Undo what another text has done. After a crash in between, the intent leads back here."""
+        """Revert the previous script before a changed one runs. The intent resumes this step after a crash."""
         if holding.spec.intent is None:
             await holding.intend("RECREATE", self._services.now)
         if text_of(spec, "revert"):
@@ -211,7 +214,7 @@ class SQLStatements(UtilityReconciler):
         await run.ended(_state(holding), _facts(login, effect, spec, holding), drift)
 
     async def _ran(self, run: Pass, spec: SQLStatementSpec, holding: Holding, purpose: Purpose, login: Login) -> None:
-        """Write that a text has run to its end."""
+        """Record that all statements of a script have run."""
         if purpose == "execute":
             hashes = hashes_of(spec.execute)
             await holding.record_run(self._evidence(run, login, "created", hashes))
@@ -246,7 +249,7 @@ class SQLStatements(UtilityReconciler):
         )
 
     def _spec(self, run: Pass) -> SQLStatementSpec:
-        """The spec, also of a resource that is being deleted, once all of it is known to be let in."""
+        """Parse the spec and check it against the SQL policy, even if the resource is being deleted."""
         policy = self._services.statements
         if not policy.enabled:
             message = (
@@ -259,7 +262,7 @@ class SQLStatements(UtilityReconciler):
         return spec
 
     async def _login(self, run: Pass, spec: SQLStatementSpec, *, winding_up: bool = False) -> Login:
-        """The way into the account, as far as the ProviderConfig allows it."""
+        """Return the ProviderConfig's login after checking its allowlists."""
         services, namespace = self._services, run.found.namespace
         login = await services.providers.login(run.key, *_provider(run, spec), winding_up=winding_up)
         usage = Usage(SQL_STATEMENT, namespace, {}, objects(spec), spec.use_role)
@@ -310,7 +313,6 @@ def _state(holding: Holding) -> str:
 def _facts(
     login: Login, effect: Effect | None, spec: SQLStatementSpec | None = None, holding: Holding | None = None
 ) -> dict[str, object]:
-    """What the status tells."""
     evidence = holding.spec.evidence if holding else None
     ran = len(evidence.statements or ()) if evidence else 0
     return {

@@ -1,4 +1,4 @@
-"""What to do about a SQLStatement: what its claim says of what has run decides, and what its observe shows. Pure."""
+"""Pure decision logic for SQLStatements, based on the claim and the result of `spec.observe`."""
 
 from __future__ import annotations
 
@@ -17,11 +17,10 @@ Purpose = Literal["execute", "update", "revert"]
 
 @dataclass(frozen=True, slots=True)
 class Effect:
-    """What `observe` shows.
+    """Result of `spec.observe`.
 
     Attributes:
-        rows: how many it has.
-        matched: whether the effect is there.
+        matched: True if a row shows the script's effect.
     """
 
     rows: int
@@ -30,16 +29,14 @@ class Effect:
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """A SQLStatement, and what is known of it.
+    """Input to the decision for one SQLStatement.
 
     Attributes:
-        spec: what it declares.
-        claim: what has run.
-        effect: what was seen; None where nothing observes.
-        order: its annotation force-new.
-        answer: its annotation statement-outcome.
-        under_way: whether the statement of unknown outcome may still run.
-        tried: texts that this spec has had run in vain.
+        effect: Result of `spec.observe`, or None if the field is not set.
+        force_new_hash: Value of the force-new annotation.
+        declared_outcome: Value of the statement-outcome annotation.
+        in_flight: True if a statement with an unknown outcome may still be running.
+        attempted: Scripts that already ran for this generation without producing the effect.
     """
 
     spec: SQLStatementSpec
@@ -53,34 +50,34 @@ class Subject:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """Run the statements of a text that haven't run yet."""
+    """Run the remaining statements of a script."""
 
     purpose: Purpose
 
 
 @dataclass(frozen=True, slots=True)
 class Settle:
-    """Write what became of the statement whose outcome was unknown."""
+    """Record the outcome of the statement whose response was lost."""
 
     ran: bool
 
 
 @dataclass(frozen=True, slots=True)
 class Anew:
-    """Undo what has run, and begin with the first statement."""
+    """Revert the statements that have run, then start from the first statement."""
 
 
 @dataclass(frozen=True, slots=True)
 class Adopt:
-    """Write that the effect was there already."""
+    """Record that the effect already existed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Finished:
-    """There is nothing left to do.
+    """No action is needed.
 
     Attributes:
-        drift: what isn't as declared, and is left so; empty for nothing.
+        drift: Description of uncorrected drift. Empty if there is none.
     """
 
     drift: str = ""
@@ -90,23 +87,23 @@ Decision = Run | Settle | Anew | Adopt | Finished | Stop
 
 
 def text_of(spec: SQLStatementSpec, purpose: Purpose) -> str:
-    """The text for a purpose; empty where there is none."""
+    """Return the script for a purpose, or an empty string if it is not set."""
     return {"execute": spec.execute, "update": spec.update, "revert": spec.revert}[purpose] or ""
 
 
 def hashes_of(text: str) -> tuple[str, ...]:
-    """The hashes of the statements of a sound text."""
+    """Return the hash of each statement in a valid script."""
     return tuple(each.hash for each in script.statements(text)) if text else ()
 
 
 def done_of(progress: Progress | None, purpose: Purpose, hashes: tuple[str, ...]) -> tuple[str, ...]:
-    """What of a text has run already: the beginning of it, if its text for that purpose still begins so."""
+    """Return the hashes of the completed statements, or nothing if the script no longer starts with them."""
     done = progress.done if progress and progress.purpose == purpose else ()
     return done if hashes[: len(done)] == done else ()
 
 
 def decide(subject: Subject) -> Decision:
-    """What to do next about a resource that stays."""
+    """Return the next action for a resource that is not being deleted."""
     spec, claim, progress = subject.spec, subject.claim, subject.claim.progress
     if progress and progress.sent:
         return settle(subject, progress)
@@ -123,7 +120,7 @@ def decide(subject: Subject) -> Decision:
 
 
 def settle(subject: Subject, progress: Progress) -> Settle | Stop:
-    """What became of a statement whose answer was lost. Only what is known is acted on."""
+    """Determine the outcome of a statement whose response was lost. Block if it cannot be determined."""
     total = len(hashes_of(text_of(subject.spec, progress.purpose)))
     number = len(progress.done) + 1
     told = progress.telling and subject.effect is not None
@@ -134,7 +131,7 @@ def settle(subject: Subject, progress: Progress) -> Settle | Stop:
         return Settle(True)
     if subject.under_way:
         return Stop(Reason.RECONCILE_ERROR, f"{name} may still be running, since its answer was lost", soon=True)
-    # Of several statements the effect may take the later ones, too.
+    # With several statements, a missing effect proves nothing, because it may depend on the later ones.
     if (told and total == 1) or subject.spec.idempotent or subject.answer == f"{since}/lost":
         return Settle(False)
     return Stop(
@@ -160,7 +157,7 @@ def _first(subject: Subject, hashes: tuple[str, ...]) -> Decision:
 
 
 def _changed(subject: Subject) -> Anew | Stop:
-    """Another text than the one that has run."""
+    """Decide for a script that has changed since it ran."""
     wanted, evidence = text_hash(subject.spec), subject.claim.evidence
     if subject.order == wanted and (evidence is None or evidence.force_new != wanted):
         return Anew()

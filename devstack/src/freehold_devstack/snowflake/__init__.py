@@ -1,1 +1,1 @@
-"""A strict stand-in for Snowflake's SQL endpoint, written from its documentation and not from what clients send it."""
+"""A strict Snowflake emulator, written from Snowflake's documentation rather than from the SQL that clients send."""

@@ -1,4 +1,4 @@
-"""The endpoint as a process of its own: what the command `devstack snowflake` becomes."""
+"""Run the emulator as a separate process. `devstack snowflake` runs this module."""
 
 import asyncio
 import gc
@@ -20,7 +20,7 @@ app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 
 
 def _file(text: str) -> typer.models.OptionInfo:
-    """An option that names a file to read."""
+    """Return an option that takes the path of an existing file."""
     option: typer.models.OptionInfo = typer.Option(help=text, exists=True, dir_okay=False)
     return option
 
@@ -61,7 +61,7 @@ def serve(
         typer.Option(help="JSON file written once it serves: host, port, CA, the admin side's token, process number."),
     ] = None,
 ) -> None:
-    """Serve Snowflake's SQL protocol, alone, until interrupted."""
+    """Run only the Snowflake emulator, until interrupted."""
     given = [path for path in (cert, key, ca) if path is not None]
     if given and len(given) < 3:
         raise typer.BadParameter("--cert, --key and --ca go together")
@@ -87,7 +87,7 @@ def serve(
 
 @contextmanager
 def _blamed_on(options: str) -> Iterator[None]:
-    """Have what these options make impossible told as a wrong use of them."""
+    """Report an OSError or ValueError as a usage error of the given options."""
     try:
         yield
     except (OSError, ValueError) as error:
@@ -108,7 +108,7 @@ async def _serve(endpoint: SnowflakeEndpoint, accounts: str, ready_file: Path | 
 
 
 def _announce(endpoint: SnowflakeEndpoint, path: Path) -> None:
-    """Write the file whole or not at all: whoever waits for it may read it at once."""
+    """Write the ready file atomically, because a waiting process may read it immediately."""
     ready = {
         "host": endpoint.host,
         "port": endpoint.port,

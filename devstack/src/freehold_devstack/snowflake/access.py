@@ -1,4 +1,4 @@
-"""With what rights a statement runs: the active roles, what they hold, own and see."""
+"""Access control: the active roles of a statement, their privileges, and the objects visible to them."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Grant
 from freehold_devstack.snowflake.parser import phrases
 
 INHERITED = "INHERITED "
-"""What stands before the kind in `Grant.future` of an inherited grant."""
+"""Prefix of the kind in `Grant.future` that marks an inherited grant."""
 OWNERSHIP = "OWNERSHIP"
 
 _RESOLVES_EVERYTHING = ("MANAGE GRANTS", "RESOLVE ALL")
@@ -23,8 +23,10 @@ RESERVED_TO_ACCOUNTADMIN = frozenset(
         WAREHOUSES, MONITOR EXECUTION, MONITOR USAGE, OVERRIDE SHARE RESTRICTIONS
     """)
 )
-"""What only ACCOUNTADMIN can grant on the account:
-https://docs.snowflake.com/en/user-guide/security-access-control-privileges#global-privileges-account-privileges"""
+"""Account privileges that only ACCOUNTADMIN can grant.
+
+https://docs.snowflake.com/en/user-guide/security-access-control-privileges#global-privileges-account-privileges
+"""
 
 ACCOUNT_PRIVILEGES = RESERVED_TO_ACCOUNTADMIN.union(
     phrases("""
@@ -42,7 +44,7 @@ ACCOUNT_PRIVILEGES = RESERVED_TO_ACCOUNTADMIN.union(
         IMPORT LISTING
     """)
 )
-"""What can be granted ON ACCOUNT."""
+"""Privileges that can be granted ON ACCOUNT."""
 
 KNOWN_PRIVILEGES = ACCOUNT_PRIVILEGES.union(
     phrases("""
@@ -52,14 +54,16 @@ KNOWN_PRIVILEGES = ACCOUNT_PRIVILEGES.union(
         VIEW EXPANDED QUERY PROFILE, WRITE
     """)
 )
-"""What GRANT and REVOKE take for privileges, whatever they are on."""
+"""Privilege names that GRANT and REVOKE accept, regardless of the securable."""
 
 PUBLIC_DATABASE_ROLES = phrases("""
     ALERT_VIEWER, CLASSIFICATION_VIEWER, CORE_VIEWER, DATA_PRIVACY_VIEWER, ML_USER, MONITORING_VIEWER,
     NOTIFICATION_VIEWER, SNOWFLAKE_TEMPLATE_SNOWGIT_VIEWER, SPCS_REGISTRY_VIEWER
 """)
-"""The database roles of the database SNOWFLAKE that everybody holds and nobody can revoke:
-https://docs.snowflake.com/en/sql-reference/sql/show-grants"""
+"""Database roles of the SNOWFLAKE database that every role has. They cannot be revoked.
+
+https://docs.snowflake.com/en/sql-reference/sql/show-grants
+"""
 
 SYSTEM_ROLES: dict[str, tuple[str, ...]] = {
     "PUBLIC": (),
@@ -70,24 +74,24 @@ SYSTEM_ROLES: dict[str, tuple[str, ...]] = {
     "ACCOUNTADMIN": (),
 }
 SYSTEM_ROLES["ACCOUNTADMIN"] = tuple(sorted(ACCOUNT_PRIVILEGES.difference(*SYSTEM_ROLES.values())))
-"""The roles that every account has, and what each holds beyond what it inherits."""
+"""The roles of every account, each with its directly granted account privileges."""
 
 SYSTEM_ROLE_GRANTS = (
     ("USERADMIN", "SECURITYADMIN"),
     ("SECURITYADMIN", "ACCOUNTADMIN"),
     ("SYSADMIN", "ACCOUNTADMIN"),
 )
-"""Which system role is granted to which."""
+"""The system role hierarchy, as (granted role, grantee) pairs."""
 
 
 @dataclass(frozen=True)
 class Authority:
-    """The rights of one statement.
+    """Privilege checks for one statement.
 
     Attributes:
-        primary: The session's primary role.
-        secondary: What is active beside it, without what that inherits: secondary roles and, while those are ALL, the
-            user itself and the database roles granted to it.
+        primary: ID of the session's primary role.
+        secondary: IDs of the secondary roles, without the roles they inherit. With secondary roles ALL, this includes
+            the user and the database roles granted to the user.
     """
 
     catalog: Catalog
@@ -96,28 +100,28 @@ class Authority:
 
     @cached_property
     def primary_roles(self) -> frozenset[int]:
-        """The primary role and all it inherits: alone these authorise CREATE."""
+        """The primary role and the roles it inherits. Only these authorize CREATE."""
         return self._with_inherited(self.primary)
 
     @cached_property
     def roles(self) -> frozenset[int]:
-        """All active roles and what they inherit."""
+        """All active roles and the roles they inherit."""
         return self.primary_roles.union(*map(self._with_inherited, self.secondary))
 
     def _with_inherited(self, role: int) -> frozenset[int]:
-        """A role and all it inherits: nothing of a role that was dropped while it was active."""
+        """Return the role and the roles it inherits, or an empty set if it was dropped while active."""
         is_live = self.catalog.is_live(self.catalog[role])
         return self.catalog.inherited_roles(role) | {role} if is_live else frozenset()
 
     def holds(self, privilege: str, obj: CatalogObject, *, primary_only: bool = False) -> bool:
-        """Whether an active role was granted the privilege or owns the object."""
+        """Return whether an active role has the privilege or owns the object."""
         roles = self.primary_roles if primary_only else self.roles
         return obj.owner in roles or any(
             grant.to in roles and grant.privilege == privilege for grant in self._reaching(obj)
         )
 
     def _reaching(self, obj: CatalogObject) -> Iterator[Grant]:
-        """The grants on an object, and those that it inherits."""
+        """Yield the direct and inherited grants on an object."""
         yield from self.catalog.grants_on(obj)
         for container in self.catalog.lineage(obj):
             yield from (it for it in self.catalog.future_grants(container) if it.future == INHERITED + obj.kind)
@@ -126,7 +130,7 @@ class Authority:
         return obj.owner in (self.primary_roles if primary_only else self.roles)
 
     def holds_on_account(self, *privileges: str, primary_only: bool = False) -> bool:
-        """Whether an active role holds one of these privileges on the account."""
+        """Return whether an active role has any of these account privileges."""
         return not (self._primary_on_account if primary_only else self._on_account).isdisjoint(privileges)
 
     @cached_property
@@ -138,7 +142,7 @@ class Authority:
         return frozenset[str]().union(*map(self.catalog.held_on_account, self.primary_roles))
 
     def touches(self, obj: CatalogObject) -> bool:
-        """Whether an active role has any privilege on the object and on everything that contains it."""
+        """Return whether an active role has some privilege on the object and on each of its containers."""
         return all(
             step.owner in self.roles
             or step.id in self.roles
@@ -148,18 +152,18 @@ class Authority:
         )
 
     def sees(self, obj: CatalogObject, also: Collection[str] = ()) -> bool:
-        """Whether SHOW lists the object and names resolve to it.
+        """Return whether SHOW lists the object and its name resolves.
 
         Args:
-            also: Privileges on the account that show all objects of this kind.
+            visible_with: Account privileges that make all objects of this kind visible.
         """
         return self.resolves(obj, also) or self.touches(obj)
 
     def resolves(self, obj: CatalogObject, also: Collection[str] = ()) -> bool:
-        """Whether the object is listed whatever privileges the roles have on it."""
+        """Return whether the object is visible without any privilege on the object itself."""
         return self.holds_on_account(*_RESOLVES_EVERYTHING, *also) or self._manages(obj)
 
     def _manages(self, obj: CatalogObject) -> bool:
-        """Whether it is in a managed access schema of an active role, which decides on all grants in there."""
+        """Return whether an active role owns the object's managed access schema, and so controls its grants."""
         schema = None if obj.parent is None else self.catalog[obj.parent]
         return schema is not None and bool(schema.properties.get("MANAGED ACCESS")) and self.owns(schema)

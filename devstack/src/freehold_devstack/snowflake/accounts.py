@@ -1,4 +1,4 @@
-"""One account of an endpoint: who it is, what it holds and who may log in."""
+"""An emulated account: its identity, catalog and authenticator."""
 
 from freehold_devstack.snowflake.auth.authenticator import Authenticator
 from freehold_devstack.snowflake.auth.issuers import Issuers
@@ -7,15 +7,15 @@ from freehold_devstack.snowflake.seed import SeedAccount
 
 
 class UnknownNameError(KeyError):
-    """There is no account, user or role of this name."""
+    """No account, user, role or warehouse has this name."""
 
 
 class Account:
-    """An account that still is empty.
+    """An emulated account. Its catalog starts empty.
 
     Args:
-        seed: What it is called, and what governs its log-ins.
-        issuers: Whose signatures can be checked.
+        seed: The account's names and login policies.
+        issuers: Token issuers whose signatures can be verified.
     """
 
     def __init__(self, seed: SeedAccount, issuers: Issuers) -> None:
@@ -30,31 +30,31 @@ class Account:
         )
 
     def is_called(self, name: str) -> bool:
-        """Whether clients mean this account, in whatever case."""
+        """Return whether a client's account identifier refers to this account, ignoring case."""
         return name.upper() in self.identity.names
 
     def clashes(self, other: "Account") -> bool:
-        """Whether the two have a name in common."""
+        """Return whether the two accounts share a name or locator."""
         return self.identity.name == other.identity.name or not self.identity.names.isdisjoint(other.identity.names)
 
     def role(self, name: str) -> CatalogObject:
-        """A role by its name.
+        """Return the role with this name.
 
         Raises:
-            UnknownNameError: There is none.
+            UnknownNameError: The role does not exist.
         """
         return self._find("ROLE", name)
 
     def warehouse(self, name: str) -> CatalogObject:
-        """A warehouse by its name.
+        """Return the warehouse with this name.
 
         Raises:
-            UnknownNameError: There is none.
+            UnknownNameError: The warehouse does not exist.
         """
         return self._find("WAREHOUSE", name)
 
     def user(self, name: str) -> CatalogObject:
-        """A user by its name; raises as `role`."""
+        """Return the user with this name, or raise `UnknownNameError`."""
         return self._find("USER", name)
 
     def _find(self, kind: str, name: str) -> CatalogObject:

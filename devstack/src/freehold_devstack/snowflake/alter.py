@@ -1,4 +1,4 @@
-"""ALTER and COMMENT of every object type, derived from its declaration."""
+"""ALTER and COMMENT for all object types, driven by their declarations."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
@@ -35,13 +35,13 @@ from freehold_devstack.snowflake.tags import TagValues, parse_tags, set_tags, un
 
 @dataclass(frozen=True)
 class Change:
-    """What ALTER does.
+    """The change that an ALTER statement makes.
 
     Attributes:
-        words: How the statement calls it.
-        settings: The settings that it spells out: they are checked whether or not the object is there. None stands for
-            UNSET.
-        privileges: What it needs on the object: all of them.
+        words: Keywords of the change, for the journal.
+        privileges: Privileges on the object. All are required.
+        settings: Settings named in the statement, with None for UNSET. They are validated even if the object is
+            missing.
     """
 
     words: str
@@ -79,7 +79,7 @@ class Alter:
         return self.change.act(context, obj) or DONE
 
 
-# --- parsing ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_alter(parser: Parser, types: Types) -> Statement:
@@ -137,7 +137,7 @@ def _parse_tag_change(parser: Parser, object_type: ObjectType) -> Change:
 
 
 def parse_comment(parser: Parser, types: Types) -> Statement:
-    """COMMENT [IF EXISTS] ON <kind> <name> IS '<text>'."""
+    """Parse `COMMENT [IF EXISTS] ON <kind> <name> IS '<text>'`."""
     if_exists = parser.accept("IF", "EXISTS")
     parser.expect("ON")
     if parser.accept("COLUMN"):
@@ -160,7 +160,7 @@ def _privileges(object_type: ObjectType, names: Iterable[str]) -> set[str]:
     return privileges
 
 
-# --- what is done ----------------------------------------------------------------------------------------------------
+# --- Handlers ---
 
 
 def _set_tags(tags: TagValues) -> Act:
@@ -230,7 +230,7 @@ def _swap(object_type: ObjectType, other_name: Name) -> Act:
             raise errors.unnumbered("A temporary object can't be swapped with one that stays.")
         if other.id == obj.id:
             raise errors.unnumbered(f"{object_type.kind.capitalize()} '{obj.name}' can't be swapped with itself.")
-        # Both names are free only when neither object is in the catalog under them.
+        # Mark the first object as dropped for a moment, to free its name for the second.
         hidden = context.catalog.update(obj, replace(obj, dropped_on=context.now))
         context.catalog.update(other, replace(other, name=obj.name, parent=obj.parent))
         context.catalog.update(hidden, replace(obj, name=other.name, parent=other.parent))

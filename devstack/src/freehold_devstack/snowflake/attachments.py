@@ -1,4 +1,4 @@
-"""Policies that the account and its users may have and that can't be made here, so that there is none to attach."""
+"""Attaching and detaching account and user policies. The emulator cannot create these policies, so both fail."""
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
@@ -9,10 +9,10 @@ KINDS = ("AUTHENTICATION POLICY", "PASSWORD POLICY", "SESSION POLICY")
 
 
 def attach(context: Context, holder: CatalogObject, kind: str, name: Name) -> None:
-    """SET <kind> <name> [FORCE].
+    """Run `SET <kind> <name> [FORCE]`, which always fails.
 
     Raises:
-        SqlError: 003001 without the right to apply such policies, 002003 for a policy that is missing.
+        SqlError: 003001 without the APPLY privilege, 002003 for a missing policy.
     """
     if not context.authority.owns(holder):
         context.require(f"APPLY {kind}", context.catalog.account)
@@ -21,10 +21,10 @@ def attach(context: Context, holder: CatalogObject, kind: str, name: Name) -> No
 
 
 def detach(context: Context, holder: CatalogObject, kind: str) -> None:
-    """UNSET <kind>.
+    """Run `UNSET <kind>`, which always fails.
 
     Raises:
-        SqlError: 003001 as `attach`; 999999 as there is nothing to take away.
+        SqlError: 003001 without the APPLY privilege, otherwise 999999 because no policy is attached.
     """
     if not context.authority.owns(holder):
         context.require(f"APPLY {kind}", context.catalog.account)

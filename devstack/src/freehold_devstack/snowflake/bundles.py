@@ -1,6 +1,6 @@
-"""Behaviour change bundles, which an account switches before Snowflake does it for all.
+"""System functions that enable, disable and list behavior change bundles.
 
-https://docs.snowflake.com/en/sql-reference/functions/system_behavior_change_bundle_status and the pages beside it
+https://docs.snowflake.com/en/sql-reference/functions/system_behavior_change_bundle_status and related pages.
 """
 
 import json
@@ -17,10 +17,10 @@ _OLDEST = min(BUNDLES)
 
 
 def _name(given: Cell) -> str:
-    """The name of a bundle that there is, or was.
+    """Return the argument as the name of a current or released bundle.
 
     Raises:
-        SqlError: 999999 for any other text.
+        SqlError: 999999 for any other string.
     """
     name = str(given)
     year, _, month = name.partition("_")

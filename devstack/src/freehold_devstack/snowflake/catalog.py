@@ -1,7 +1,7 @@
-"""What one account holds: objects, their tree, and the grants on them, as records that are replaced and never changed.
+"""The objects and grants of one account, stored as immutable records.
 
-Everything that has a name is an object: the account (the root of the tree), users, roles, databases, schemas, ... A
-statement changes records inside a transaction, which is undone as a whole when the statement fails.
+Objects form a tree with the account as its root. Users, roles, databases and schemas are all objects. A statement
+replaces records inside a transaction, which is rolled back if the statement fails.
 """
 
 from collections import defaultdict
@@ -14,46 +14,45 @@ from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.parser import Name
 
 Scalar = str | int | bool | None
-"""What a parameter or a cell may hold."""
+"""The value of a parameter or result cell."""
 
 Value = Scalar | Sequence["Value"] | Mapping[str, "Value"]
-"""What a property may hold: all that JSON can say, but for fractions."""
+"""The value of a property: any JSON value except fractional numbers."""
 
 ACCOUNT_ID = 0
 PUBLIC = "PUBLIC"
 ROLE_KINDS = frozenset({"ROLE", "DATABASE ROLE"})
-"""What privileges can be granted to, besides users and shares."""
+"""Kinds that can be grantees, in addition to users and shares."""
 
 
 def listed(value: Value) -> tuple[Value, ...]:
-    """What a property that is a list holds; nothing where it is none."""
+    """Return the items of a list property, or an empty tuple if the value is not a list."""
     return tuple(value) if isinstance(value, Sequence) and not isinstance(value, str) else ()
 
 
 def texts(value: Value) -> tuple[str, ...]:
-    """As `listed`, each as a text."""
+    """Return the items of a list property as strings."""
     return tuple(map(str, listed(value)))
 
 
 def mapped(value: Value) -> Mapping[str, Value]:
-    """What a property that is a map holds; nothing where it is none."""
+    """Return a map property, or an empty map if the value is not a map."""
     return value if isinstance(value, Mapping) else {}
 
 
 @dataclass(frozen=True, slots=True)
 class CatalogObject:
-    """One object, or one dropped incarnation of it.
+    """One object instance, existing or dropped.
 
     Attributes:
-        namespace: Kinds whose names collide share one; usually the kind itself.
-        parent: Object that contains it; None for the account alone.
-        owner: Role that owns it; None for what belongs to the system.
-        created_on, dropped_on: Milliseconds since 1970, UTC.
-        properties: All properties of the kind by their SQL names.
-        parameters: Only those parameters that are set on this object.
-        overload: What tells apart objects of one name: the types of a function's arguments, as SQL prints them in its
-            brackets; None for kinds whose names are enough.
-        tags: The values of the tags that are set on the object itself, by the tag's id.
+        namespace: The set in which the name must be unique. Usually equal to the kind, but kinds can share one.
+        parent: ID of the container. None only for the account.
+        owner: ID of the owner role, or None for system objects.
+        created_on, dropped_on: Milliseconds since the Unix epoch.
+        properties: All properties of the kind, by SQL name.
+        parameters: Only the parameters set on this object.
+        overload: Argument types of a function or procedure, as printed between its parentheses. None for other kinds.
+        tags: Values of the tags set directly on the object, by tag ID.
     """
 
     id: int
@@ -75,12 +74,12 @@ GrantKey = tuple[str, int, int, int | None, str | None]
 
 @dataclass(frozen=True, slots=True)
 class Grant:
-    """A privilege on an object for a role or user; a granted role is the privilege USAGE on the role.
+    """A privilege granted on an object. A role grant is stored as USAGE on the role.
 
     Attributes:
-        on, to: Ids of the securable and of the grantee.
-        by: Role recorded as granted_by; None for the system.
-        future: Kind of the objects that get the privilege when they are made in `on`; None for a grant on `on` itself.
+        on, to: IDs of the securable and the grantee.
+        by: ID of the role shown as granted_by, or None for system grants.
+        future: For a future grant, the kind of objects in `on` that it applies to. None for a grant on `on` itself.
     """
 
     privilege: str
@@ -98,7 +97,7 @@ class Grant:
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """One record before and after; None where it does not exist."""
+    """A record before and after a change. None means that the record does not exist."""
 
     before: CatalogObject | Grant | None
     after: CatalogObject | Grant | None
@@ -109,7 +108,7 @@ def _listing_order(obj: CatalogObject) -> tuple[str, str, bool, int, int]:
 
 
 def _in_capitals(name: str) -> str:
-    # Most names are in capitals already, and then one text is kept instead of two.
+    # Most names are already uppercase. Reusing the string saves memory.
     capitals = name.upper()
     return name if capitals == name else capitals
 
@@ -118,18 +117,18 @@ _Address = tuple[str, int | None, str, str | None]
 
 
 def _address(obj: CatalogObject) -> _Address:
-    """What no two live objects share."""
+    """Return the key that is unique among objects that are not dropped."""
     return (obj.namespace, obj.parent, obj.name, obj.overload)
 
 
 class Catalog:
-    """The records of one account with the indexes that finding them takes."""
+    """The records of one account, with lookup indexes."""
 
     def __init__(self) -> None:
         self._objects: dict[int, CatalogObject] = {}
         self._live: dict[_Address, int] = {}
         self._of_kind: defaultdict[str, dict[int, None]] = defaultdict(dict)
-        # By container, kind and name in capitals.
+        # Object IDs by container, kind and uppercase name.
         self._members: defaultdict[int | None, defaultdict[str, dict[str, tuple[int, ...]]]] = defaultdict(
             lambda: defaultdict(dict)
         )
@@ -142,11 +141,11 @@ class Catalog:
         self._inherited: dict[int, frozenset[int]] = {}
         self._on_account: dict[int, frozenset[str]] = {}
 
-    # --- changing ------------------------------------------------------------------------------------------------
+    # --- Writes ---
 
     @contextmanager
     def transaction(self) -> Iterator[list[Change]]:
-        """Collect the changes made inside; undo them all if the body raises, unless the error keeps them."""
+        """Collect the changes made in the block. Roll them back on an exception, unless it sets `keeps_changes`."""
         with self._collected() as changes:
             try:
                 yield changes
@@ -157,7 +156,7 @@ class Catalog:
 
     @contextmanager
     def rehearsal(self) -> Iterator[list[Change]]:
-        """As `transaction`, but undo the changes in any case."""
+        """Collect the changes made in the block, and always roll them back."""
         with self._collected() as changes:
             try:
                 yield changes
@@ -183,17 +182,17 @@ class Catalog:
         return len(self._objects)
 
     def add(self, obj: CatalogObject) -> CatalogObject:
-        """Store a new object; its id is `next_id`."""
+        """Store a new object. Its ID must be `next_id`."""
         self._record(Change(None, obj))
         return obj
 
     def update(self, before: CatalogObject, after: CatalogObject) -> CatalogObject:
-        """Replace an object's record; its id stays."""
+        """Replace an object's record. The ID must not change."""
         self._record(Change(before, after))
         return after
 
     def drop(self, obj: CatalogObject, now: int) -> None:
-        """End this incarnation, whatever has become of its record; what is inside goes and comes back with it."""
+        """Mark the latest record of the object as dropped. Its contents are dropped and restored with it."""
         latest = self._objects[obj.id]
         self.update(latest, replace(latest, dropped_on=now))
 
@@ -208,7 +207,7 @@ class Catalog:
         self._changes.append(change)
 
     def apply(self, change: Change) -> None:
-        """Bring records and indexes from one state to the other."""
+        """Apply a change to the records and indexes, without adding it to the transaction."""
         if change.before is not None:
             self._forget(change.before)
         if change.after is not None:
@@ -220,7 +219,7 @@ class Catalog:
             self._on_account.pop(record.to, None)
 
     def _is_about_roles(self, change: Change) -> bool:
-        """Whether it may change what roles are held: those of a database come and go with it."""
+        """Return whether the change can affect the role hierarchy. Database roles are dropped with their database."""
         match change.before, change.after:
             case (Grant() as grant, _) | (_, Grant() as grant):
                 about = self._objects.get(grant.on)
@@ -266,7 +265,7 @@ class Catalog:
     def _about(self, grant: Grant) -> dict[GrantKey, None]:
         return (self._grants_on if grant.future is None else self._future_in)[grant.on]
 
-    # --- reading -------------------------------------------------------------------------------------------------
+    # --- Reads ---
 
     def __getitem__(self, object_id: int) -> CatalogObject:
         return self._objects[object_id]
@@ -284,17 +283,18 @@ class Catalog:
     def find(
         self, namespace: str, name: str, parent: int | None = ACCOUNT_ID, overload: str | None = None
     ) -> CatalogObject | None:
-        """The live object of this name."""
+        """Return the object with this name that is not dropped, or None."""
         object_id = self._live.get((namespace, parent, name, overload))
         return None if object_id is None else self._objects[object_id]
 
     def members(
         self, kind: str, parent: int | None = ACCOUNT_ID, *, dropped: bool = False, named: str | None = None
     ) -> list[CatalogObject]:
-        """Objects of a kind in a container, by name; dropped ones too if asked for, the latest first.
+        """Return the objects of a kind in a container, sorted by name.
 
         Args:
-            named: Their name, in any case; None for all of them.
+            dropped: Also return dropped objects, most recently dropped first.
+            named: Return only objects with this name, ignoring case.
         """
         by_name = self._members[parent][kind]
         ids = chain.from_iterable(by_name.values()) if named is None else by_name.get(_in_capitals(named), ())
@@ -303,31 +303,31 @@ class Catalog:
         return sorted(kept, key=_listing_order)
 
     def of_kind(self, kind: str) -> Iterator[CatalogObject]:
-        """The live objects of a kind, wherever they are."""
+        """Return the live objects of a kind in the whole account."""
         found = (self._objects[object_id] for object_id in list(self._of_kind[kind]))
         return (obj for obj in found if self.is_live(obj))
 
     def children(self, parent: int) -> list[CatalogObject]:
-        """All live objects in a container, of any kind."""
+        """Return the direct children of a container that are not dropped."""
         return [obj for kind in list(self._members[parent]) for obj in self.members(kind, parent)]
 
     def is_live(self, obj: CatalogObject) -> bool:
-        """Whether neither the object nor anything it is in was dropped."""
+        """Return whether neither the object nor any of its containers is dropped."""
         return all(step.dropped_on is None for step in self.lineage(obj))
 
     def contains(self, container: CatalogObject, obj: CatalogObject) -> bool:
-        """Whether an object is a container or, however deep, in it."""
+        """Return whether the object is the container or one of its descendants."""
         return any(step.id == container.id for step in self.lineage(obj))
 
     def lineage(self, obj: CatalogObject) -> Iterator[CatalogObject]:
-        """The object, what contains it, and so on up to the account."""
+        """Yield the object, then its containers up to the account."""
         step: CatalogObject | None = obj
         while step is not None:
             yield step
             step = None if step.parent is None else self._objects[step.parent]
 
     def path(self, obj: CatalogObject) -> Name:
-        """The parts of the fully-qualified name."""
+        """Return the parts of the fully qualified name."""
         if obj.id == ACCOUNT_ID:
             return (obj.name,)
         return tuple(step.name for step in self.lineage(obj) if step.id != ACCOUNT_ID)[::-1]
@@ -336,28 +336,28 @@ class Catalog:
         return [self._grants[key] for key in self._grants_on[obj.id]]
 
     def future_grants(self, container: CatalogObject) -> list[Grant]:
-        """What new objects in a container are to be granted, grants of its own container not counted."""
+        """Return the future grants defined directly on a container."""
         return [self._grants[key] for key in self._future_in[container.id]]
 
     def grants_to(self, grantee: int) -> list[Grant]:
-        """What a role, user or share was granted."""
+        """Return the grants to a role, user or share, excluding future grants."""
         return [self._grants[key] for key in self._grants_to[grantee] if self._grants[key].future is None]
 
     def future_grants_to(self, grantee: int) -> list[Grant]:
-        """What a role will be granted on objects that are yet to be made."""
+        """Return the future grants to a role."""
         return [self._grants[key] for key in self._grants_to[grantee] if self._grants[key].future is not None]
 
     def grants_by(self, role: int) -> list[Grant]:
-        """What a role has granted to others."""
+        """Return the grants whose grantor is this role."""
         return [grant for grant in self._grants.values() if grant.by == role]
 
     def owned_by(self, role: int) -> list[CatalogObject]:
-        """The live objects that a role owns."""
+        """Return the live objects that a role owns."""
         owned = (self._objects[object_id] for object_id in self._owned[role])
         return [obj for obj in owned if self.is_live(obj)]
 
     def granted_roles(self, grantee: int) -> list[int]:
-        """The roles granted directly to a role or user."""
+        """Return the IDs of the roles granted directly to a role or user."""
         return [
             grant.on
             for grant in self.grants_to(grantee)
@@ -365,7 +365,7 @@ class Catalog:
         ]
 
     def held_on_account(self, role: int) -> frozenset[str]:
-        """The privileges on the account that a role was granted itself."""
+        """Return the account privileges granted directly to a role."""
         if (known := self._on_account.get(role)) is None:
             grants = self.grants_to(role)
             known = frozenset(grant.privilege for grant in grants if grant.on == ACCOUNT_ID)
@@ -373,7 +373,7 @@ class Catalog:
         return known
 
     def inherited_roles(self, grantee: int) -> frozenset[int]:
-        """The roles that a role or user holds: granted directly, through other roles, or as PUBLIC to everybody."""
+        """Return the IDs of the roles granted directly or indirectly to a role or user, including PUBLIC."""
         if (known := self._inherited.get(grantee)) is not None:
             return known
         held: set[int] = set()

@@ -1,4 +1,4 @@
-"""What CLONE of a container copies besides the container: all that is in it."""
+"""Copying the contents of a container for CREATE ... CLONE."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -8,7 +8,7 @@ from freehold_devstack.snowflake.context import Context
 
 
 def clone_members(context: Context, source: CatalogObject, clone: CatalogObject) -> None:
-    """Copy what is in a container, with its owners and grants; the container itself only hands on its future grants."""
+    """Copy a container's contents with their owners and grants. Of its own grants, copy only the future grants."""
     for grant in context.catalog.future_grants(source):
         context.catalog.grant(replace(grant, on=clone.id, created_on=context.now))
     copies = dict(_copy_members(context, source, clone))
@@ -19,7 +19,7 @@ def clone_members(context: Context, source: CatalogObject, clone: CatalogObject)
 
 
 def _copy_members(context: Context, source: CatalogObject, clone: CatalogObject) -> Iterator[tuple[int, int]]:
-    """The ids of what is copied and of the copies."""
+    """Copy the contents recursively, and yield (source ID, copy ID) pairs."""
     for member in context.catalog.children(source.id):
         if not context.types[member.kind].copying.clonable(member):
             continue

@@ -1,4 +1,4 @@
-"""What a statement works with: the account, the session, the rights and the time, and how names resolve."""
+"""The context of a statement: account, session, privileges, time and name resolution."""
 
 import zlib
 from collections.abc import Mapping
@@ -22,25 +22,25 @@ MILLISECONDS_PER_MINUTE = 60_000
 _TIME_LIMIT = "STATEMENT_TIMEOUT_IN_SECONDS"
 
 BUNDLES = {"2026_06": True, "2026_07": True, "2026_08": False}
-"""The behaviour change bundles that an account can switch, and whether they are on where it says nothing."""
+"""Behavior change bundles that an account can toggle, and whether each is enabled by default."""
 
 _TEMPORARY = "@"
-"""What parts the name space of a kind from the session whose temporary objects are in it."""
+"""Separates the namespace from the session ID in the namespace of a temporary object."""
 
 CURRENT = {"DATABASE": "database", "SCHEMA": "schema", "WAREHOUSE": "warehouse", "ROLE": "role"}
-"""Kinds of which a session has a current object, and the session's attribute for it."""
+"""Kinds for which a session has a current object, mapped to the `Session` attribute with its ID."""
 
 
 @dataclass(frozen=True)
 class AccountIdentity:
-    """How an account is called and what it may do.
+    """The names and capabilities of an account.
 
     Attributes:
         edition: STANDARD, ENTERPRISE or BUSINESS_CRITICAL.
-        listings: Global name and share of each listing that it may import.
-        provided: Type and full name of what can't be made here, and is there.
+        listings: (global name, share) of each listing that the account can import.
+        provided: (kind, fully qualified name) of objects that the emulator cannot create but treats as existing.
         peers: The other accounts of the organization, as ORGANIZATION.ACCOUNT.
-        hints: Whether errors name the privilege that is missing, as servers since 2026 do.
+        hints: Whether errors name the missing privilege, as Snowflake does since 2026.
     """
 
     organization: str
@@ -59,22 +59,21 @@ class AccountIdentity:
 
     @property
     def names(self) -> frozenset[str]:
-        """What clients may call it: its locator or ORGANIZATION-NAME, underscores of the name as hyphens or not."""
+        """Accepted account identifiers: the locator and ORGANIZATION-NAME, also with hyphens for underscores."""
         hyphened = self.name.replace("_", "-")
         return frozenset({self.locator, f"{self.organization}-{self.name}", f"{self.organization}-{hyphened}"})
 
 
 @dataclass(frozen=True)
 class Context:
-    """One statement's surroundings.
+    """The state that one statement runs against.
 
     Attributes:
-        types: The object types by kind.
-        now: Milliseconds since 1970.
-        parameters: Session parameters that the client sent for this statement alone.
-        peers: The catalogs of the other accounts here, as ORGANIZATION.ACCOUNT.
-        aborted: Users and warehouses whose queries end with the statement, by id; it fills while the statement runs.
-        elsewhere: What the statement changes in other accounts, as ORGANIZATION.ACCOUNT; likewise.
+        now: Milliseconds since the Unix epoch.
+        parameters: Session parameters that the client sent for this statement only.
+        peers: Catalogs of the other emulated accounts, by ORGANIZATION.ACCOUNT.
+        aborted: IDs of users and warehouses whose queries are aborted after the statement. The statement adds them.
+        peer_changes: Changes that the statement makes in other accounts, by ORGANIZATION.ACCOUNT.
     """
 
     types: Types
@@ -87,13 +86,13 @@ class Context:
     aborted: set[int] = field(default_factory=set)
     elsewhere: dict[str, list[Change]] = field(default_factory=dict)
 
-    # --- rights --------------------------------------------------------------------------------------------------
+    # --- Access control ---
 
     @cached_property
     def authority(self) -> Authority:
         match self.session.secondary:
             case "ALL" if self.session.user is not None:
-                # What is granted to the user directly counts as well, database roles included.
+                # Privileges and database roles granted directly to the user also apply.
                 secondary = self.catalog.inherited_roles(self.session.user) | {self.session.user}
             case "ALL" | "NONE":
                 secondary = frozenset()
@@ -104,39 +103,39 @@ class Context:
         return Authority(self.catalog, self.session.role, secondary)
 
     def enabled(self, feature: str | None) -> bool:
-        """Whether the edition has a feature; all that the types name need Enterprise."""
+        """Return whether the edition has a feature. All features that the types declare require Enterprise."""
         return feature is None or self.identity.edition != "STANDARD"
 
     def bundle(self, name: str) -> bool:
-        """Whether a behaviour change bundle is on in the account."""
+        """Return whether a behavior change bundle is enabled in the account."""
         return bool({**BUNDLES, **mapped(self.catalog.account.properties.get("BUNDLES"))}[name])
 
     def sees(self, obj: CatalogObject) -> bool:
-        """Whether names resolve to an object."""
+        """Return whether the object's name resolves for this session."""
         object_type = self.types.get(obj.kind)
         if object_type is not None and object_type.rights.known:
             return True
         return self._is_shared(obj) and self.authority.sees(obj, object_type.rights.visible_with if object_type else ())
 
     def _is_shared(self, obj: CatalogObject) -> bool:
-        """Whether it is no other session's temporary object."""
+        """Return False if the object is a temporary object of another session."""
         class_name, _, session = obj.namespace.partition(_TEMPORARY)
         return not session or obj.namespace == self.namespace(class_name, temporary=True)
 
     def namespace(self, class_name: str, *, temporary: bool) -> str:
-        """The name space as the catalog keys it: a session has one of its own for what is temporary."""
+        """Return the catalog namespace. Each session has a separate one for its temporary objects."""
         return f"{class_name}{_TEMPORARY}{self.session.id}" if temporary else class_name
 
     def is_temporary(self, obj: CatalogObject) -> bool:
-        """Whether it is in a session's own name space."""
+        """Return whether the object is in the temporary namespace of a session."""
         return _TEMPORARY in obj.namespace
 
     def is_self(self, obj: CatalogObject) -> bool:
-        """Whether it is the session's own user."""
+        """Return whether the object is the session's user."""
         return obj.id == self.session.user
 
     def lists(self, obj: CatalogObject) -> bool:
-        """Whether SHOW lists an object, which some types grant to fewer."""
+        """Return whether SHOW lists the object. Some types require more than visibility."""
         rights = self.types[obj.kind].rights
         if rights.shown_when is not None:
             return rights.shown_when(self, obj)
@@ -147,7 +146,7 @@ class Context:
         return any(self.authority.holds(privilege, obj) for privilege in (OWNERSHIP, *rights.shown_to))
 
     def require(self, privilege: str, obj: CatalogObject, *, primary_only: bool = False) -> None:
-        """Refuse with 003001 unless an active role (only the primary, for CREATE) has the privilege."""
+        """Raise 003001 unless an active role has the privilege. CREATE checks only the primary role."""
         instead = self.broader(privilege, obj)
         if not (
             any(self.authority.holds(each, obj, primary_only=primary_only) for each in (privilege, *instead))
@@ -156,7 +155,7 @@ class Context:
             raise self.insufficient(privilege, obj)
 
     def broader(self, privilege: str | None, obj: CatalogObject) -> list[str]:
-        """What stands for a privilege on an object, held on it or on the account."""
+        """Return the privileges, on the object or the account, that imply this privilege."""
         implied = self.types[obj.kind].rights.implied if obj.kind in self.types else {}
         return [broader for broader, stands_for in implied.items() if privilege in stands_for]
 
@@ -169,29 +168,29 @@ class Context:
         return errors.insufficient(noun, name, self._hints.granted(privilege, noun, path))
 
     def has_role(self, role: str, *, primary_only: bool = False) -> bool:
-        """Whether a system role is active; for CREATE, whether the primary role is it or inherits it."""
+        """Return whether a system role is active. CREATE checks only the primary role and the roles it inherits."""
         system = self.catalog.find("ROLE", role)
         active = self.authority.primary_roles if primary_only else self.authority.roles
         return system is not None and system.id in active
 
     def require_role(self, role: str, *, primary_only: bool = False) -> None:
-        """Refuse with 003001 unless a system role is active, as `has_role` says."""
+        """Raise 003001 unless `has_role` is true for the system role."""
         if not self.has_role(role, primary_only=primary_only):
             raise errors.insufficient("ACCOUNT", self.identity.locator)
 
     def require_writable(self, container: CatalogObject) -> None:
-        """Refuse changes to what is in a container that is read-only."""
+        """Raise an error if the container or one of its ancestors is read-only."""
         for step in self.catalog.lineage(container):
             if step.kind in self.types:
                 self.types[step.kind].lifecycle.guarding(self, step)
 
-    # --- names ---------------------------------------------------------------------------------------------------
+    # --- Name resolution ---
 
     def print_path(self, obj: CatalogObject) -> str:
         return print_name(self.catalog.path(obj)) + ("" if obj.overload is None else f"({obj.overload})")
 
     def called(self, obj: CatalogObject) -> str:
-        """What the status of a statement calls the object."""
+        """Return the object's name as it appears in a status message."""
         return self.print_path(obj) if self.types[obj.kind].qualified else obj.name
 
     def missing(self, kind: str, name: str) -> SqlError:
@@ -199,13 +198,13 @@ class Context:
         return errors.missing(noun, name, self._hints.seen(noun, name))
 
     def missing_in(self, container: CatalogObject, kind: str, name: str, overload: str | None = None) -> SqlError:
-        """As `missing`, for a name in a container and the types of a function's arguments."""
+        """Return error 002003 for a name in a container. `overload` holds the argument types of a function."""
         qualifiers = () if container.parent is None else self.catalog.path(container)
         signature = "" if overload is None else f"({overload})"
         return self.missing(kind, print_name((*qualifiers, name)) + signature)
 
     def _noun(self, kind: str) -> str:
-        """What errors call a kind."""
+        """Return the noun that error messages use for a kind."""
         return (self.types[kind].noun if kind in self.types else "") or kind
 
     @property
@@ -214,7 +213,7 @@ class Context:
         return Hints(role, self.identity.locator)
 
     def current(self, kind: str) -> CatalogObject | None:
-        """The session's current object of a kind, if there still is one and the role sees it."""
+        """Return the session's current object of a kind, or None if it is unset, dropped or not visible."""
         object_id: int | None = getattr(self.session, CURRENT[kind])
         if object_id is None:
             return None
@@ -222,16 +221,16 @@ class Context:
         return obj if self.catalog.is_live(obj) and self.sees(obj) else None
 
     def current_name(self, kind: str) -> str | None:
-        """What CURRENT_<kind>() says; the primary role is told whatever became of it."""
+        """Return the result of CURRENT_<kind>(). The primary role is returned even if it was dropped."""
         obj = self.catalog[self.session.role] if kind == "ROLE" else self.current(kind)
         return None if obj is None else obj.name
 
     def container(self, object_type: ObjectType, name: Name, verb: str) -> CatalogObject:
-        """What an object of this name lives in: written before it, or the session's current one.
+        """Return the container that qualifies the name, or the session's current one for an unqualified name.
 
         Raises:
-            SqlError: 000002 for a type that the edition lacks, 002003 that names the first ancestor that is missing,
-                090105 or 090106 without a current one.
+            SqlError: 000002 if the edition lacks the type, 002003 for the first missing ancestor, 090105 or 090106 if
+                there is no current database or schema.
         """
         if not self.enabled(object_type.feature):
             raise errors.unsupported(object_type.kind)
@@ -247,10 +246,10 @@ class Context:
     def lookup(
         self, object_type: ObjectType, name: str, container: CatalogObject, overload: str | None = None
     ) -> CatalogObject | None:
-        """The object of this name in a container; None when it is absent or invisible, which look the same.
+        """Return the object with this name in a container, or None if it is missing or not visible.
 
         Raises:
-            SqlError: 999999 when the name is that of another kind.
+            SqlError: 999999 if an object of another kind has the name.
         """
         obj = self._find(object_type.class_name, name, container, overload)
         if obj is not None and obj.kind != object_type.kind:
@@ -260,7 +259,7 @@ class Context:
     def _find(
         self, class_name: str, name: str, container: CatalogObject, overload: str | None = None
     ) -> CatalogObject | None:
-        """The visible object of this name, of whatever kind: the session's own hides that of all."""
+        """Return the visible object with this name, of any kind. A temporary object hides a permanent one."""
         for temporary in (True, False):
             namespace = self.namespace(class_name, temporary=temporary)
             obj = self.catalog.find(namespace, name, container.id, overload)
@@ -269,10 +268,10 @@ class Context:
         return None
 
     def resolve(self, object_type: ObjectType, name: Name, verb: str, overload: str | None = None) -> CatalogObject:
-        """The visible object of this name.
+        """Return the visible object with this name.
 
         Raises:
-            SqlError: 002003 that names the object or its first missing ancestor; as `lookup`.
+            SqlError: 002003 for the object or its first missing ancestor, or an error of `lookup`.
         """
         container = self.container(object_type, name, verb)
         obj = self.lookup(object_type, name[-1], container, overload)
@@ -281,10 +280,10 @@ class Context:
         return obj
 
     def resolve_relation(self, name: Name, verb: str, called: str = "OBJECT") -> CatalogObject:
-        """As `resolve`, for a table, a view or whatever else can be selected from.
+        """Like `resolve`, for a table, view or other relation.
 
         Args:
-            called: What the error calls it.
+            noun: The noun to use in the error message.
         """
         table = self.types["TABLE"]
         container = self.container(table, name, verb)
@@ -294,55 +293,55 @@ class Context:
         return obj
 
     def resolve_reference(self, kind: str, name: Name, verb: str) -> CatalogObject:
-        """As `resolve`, for a kind that may have no declaration here and so no objects."""
+        """Like `resolve`, but also accept a kind that the emulator does not implement. Such objects are always missing."""
         if kind not in self.types:
             raise self.missing(kind, print_name(name))
         return self.resolve(self.types[kind], name, verb)
 
     def require_provided(self, kind: str, name: Name) -> None:
-        """Refuse with 002003 an object of a kind that can't be made here, unless the seed provides it."""
+        """Raise 002003 unless the seed provides this object of a kind that the emulator cannot create."""
         if (kind, name) not in self.identity.provided:
             raise self.missing(kind, print_name(name))
 
     def owner_name(self, obj: CatalogObject) -> str:
-        """As SHOW prints it: empty for what the system owns."""
+        """Return the owner as SHOW prints it: empty for system objects."""
         return "" if obj.owner is None else self.catalog[obj.owner].name
 
     def is_current(self, obj: CatalogObject) -> bool:
         return obj.dropped_on is None and getattr(self.session, CURRENT[obj.kind]) == obj.id
 
     def fluctuation(self, obj: CatalogObject, what: str, high: int) -> int:
-        """A figure that moves by itself, from 0 to below `high`: the same all through a minute of the server's time."""
+        """Return a pseudorandom number in [0, `high`) that changes once per minute of the emulator's clock."""
         return zlib.crc32(f"{obj.id} {what} {self.now // MILLISECONDS_PER_MINUTE}".encode()) % high
 
-    # --- parameters ----------------------------------------------------------------------------------------------
+    # --- Parameters ---
 
     def parameter(self, obj: CatalogObject, name: str) -> InForce:
-        """A parameter in force for an object."""
+        """Return the effective value of a parameter for an object."""
         return in_force(self.catalog, obj, name)
 
     def retention(self, obj: CatalogObject) -> int:
-        """Days for which a dropped object can be brought back; what is transient has at most one, a share's none."""
+        """Return the retention time in days: at most 1 for a transient object, 0 for a database created from a share."""
         if obj.properties.get("ORIGIN"):
             return 0
         days = int(self.parameter(obj, "DATA_RETENTION_TIME_IN_DAYS").value or 0)
         return min(days, 1) if obj.properties.get("TRANSIENT") else days
 
     def retained(self, obj: CatalogObject) -> bool:
-        """Whether a dropped object can still be brought back."""
+        """Return whether a dropped object can still be restored."""
         days = self.types[obj.kind].kept_days if obj.kind in self.types else None
         kept = (self.retention(obj) if days is None else days) * MILLISECONDS_PER_DAY
         return obj.dropped_on is not None and self.now < obj.dropped_on + kept
 
     def time_limit(self) -> float | None:
-        """Seconds that the statement may take: the lower limit of session and warehouse, 0 being none."""
+        """Return the lower of the session and warehouse timeouts in seconds, ignoring 0. None means no timeout."""
         limits = [self.session_parameter(_TIME_LIMIT).value]
         if (warehouse := self.current("WAREHOUSE")) is not None:
             limits.append(self.parameter(warehouse, _TIME_LIMIT).value)
         return min((float(limit) for limit in limits if limit), default=None)
 
     def session_parameter(self, name: str) -> InForce:
-        """A parameter in force for the statement: sent with it, set on session, user or account, else the default."""
+        """Return the effective value of a session parameter. Precedence: statement, session, user, account, default."""
         if name in self.parameters:
             return InForce(self.parameters[name], "SESSION")
         if name in self.session.parameters:

@@ -1,4 +1,4 @@
-"""The admin side of the endpoint over HTTP: journal, faults, clock, and statements of strangers; guarded by a token."""
+"""The emulator's control API: journal, fault injection, clock skew and external statements. Requires a token."""
 
 import hmac
 from collections.abc import Awaitable, Callable
@@ -16,7 +16,7 @@ from freehold_devstack.snowflake.journal import entry_facts
 
 
 class Clock(Protocol):
-    """What can be put wrong."""
+    """A clock with an adjustable skew, in seconds."""
 
     skew: float
 
@@ -36,7 +36,7 @@ class _Statement(_Body):
 
 
 class _Skew(_Body):
-    """The body of PUT /devstack/clock: seconds, at most some decades."""
+    """The body of PUT /devstack/clock. The skew is in seconds and limited to about 30 years."""
 
     skew: float = Field(ge=-1e9, le=1e9)
 
@@ -46,10 +46,10 @@ def _json(body: object, status: int = 200) -> web.Response:
 
 
 def _sequence(text: str) -> int:
-    """A number of the journal, or 0.
+    """Parse a journal sequence number, which may be 0.
 
     Raises:
-        ValueError: It is none.
+        ValueError: The string is not a non-negative integer.
     """
     if not text.isdecimal():
         raise ValueError(f"{text!r} is no number of the journal")
@@ -57,10 +57,10 @@ def _sequence(text: str) -> int:
 
 
 class Control:
-    """The routes below /devstack.
+    """The routes under /devstack.
 
     Args:
-        token: What `Authorization: Bearer …` has to carry.
+        token: The bearer token that every request must send.
     """
 
     def __init__(self, engine: Engine, clock: Clock, token: str) -> None:

@@ -1,4 +1,4 @@
-"""The admin side of an endpoint in another process, as a client sees it."""
+"""Client for the control API of an emulator in another process."""
 
 import json
 import ssl
@@ -16,14 +16,14 @@ from freehold_devstack.snowflake.journal import Entry, Records, read_entry
 REQUEST_SECONDS = 20.0
 
 _KEPT = 32
-"""Connections that stay open: a handshake costs several times what a statement does."""
+"""Connections to keep open. A TLS handshake costs several times as much as a statement."""
 
 
 class RefusedError(Exception):
-    """The admin side has refused a request."""
+    """The control API rejected a request."""
 
     def explanation(self, role: str) -> str:
-        """Return the refusal of a statement that ran as `role`, as Snowflake's clients print it, with a remedy."""
+        """Format the error of a statement that ran as `role` like Snowflake's clients do, and add a remedy."""
         try:
             error = json.loads(str(self).partition(": ")[2])
             text = f"{error['number']} ({error['sqlstate']}): {error['message']}"
@@ -38,12 +38,11 @@ class RefusedError(Exception):
 
 @dataclass(frozen=True)
 class ControlClient(Records):
-    """Journal, faults, clock and statements of strangers.
+    """Reads the journal, injects faults, skews the clock and runs external statements.
 
     Attributes:
-        host, port: Where the endpoint listens.
-        ca: PEM of the authority that its certificate is checked against.
-        token: What guards its admin side.
+        ca: PEM certificate of the CA that issued the emulator's certificate.
+        token: Bearer token of the control API.
     """
 
     host: str
@@ -53,7 +52,7 @@ class ControlClient(Records):
 
     @classmethod
     def read(cls, ready_file: Path) -> Self:
-        """The client of the endpoint that has written this file."""
+        """Return a client for the emulator that wrote this ready file."""
         facts = json.loads(ready_file.read_text())
         return cls(facts["host"], facts["port"], Path(facts["ca"]).read_text(), facts["control_token"])
 
@@ -62,33 +61,33 @@ class ControlClient(Records):
 
     @property
     def latest(self) -> int:
-        """Number of the journal's latest entry, 0 while it is empty: what comes after it is news."""
+        """Sequence number of the latest journal entry, or 0 if the journal is empty."""
         number: int = self._call("GET", "journal/latest")
         return number
 
     def effects(self, entry: Entry) -> list[str]:
-        """What a statement has changed; see `freehold_devstack.snowflake.effects`."""
+        """Return the changes that a statement made. See `freehold_devstack.snowflake.effects`."""
         effects: list[str] = self._call("GET", f"journal/{entry.sequence}/effects")
         return effects
 
     def fault(self, match: str, action: str, **facts: Any) -> None:
-        """Have the next matching statements go wrong; see `freehold_devstack.snowflake.faults.Fault`."""
+        """Inject a fault into the next matching statements. See `freehold_devstack.snowflake.faults.Fault`."""
         self._call("POST", "faults", {"match": match, "action": action, **facts})
 
     def clear_faults(self) -> None:
-        """Forget all faults, and thaw all accounts."""
+        """Remove all faults and thaw all accounts."""
         self._call("DELETE", "faults")
 
     def freeze(self, account: str) -> None:
-        """Let nothing of an account be answered until it is thawed."""
+        """Hold all requests to an account until it is thawed."""
         self._call("PUT", f"frozen/{account}")
 
     def thaw(self, account: str) -> None:
-        """Answer what has been waiting, and what comes."""
+        """Resume processing an account's requests, including those on hold."""
         self._call("DELETE", f"frozen/{account}")
 
     def skew(self, seconds: float) -> None:
-        """Put the endpoint's clock wrong."""
+        """Set the skew of the emulator's clock."""
         self._call("PUT", "clock", {"skew": seconds})
 
     def sql(
@@ -100,13 +99,10 @@ class ControlClient(Records):
         account: str | None = None,
         warehouse: str | None = None,
     ) -> list[dict[str, Any]]:
-        """Run a statement as a stranger; a query needs a warehouse.
-
-        Returns:
-            Its rows, by column.
+        """Run a statement as an external user, and return its rows keyed by column name. Queries require a warehouse.
 
         Raises:
-            RefusedError: The statement is refused.
+            ControlApiError: The statement failed.
         """
         body = {"sql": statement, "role": role, "user": user, "account": account, "warehouse": warehouse}
         answer = self._call("POST", "sql", body)

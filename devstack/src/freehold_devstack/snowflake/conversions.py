@@ -1,4 +1,4 @@
-"""What a literal becomes when it is cast to a data type, as far as SELECT needs it."""
+"""Casts between data types, limited to those that the emulator's SELECT needs."""
 
 import json
 import math
@@ -25,19 +25,19 @@ _WIRE_TYPES = {
     "NUMBER": "fixed",
     "VARCHAR": "text",
 }
-"""The data types that a column may have, and their names on the wire."""
+"""Wire names of the data types that a result column can have."""
 
 _BOOLEANS = {
     **dict.fromkeys(("true", "t", "yes", "y", "on", "1"), True),
     **dict.fromkeys(("false", "f", "no", "n", "off", "0"), False),
 }
 _NANOSECONDS = 9
-"""Decimal places of a second that conversions count with."""
+"""Fractional-second digits used during conversion."""
 _PER_SECOND = 1_000_000_000
 _NUMBER = re.compile(r"\s*([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:E[+-]?\d{1,5})?)\s*", re.ASCII | re.IGNORECASE)
 _HEXADECIMAL = re.compile(r"(?:[0-9A-F]{2})*", re.IGNORECASE | re.ASCII)
 _DIGITS = Context(prec=80)
-"""Room for every digit that a number may have."""
+"""Decimal context with enough precision for any NUMBER."""
 _DECFLOAT_EXPONENTS = range(-16383, 16385)
 _DAY = r"(\d{4}-\d{2}-\d{2})"
 _TIME = r"(\d{1,2}):(\d{2})(?::(\d{2})(?:\.(\d{1,9}))?)?"
@@ -47,10 +47,10 @@ _TIMESTAMP = re.compile(rf"{_DAY}(?:[ T]{_TIME})?\s*(Z|[+-](?:0\d|1[0-4]):?[0-5]
 
 
 def column(name: str, data_type: DataType) -> Column:
-    """The column of an expression of this type.
+    """Return the result column for an expression of this type.
 
     Raises:
-        SqlError: 000002 for a type that the endpoint makes no columns of.
+        SqlError: 000002 for a type that the emulator cannot return.
     """
     if data_type.base not in _WIRE_TYPES:
         raise errors.unsupported(f"SELECT of {data_type.base}")
@@ -72,13 +72,13 @@ def column(name: str, data_type: DataType) -> Column:
 
 
 def convert(value: Cell, source: DataType, target: DataType, zone: str) -> Cell:
-    """A value of one type as a value of another.
+    """Cast a value from one type to another.
 
     Args:
         zone: The session's time zone.
 
     Raises:
-        SqlError: 000002 for types that the endpoint does not convert, the number of the data error for a value.
+        SqlError: 000002 for an unsupported cast, or Snowflake's data error for an invalid value.
     """
     if value is None or source == target:
         return value
@@ -165,7 +165,7 @@ def _units(nanoseconds: int, target: DataType) -> int:
 
 
 def _nanoseconds(clock: tuple[str | None, ...], kind: str, value: str) -> int:
-    """Since midnight."""
+    """Return the nanoseconds since midnight."""
     hours, minutes, seconds = (int(part or 0) for part in clock[:3])
     if hours > 23 or minutes > 59 or seconds > 59:
         raise errors.not_recognized(kind, value)
@@ -174,7 +174,7 @@ def _nanoseconds(clock: tuple[str | None, ...], kind: str, value: str) -> int:
 
 
 def _timestamp(value: str, target: DataType, zone: str) -> Cell:
-    """Wall clock for NTZ, an instant for LTZ, an instant and its offset for TZ."""
+    """Return the wall-clock time for NTZ, the instant for LTZ, and the instant with its offset for TZ."""
     written = _TIMESTAMP.fullmatch(value)
     if written is None:
         raise errors.not_recognized("Timestamp", value)
@@ -188,7 +188,7 @@ def _timestamp(value: str, target: DataType, zone: str) -> Cell:
 
 
 def _offset(written: str | None, wall: int, zone: str) -> int:
-    """Minutes east of UTC, as written or as the zone has it then."""
+    """Return the UTC offset in minutes: the explicit one, or else the zone's offset at that time."""
     if written is None:
         then = datetime(1970, 1, 1, tzinfo=UTC) + timedelta(seconds=wall // _PER_SECOND)
         offset = then.replace(tzinfo=ZoneInfo(zone)).utcoffset()
@@ -267,10 +267,10 @@ _FROM_JSON: Mapping[str, _Conversion] = {
 
 
 def parse_json(value: Cell) -> Cell:
-    """What PARSE_JSON answers: the JSON as Snowflake prints it, nothing for a text without any.
+    """Evaluate PARSE_JSON. Return the JSON in Snowflake's format, or None for a NULL or blank input.
 
     Raises:
-        SqlError: 100069 for what is no JSON, or has one key twice in an object.
+        SqlError: 100069 for invalid JSON or a duplicate key.
     """
     if value is None or not str(value).strip():
         return None
@@ -294,5 +294,5 @@ def _no_number(word: str) -> object:
 
 
 def print_json(value: object) -> str:
-    """JSON with its lines as Snowflake breaks them, and its keys in order."""
+    """Format JSON as Snowflake does: indented, with sorted keys."""
     return json.dumps(value, indent=2, sort_keys=True, ensure_ascii=False)

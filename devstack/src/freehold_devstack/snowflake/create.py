@@ -1,4 +1,4 @@
-"""CREATE of every object type, derived from its declaration."""
+"""CREATE for all object types, driven by their declarations."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -29,17 +29,17 @@ from freehold_devstack.snowflake.tags import TagValues, parse_tags, set_tags
 from freehold_devstack.snowflake.tokens import Token
 
 GRANTS_ARE_COPIED = "2026_08"
-"""Since this bundle CREATE OR REPLACE copies grants unless it says IGNORE GRANTS."""
+"""With this bundle, CREATE OR REPLACE copies grants unless IGNORE GRANTS is specified."""
 
 
 @dataclass(frozen=True)
 class Definition:
-    """What CREATE says after the name.
+    """The part of a CREATE statement after the name.
 
     Attributes:
-        given: Properties that clauses set.
-        values: Properties and parameters with the literals that they are given.
-        copy_grants: COPY GRANTS or IGNORE GRANTS; None for neither.
+        clause_values: Properties set by clauses.
+        values: Literals assigned to properties and parameters.
+        copy_grants: True for COPY GRANTS, False for IGNORE GRANTS, None for neither.
     """
 
     given: dict[str, Value] = field(default_factory=dict)
@@ -49,10 +49,10 @@ class Definition:
 
 
 def _merged(parts: Iterable[Definition]) -> Definition:
-    """Parts of a definition, as one.
+    """Merge the parts of a definition.
 
     Raises:
-        SqlError: Something is said twice.
+        SqlError: A property, tag or grants clause appears twice.
     """
     given: dict[str, Value] = {}
     values: dict[str, Literal] = {}
@@ -73,14 +73,14 @@ def _merged(parts: Iterable[Definition]) -> Definition:
 
 
 TEMPORARY = "TEMPORARY"
-"""The value of TRANSIENT that stands for what ends with the session; it is in a name space of the session's own."""
+"""Value of the TRANSIENT property for a temporary object. Such an object is in its session's namespace."""
 
 Mode = OneOf["", "OR REPLACE", "OR ALTER"]
 
 
 @dataclass(frozen=True)
 class Source:
-    """What a new object is made after."""
+    """The source object of CREATE ... CLONE or CREATE ... LIKE."""
 
     how: OneOf["CLONE", "LIKE"]
     target: Target
@@ -113,7 +113,7 @@ class Create:
         if existing is not None:
             check_taken(context, existing, tolerated=self.if_not_exists or bool(self.mode))
             if self.if_not_exists:
-                # The clause forgives that the object is there, not what is wrong with the statement.
+                # IF NOT EXISTS tolerates an existing object, but the values are still validated.
                 read_literals(context, self.object_type.settings, self.definition.values)
                 return status(f"{context.called(existing)} already exists, statement succeeded.")
             if existing.kind != self.object_type.kind:
@@ -203,7 +203,7 @@ class Create:
     def _grant(
         self, context: Context, original: CatalogObject | None, created: CatalogObject, *, replaced: bool
     ) -> CatalogObject:
-        """Copy the grants of what was replaced or copied, or give those that new objects get, and their owner."""
+        """Copy the grants of the replaced or source object, or else apply future grants, which may change the owner."""
         copied = self.definition.copy_grants
         if copied is None:
             copied = self.object_type.copies_grants and replaced and context.bundle(GRANTS_ARE_COPIED)
@@ -214,7 +214,7 @@ class Create:
         return created
 
     def _redefine(self, context: Context, existing: CatalogObject, values: Mapping[str, Value]) -> None:
-        """Bring an object to exactly what the statement says: what it leaves out goes back to its default."""
+        """Apply CREATE OR ALTER to an existing object. Omitted settings are reset to their defaults."""
         defaults = self._defaults()
         for modifier in self.object_type.modifiers:
             if modifier.alterable or modifier.value is not True:
@@ -231,14 +231,14 @@ class Create:
 
 
 def check_taken(context: Context, existing: CatalogObject, *, tolerated: bool) -> None:
-    """Refuse a taken name: 003041 when the role can't even see the object, else 002002 unless that is tolerated."""
+    """Raise 003041 if the existing object is not visible. Otherwise raise 002002, unless `tolerated` is set."""
     if not context.sees(existing):
         raise errors.exists_invisibly(existing.kind, context.print_path(existing))
     if not tolerated:
         raise errors.already_exists(context.called(existing))
 
 
-# --- parsing ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_create(parser: Parser, types: Types) -> Statement:
@@ -267,7 +267,10 @@ def parse_create(parser: Parser, types: Types) -> Statement:
 
 
 def _refuse_in_or_alter(object_type: ObjectType, definition: Definition, source: Source | None) -> None:
-    """https://docs.snowflake.com/en/sql-reference/sql/create-or-alter: neither governance nor copies."""
+    """Reject tags, COPY GRANTS and source objects, which CREATE OR ALTER does not support.
+
+    https://docs.snowflake.com/en/sql-reference/sql/create-or-alter
+    """
     for words, said in (("TAG", definition.tags), ("COPY GRANTS", definition.copy_grants is not None)):
         if said:
             raise errors.unsupported(f"CREATE OR ALTER {object_type.kind} {words}")
@@ -292,7 +295,7 @@ def _parse_source(parser: Parser, object_type: ObjectType, types: Types) -> Sour
 def _parse_parts(
     parser: Parser, object_type: ObjectType, modifiers: Iterable[Clause], source: Source | None
 ) -> Iterator[Definition]:
-    """Take the rest of the statement, part by part."""
+    """Parse the rest of the statement, and yield one definition per clause."""
     yield Definition(given={modifier.property: modifier.value for modifier in modifiers})
     if source is None and object_type.signature is not None:
         yield Definition(given=dict(object_type.signature(parser)))
@@ -301,7 +304,7 @@ def _parse_parts(
 
 
 def _parse_clause(parser: Parser, object_type: ObjectType) -> Definition:
-    """Take the next clause, property, list or tags."""
+    """Parse the next clause, property assignment or tag list."""
     if object_type.tagged_at_creation and (parser.accept("TAG", "(") or parser.accept("WITH", "TAG", "(")):
         if not object_type.taggable:
             raise errors.unsupported(f"TAG on {object_type.kind}")
@@ -324,7 +327,7 @@ def _parse_clause(parser: Parser, object_type: ObjectType) -> Definition:
 
 
 def _parse_modifiers(parser: Parser, types: Types) -> list[tuple[str, Token]]:
-    """Take the words between CREATE and the object type that any type knows, and where each begins."""
+    """Parse the modifiers of any type that follow CREATE, and return each with its first token."""
     taken: list[tuple[str, Token]] = []
     token = parser.token
     while words := parser.accept_any(types.modifiers):
@@ -334,7 +337,7 @@ def _parse_modifiers(parser: Parser, types: Types) -> list[tuple[str, Token]]:
 
 
 def _own_modifiers(parser: Parser, object_type: ObjectType, written: Iterable[tuple[str, Token]]) -> list[Clause]:
-    """The modifiers of the type that were written, every property once."""
+    """Return the type's clauses for the parsed modifiers. An unknown or repeated modifier is a syntax error."""
     own = {modifier.words: modifier for modifier in object_type.modifiers}
     taken: dict[str, Clause] = {}
     for words, token in written:

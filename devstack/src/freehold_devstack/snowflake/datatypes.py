@@ -1,4 +1,4 @@
-"""Data types: the spellings that Snowflake takes, the one that it prints, and which changes a column can undergo.
+"""Data types: accepted synonyms, canonical names, and the type changes allowed for a column.
 
 https://docs.snowflake.com/en/sql-reference/intro-summary-data-types
 """
@@ -11,15 +11,15 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.tokens import TokenKind, tokenize
 
-# --- the types -------------------------------------------------------------------------------------------------------
+# --- Types ---
 
 
 @dataclass(frozen=True, slots=True)
 class Element:
-    """A part of a structured type: a key of OBJECT, the element of ARRAY, the key or the value of MAP.
+    """A component of a structured type: an OBJECT field, the ARRAY element, or the MAP key or value.
 
     Attributes:
-        name: The key as written; empty where the part has no name.
+        name: The OBJECT key as written. Empty for other components.
     """
 
     type: "DataType"
@@ -32,13 +32,13 @@ class Element:
 
 @dataclass(frozen=True, slots=True)
 class DataType:
-    """A data type; as text it is what DESCRIBE TABLE prints.
+    """A data type. `str()` returns the form that DESCRIBE TABLE prints.
 
     Attributes:
-        base: The word that all its synonyms stand for.
-        elements: The parts of a structured type, or the element type of VECTOR.
+        base: The canonical name shared by all synonyms.
+        elements: The components of a structured type, or the element type of a VECTOR.
         arguments: Precision and scale, length, or dimension.
-        written: Whether the statement spelled the arguments out, or the default stands for them.
+        explicit: False if the statement omitted the arguments and the defaults were used.
     """
 
     base: str
@@ -53,7 +53,7 @@ class DataType:
 
     @property
     def bare(self) -> str:
-        """The type without arguments, as SHOW FUNCTIONS prints it; of VECTOR they are a part."""
+        """The type without arguments, as SHOW FUNCTIONS prints it. VECTOR keeps its arguments."""
         return str(self) if self.base == "VECTOR" else self.base
 
     @property
@@ -62,7 +62,7 @@ class DataType:
 
     @property
     def is_numeric(self) -> bool:
-        """Whether a column of it can be numbered automatically."""
+        """Whether a column of this type can be an identity column."""
         return self.base in {"NUMBER", "FLOAT"}
 
     @property
@@ -72,7 +72,7 @@ class DataType:
 
 @dataclass(frozen=True, slots=True)
 class _Range:
-    """One number in a type's brackets."""
+    """The range and default of one numeric type argument."""
 
     name: str
     low: int
@@ -97,11 +97,11 @@ _DECIMAL_FLOAT = _Range("decfloat precision", 38, 38, 38)
 
 @dataclass(frozen=True, slots=True)
 class _Spelling:
-    """What a spelling stands for.
+    """The definition of one type name.
 
     Attributes:
-        ranges: The numbers that it takes in brackets; none where brackets are no part of it.
-        fixed: The arguments that it stands for where it takes none.
+        ranges: The arguments accepted in parentheses. Empty if the name takes none.
+        fixed: The implied arguments of a name that takes none.
     """
 
     base: str
@@ -121,7 +121,7 @@ def _spellings() -> Mapping[str, _Spelling]:
         ("CHAR VARYING, NCHAR VARYING", _Spelling("VARCHAR", (_CHARACTERS,))),
         ("CHAR, CHARACTER, NCHAR", _Spelling("VARCHAR", (_CHARACTER,))),
         ("BINARY, VARBINARY", _Spelling("BINARY", (_BYTES,))),
-        # What TIMESTAMP alone means is a session's choice elsewhere; here no session can make another one.
+        # In Snowflake, TIMESTAMP follows TIMESTAMP_TYPE_MAPPING. Emulator sessions cannot set that parameter.
         ("TIMESTAMP, DATETIME, TIMESTAMP_NTZ, TIMESTAMPNTZ", _Spelling("TIMESTAMP_NTZ", (_FRACTION,))),
         ("TIMESTAMP_LTZ, TIMESTAMPLTZ", _Spelling("TIMESTAMP_LTZ", (_FRACTION,))),
         ("TIMESTAMP_TZ, TIMESTAMPTZ", _Spelling("TIMESTAMP_TZ", (_FRACTION,))),
@@ -141,15 +141,15 @@ _VECTOR_ELEMENTS = {"INT": "INT", "INTEGER": "INT", "FLOAT": "FLOAT", "FLOAT4": 
 _DIMENSION = _Range("vector dimension", 1, 4096, 1)
 
 
-# --- reading ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_data_type(parser: Parser) -> DataType:
-    """Take a data type in any of its spellings.
+    """Parse a data type, accepting all synonyms.
 
     Raises:
-        SqlError: 002040 for a word that is no data type, 001003 for brackets that it doesn't take or lacks, 999999 for
-            a number out of range.
+        SqlError: 002040 for an unknown type, 001003 for unexpected or missing parentheses, 999999 for an argument out
+            of range.
     """
     if parser.token.kind is not TokenKind.WORD:
         raise parser.unexpected()
@@ -164,10 +164,10 @@ def parse_data_type(parser: Parser) -> DataType:
 
 @cache
 def data_type(text: str) -> DataType:
-    """The data type that a text spells.
+    """Parse a string that holds exactly one data type.
 
     Raises:
-        SqlError: As `parse_data_type`; 001003 for what follows the type.
+        SqlError: An error of `parse_data_type`, or 001003 for trailing input.
     """
     parser = Parser(tokenize(text), source=text)
     read = parse_data_type(parser)
@@ -243,14 +243,15 @@ def _parse_element(parser: Parser, name: str = "") -> Element:
     return Element(parse_data_type(parser), name, nullable=not parser.accept("NOT", "NULL"))
 
 
-# --- changing --------------------------------------------------------------------------------------------------------
+# --- Type changes ---
 
 
 def check_change(column: str, old: DataType, new: DataType) -> None:
-    """Refuse what ALTER COLUMN … SET DATA TYPE can't do: all but a longer text and another precision of a NUMBER.
+    """Validate ALTER COLUMN ... SET DATA TYPE, which can only lengthen a VARCHAR or change a NUMBER's precision.
 
     Raises:
-        SqlError: 040050 for a shorter text, 040052 for another scale, 002108 for another type; 999999 for the rest.
+        SqlError: 040050 for a shorter VARCHAR, 040052 for a different scale, 002108 for a different type, otherwise
+            999999.
     """
     if old == new:
         return

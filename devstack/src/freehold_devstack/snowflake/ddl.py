@@ -1,7 +1,7 @@
-"""What CREATE, ALTER, DROP and their like share: object types, names and settings, parsed and read.
+"""Parsing and validation of object types, names and settings, shared by the DDL statements.
 
-The order of checks is Snowflake's: syntax, names of properties, containers, the privilege on them, the existing object,
-the values, the privileges on what they refer to.
+Checks run in Snowflake's order: syntax, property names, containers, privileges on containers, the existing object,
+values, and privileges on referenced objects.
 """
 
 from collections.abc import Mapping
@@ -28,18 +28,18 @@ KNOWN = (
     """),
     *UNBUILT,
 )
-"""Object types of Snowflake without a declaration here: they are refused as unsupported, not as unknown words."""
+"""Snowflake object types that the emulator does not implement. They fail as unsupported, not as syntax errors."""
 
 _SHOWN = phrases("ACCOUNT, LOCK, ORGANIZATION ACCOUNT, REGION, TRANSACTION, VARIABLE")
-"""What SHOW lists in Snowflake beside objects of these types."""
+"""Additional unimplemented keywords that Snowflake accepts only in SHOW."""
 
 
 @dataclass(frozen=True)
 class Target:
-    """The object that a statement is about, as it is written.
+    """An unresolved reference to the object of a statement.
 
     Attributes:
-        overload: The types of a function's arguments; None for types whose names are enough.
+        overload: Argument types of a function or procedure. None for other types.
     """
 
     object_type: ObjectType
@@ -50,27 +50,27 @@ class Target:
         return print_name(self.name) + ("" if self.overload is None else f"({self.overload})")
 
     def container(self, context: Context, verb: str) -> CatalogObject:
-        """As `Context.container`."""
+        """Return the target's container. See `Context.container`."""
         return context.container(self.object_type, self.name, verb)
 
     def lookup(self, context: Context, verb: str) -> CatalogObject | None:
-        """The object, or None when it is absent or invisible.
+        """Return the object, or None if it is missing or not visible.
 
         Raises:
-            SqlError: What it is in is missing, or its name is that of another kind.
+            SqlError: The container is missing, or an object of another kind has the name.
         """
         return context.lookup(self.object_type, self.name[-1], self.container(context, verb), self.overload)
 
     def resolve(self, context: Context, verb: str) -> CatalogObject:
-        """As `Context.resolve`."""
+        """Return the object. See `Context.resolve`."""
         return context.resolve(self.object_type, self.name, verb, self.overload)
 
 
-# --- parsing what the statements share -------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_type(parser: Parser, types: Types, *, plural: bool = False, creating: bool = False) -> ObjectType:
-    """Take the words of an object type; the longest match wins."""
+    """Parse the keywords of an object type. The longest match wins."""
     if (object_type := types.parse(parser, plural=plural, creating=creating)) is not None:
         return object_type
     for kind in (*KNOWN, *_SHOWN) if plural else KNOWN:
@@ -81,7 +81,7 @@ def parse_type(parser: Parser, types: Types, *, plural: bool = False, creating: 
 
 
 def parse_name(parser: Parser, object_type: ObjectType, types: Types) -> Name:
-    """Take a name with as many parts as the type can have."""
+    """Parse a name with at most as many parts as the type allows."""
     parts, kind = 1, object_type
     while kind.container != "ACCOUNT":
         parts, kind = parts + 1, types[kind.container]
@@ -89,10 +89,10 @@ def parse_name(parser: Parser, object_type: ObjectType, types: Types) -> Name:
 
 
 def parse_target(parser: Parser, object_type: ObjectType, types: Types) -> Target:
-    """Take the name of an object that is there, with the types of its arguments if it has such.
+    """Parse the name of an existing object, with its argument types if the type has overloads.
 
     Raises:
-        SqlError: 090208 when they are missing.
+        SqlError: 090208 if the argument types are missing.
     """
     name = parse_name(parser, object_type, types)
     if object_type.overload is None:
@@ -108,14 +108,14 @@ def parse_target(parser: Parser, object_type: ObjectType, types: Types) -> Targe
 
 
 def parse_assignment(parser: Parser) -> tuple[str, Literal]:
-    """Take `NAME = value`."""
+    """Parse `NAME = value`."""
     name = parser.word()
     parser.expect("=")
     return name, parser.literal()
 
 
 def parse_assignments(parser: Parser, *, commas: bool = False) -> dict[str, Literal]:
-    """Take `NAME = value …` up to what is no such thing; ALTER also takes commas between them."""
+    """Parse a sequence of `NAME = value`. Set `commas` for ALTER, which allows commas between them."""
     values: dict[str, Literal] = {}
     while parser.at_assignment() or not (values or parser.at("WITH") or parser.at("TAG") or not parser.at_word()):
         name, literal = parse_assignment(parser)
@@ -128,7 +128,7 @@ def parse_assignments(parser: Parser, *, commas: bool = False) -> dict[str, Lite
 
 
 def parse_names(parser: Parser) -> list[Name]:
-    """Take `name [, …]`."""
+    """Parse `name [, ...]`."""
     names: list[Name] = []
     while not names or parser.accept_next_of_list():
         names.append(parser.name(parts=3))
@@ -136,7 +136,7 @@ def parse_names(parser: Parser) -> list[Name]:
 
 
 def parse_unset(parser: Parser) -> dict[str, None]:
-    """Take the names of UNSET: `NAME [, …]`."""
+    """Parse the `NAME [, ...]` list of UNSET."""
     names: dict[str, None] = {}
     while not names or parser.accept(","):
         name = parser.word()
@@ -146,20 +146,20 @@ def parse_unset(parser: Parser) -> dict[str, None]:
     return names
 
 
-# --- settings --------------------------------------------------------------------------------------------------------
+# --- Settings ---
 
 
 def check_settings(
     object_type: ObjectType, literals: Mapping[str, Literal | None], statement: OneOf["CREATE", "ALTER"]
 ) -> None:
-    """Refuse what is wrong with settings whatever they are set on.
+    """Run the checks of settings that do not depend on the object.
 
     Args:
-        literals: None stands for UNSET.
+        literals: Literals by setting name, with None for UNSET.
 
     Raises:
-        SqlError: 001420 for what is no setting of the type or none that the statement takes; then 001008 or 999999 for
-            a literal of another type than the setting's.
+        SqlError: 001420 if the type or statement does not accept a setting, then 001008 or 999999 for a literal of the
+            wrong type.
     """
     for name in literals:
         known = object_type.settings.get(name)
@@ -173,10 +173,10 @@ def check_settings(
 def read_literals(
     context: Context, settings: Mapping[str, Setting], literals: Mapping[str, Literal]
 ) -> dict[str, Value]:
-    """Turn literals into values.
+    """Convert literals to values.
 
     Raises:
-        SqlError: 001008 or 001422 for a value, 001423 for an edition.
+        SqlError: 001008 or 001422 for an invalid value, 001423 if the edition lacks the feature.
     """
     for name in literals:
         check_feature(context, settings[name])
@@ -184,10 +184,11 @@ def read_literals(
 
 
 def read(context: Context, settings: Mapping[str, Setting], literals: Mapping[str, Literal]) -> dict[str, Value]:
-    """As `read_literals`, and check what setting the values takes.
+    """Convert literals to values, and check the privileges required to set them.
 
     Raises:
-        SqlError: As `read_literals`; 003001 and 002003 for what a value refers to.
+        SqlError: An error of `read_literals`, 003001 for a missing privilege, or 002003 for a missing referenced
+            object.
     """
     read_values = read_literals(context, settings, literals)
     for name, value in read_values.items():
@@ -229,12 +230,12 @@ def check_rights(context: Context, setting: Setting, value: Value = None) -> Non
 
 
 def scalars(values: Mapping[str, Value]) -> dict[str, Scalar]:
-    """Those values that a parameter may have."""
+    """Return only the scalar values, which are the ones a parameter can hold."""
     return {name: value for name, value in values.items() if value is None or isinstance(value, str | int)}
 
 
 def with_values(obj: CatalogObject, object_type: ObjectType, values: Mapping[str, Value]) -> CatalogObject:
-    """The record with these properties and parameters set."""
+    """Return a copy of the record with these properties and parameters set."""
     parameters = scalars({name: value for name, value in values.items() if name in object_type.parameters})
     properties = {name: value for name, value in values.items() if name not in object_type.parameters}
     return replace(obj, properties={**obj.properties, **properties}, parameters={**obj.parameters, **parameters})

@@ -1,4 +1,4 @@
-"""DROP, UNDROP and DESCRIBE of every object type, derived from its declaration."""
+"""DROP, UNDROP and DESCRIBE for all object types, driven by their declarations."""
 
 from dataclasses import dataclass, replace
 
@@ -13,7 +13,7 @@ from freehold_devstack.snowflake.parser import Name, Parser, print_name
 from freehold_devstack.snowflake.results import Result, status
 
 DESCRIBE_TAKES_A_PRIVILEGE = "2026_07"
-"""Since this bundle the rights that list every object no longer describe it."""
+"""With this bundle, the privileges that make all objects visible no longer allow DESCRIBE."""
 
 
 @dataclass(frozen=True)
@@ -44,7 +44,7 @@ class Drop:
 
 
 def drop(context: Context, object_type: ObjectType, obj: CatalogObject) -> None:
-    """End an object, unless its type objects."""
+    """Drop an object, unless the `before_drop` hook of its type raises an error."""
     object_type.lifecycle.dropping(context, obj)
     context.catalog.drop(obj, context.now)
 
@@ -59,7 +59,7 @@ def parse_drop(parser: Parser, types: Types) -> Statement:
 
 @dataclass(frozen=True)
 class Undrop:
-    """UNDROP <kind> <name>: the latest dropped one, while its retention lasts."""
+    """UNDROP <kind> <name>. Restores the most recently dropped object that is still within its retention time."""
 
     object_type: ObjectType
     name: Name
@@ -132,7 +132,7 @@ class Describe:
             context.require(privilege, obj)
 
     def _resolve(self, context: Context) -> CatalogObject:
-        """The object; of what can be selected from, any kind's DESCRIBE will do."""
+        """Return the object. DESCRIBE of one relation kind accepts any other relation kind."""
         object_type = self.target.object_type
         if object_type.relation:
             return context.resolve_relation(self.target.name, "DESCRIBE", object_type.kind)

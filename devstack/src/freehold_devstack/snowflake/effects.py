@@ -1,4 +1,4 @@
-"""What a statement has done to the catalog, in words that tests can compare."""
+"""Format a statement's catalog changes as strings that tests can compare."""
 
 from collections.abc import Iterable, Mapping
 
@@ -10,7 +10,7 @@ _Facts = Mapping[str, Value]
 
 
 def net(changes: Iterable[Change]) -> tuple[Change, ...]:
-    """One change for each record that was changed, whatever happened in between: objects, what was revoked, grants."""
+    """Collapse changes to one per record, ordered as objects, revocations, grants. Omit unchanged records."""
     merged: dict[int | GrantKey, Change] = {}
     for change in changes:
         record = change.after or change.before
@@ -25,9 +25,9 @@ def _rank(change: Change) -> int:
 
 
 def effects(changes: Iterable[Change], catalog: Catalog) -> list[str]:
-    """One line a change: `create ROLE R {COMMENT: 'c'}`, `alter ROLE R {COMMENT: 'c' -> 'd'}`, `drop ROLE R`, ...
+    """Return one line per change, such as `create ROLE R {COMMENT: 'c'}` or `alter ROLE R {COMMENT: 'c' -> 'd'}`.
 
-    What contains an object is called by its name of today. Secrets are hidden, but that they changed is told.
+    Containers appear under their current names. A changed secret is listed with its value redacted.
     """
     return [line for change in changes if (line := _effect(change, catalog))]
 

@@ -1,4 +1,4 @@
-"""The endpoint as a whole: an async context manager for tests, and what the command line runs."""
+"""The assembled emulator, used by tests as an async context manager and by the command line."""
 
 import asyncio
 import secrets
@@ -27,14 +27,14 @@ from freehold_devstack.snowflake.tls import Certificate
 
 MAX_BODY = 16 * 1024**2
 WATCH_SECONDS = 0.25
-"""How often the endpoint looks for queries that have lost their clients."""
+"""Interval between checks for detached queries."""
 
 
 class SkewedClock:
-    """A clock that may go wrong: what the endpoint takes for the time.
+    """The emulator's clock, with an adjustable skew.
 
     Attributes:
-        skew: Seconds that it is fast; negative where it is slow.
+        skew: Seconds by which the clock is ahead. Negative if it is behind.
     """
 
     def __init__(self, clock: Callable[[], float]) -> None:
@@ -46,26 +46,26 @@ class SkewedClock:
 
 
 class SnowflakeEndpoint:
-    """Serves while it is entered.
+    """A Snowflake emulator that serves requests while its context is entered.
 
     Args:
-        seed: The accounts and what is in them at the start.
-        certificate: What it proves its name with.
-        host, port: Where it listens; port 0 picks a free one.
-        state: File that outlives it; a file that is not empty wins over the seed.
-        control_token: Guards /devstack; a random one by default.
-        clock: Seconds since 1970.
-        session_validity: Seconds that a session token lives.
-        master_validity: Seconds that a session lives without a word from its client.
-        answer_within: Seconds after which a statement that still runs is answered as in progress.
-        detached_after: Seconds after which a query without a client is aborted, where ABORT_DETACHED_QUERY says so.
+        seed: The accounts and their initial contents.
+        certificate: The TLS server certificate.
+        host, port: The listen address. Port 0 selects a free port.
+        state: File that persists the state across restarts. A non-empty file takes precedence over the seed.
+        control_token: Bearer token for /devstack. Random by default.
+        clock: Returns seconds since the Unix epoch.
+        session_validity: Lifetime of a session token, in seconds.
+        master_validity: Idle timeout of a session, in seconds.
+        answer_within: Seconds after which a running statement gets an "in progress" response.
+        detached_after: Seconds after which a detached query is aborted, if ABORT_DETACHED_QUERY is set.
 
     Raises:
-        ValueError: The seed's accounts share a name, one of its statements is refused, or the file is no state.
+        ValueError: Two seed accounts share a name, a seed statement failed, or the state file is invalid.
 
     Attributes:
-        clock: What it takes for the time; it can be put wrong.
-        issuer: The test issuer that it serves; None where the seed has none.
+        clock: The emulator's clock, which can be skewed.
+        issuer: The built-in test issuer, or None if the seed defines none.
     """
 
     def __init__(
@@ -105,13 +105,13 @@ class SnowflakeEndpoint:
         control = Control(self._engine, self.clock, self.control_token)
         app = web.Application(client_max_size=MAX_BODY)
         app.add_routes([*server.routes(), *control.routes(), *(self.issuer.routes(PATH) if self.issuer else ())])
-        # A handler ends with its connection, so that it is known which queries have lost their clients.
+        # Cancel a handler when its connection closes, so that detached queries can be detected.
         self._runner = web.AppRunner(app, access_log=None, shutdown_timeout=1, handler_cancellation=True)
         self._watch: asyncio.Task[None] | None = None
 
     @property
     def port(self) -> int:
-        """The port it listens on, once it is entered."""
+        """The listening port. Available only while the context is entered."""
         address: tuple[str, int] = self._runner.addresses[0]
         return address[1]
 
@@ -124,26 +124,26 @@ class SnowflakeEndpoint:
         return self._engine.faults
 
     def effects(self, entry: Entry) -> list[str]:
-        """What a statement has changed; see `freehold_devstack.snowflake.effects`."""
+        """Return the changes that a statement made. See `freehold_devstack.snowflake.effects`."""
         return self._engine.effects(entry)
 
     def sql(self, sql: str, *, role: str, user: str | None = None, account: str | None = None) -> Result:
-        """Run a statement as a stranger would; see `Engine.run_as`."""
+        """Run a statement as an external user. See `Engine.run_as`."""
         return self._engine.run_as(sql, role=role, user=user, account=account)
 
     def add_account(self, account: SeedAccount) -> None:
-        """Open a further account.
+        """Add an account.
 
         Raises:
-            ValueError: There is one of this name already.
+            ValueError: An account with this name already exists.
         """
         self._engine.add_accounts(account)
 
     def session(self, session_id: int) -> Session:
-        """The server's side of a connection, whose role, secondary roles and parameters can be changed.
+        """Return a server-side session. Tests can change its role, secondary roles and parameters.
 
         Raises:
-            KeyError: There is no such session, or it has ended.
+            KeyError: The session does not exist or has ended.
         """
         return self._sessions.by_id(session_id)
 
@@ -176,12 +176,12 @@ class SnowflakeEndpoint:
             self._state.close()
 
     async def _hang_up(self) -> None:
-        """Close all connections without waiting for their clients to do the same: nobody would be left to hear it."""
+        """Abort all connections. A graceful close would wait for the clients, and could outlast the event loop."""
         connections = () if self._runner.server is None else self._runner.server.connections
         transports = [connection.transport for connection in connections if connection.transport is not None]
         await self._runner.cleanup()
         for transport in transports:
-            # Python 3.11.2 (Debian 12) raises this for a TLS transport that was closed twice; later ones ignore it.
+            # Python 3.11.2 (Debian 12) raises this if a TLS transport is closed twice. Later versions do not.
             with suppress(AttributeError):
                 transport.abort()
         await asyncio.sleep(0)

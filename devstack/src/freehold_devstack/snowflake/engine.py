@@ -1,4 +1,4 @@
-"""Runs statements: in the order of arrival, each with its journal entry, its faults, its time limit and its effect."""
+"""Statement execution in order of arrival, with journaling, fault injection, timeouts and persistence."""
 
 import asyncio
 import logging
@@ -27,13 +27,13 @@ _LOG = logging.getLogger(__name__)
 
 
 class Engine:
-    """All accounts of an endpoint and what they were asked.
+    """Runs statements against the emulator's accounts and records them in the journal.
 
     Args:
-        clock: Seconds since 1970.
-        issuers: Whose signatures its accounts can check.
-        state: Where effects and journal are kept; None keeps them in memory.
-        detached_after: Seconds after which a query has lost its client that nobody has asked for.
+        clock: Returns seconds since the Unix epoch.
+        issuers: Token issuers whose signatures the accounts can verify.
+        state: File that persists changes and the journal. None keeps them only in memory.
+        detached_after: Seconds without client activity after which a query counts as detached.
     """
 
     def __init__(
@@ -55,16 +55,16 @@ class Engine:
         self._types = load()
 
     def now(self) -> int:
-        """Milliseconds since 1970."""
+        """Return the milliseconds since the Unix epoch."""
         return int(self._clock() * 1000)
 
-    # --- accounts and state --------------------------------------------------------------------------------------
+    # --- Accounts and state ---
 
     def add_accounts(self, *seeds: SeedAccount) -> None:
-        """Open accounts: as the state file has them, else as the seed says.
+        """Add accounts. Restore each from the state file if it is there, otherwise initialize it from its seed.
 
         Raises:
-            ValueError: There is one of this name or locator already, or a statement of the seed is refused.
+            ValueError: The name or locator is already in use, or a seed statement failed.
         """
         for seed in seeds:
             account = Account(seed, self._issuers)
@@ -78,10 +78,10 @@ class Engine:
             self._plant(seed)
 
     def account(self, name: str) -> Account:
-        """An account by its own name, or by what clients call it.
+        """Return an account by its name or by one of its account identifiers.
 
         Raises:
-            UnknownNameError: There is none.
+            UnknownNameError: The account does not exist.
         """
         for account in self.accounts.values():
             if name == account.identity.name or account.is_called(name):
@@ -114,13 +114,13 @@ class Engine:
         self._save(seed.name, None, net(changes))
 
     def effects(self, entry: Entry) -> list[str]:
-        """What a statement has changed, one change a line."""
+        """Return the changes that a statement made, one line per change."""
         return effects(entry.changes, self.accounts[entry.account].catalog)
 
-    # --- statements ----------------------------------------------------------------------------------------------
+    # --- Statements ---
 
     def submit(self, session: Session, request: Request) -> Query:
-        """Start a statement, or find the query that an earlier attempt of the same request started."""
+        """Start a statement. For a retried request, return the query that the first attempt started."""
         if request.id and (known := self.queries.of_request(session, request.id)):
             return known
         query = Query(str(uuid.uuid4()), session, request)
@@ -134,21 +134,21 @@ class Engine:
         return query
 
     def run_as(self, sql: str, *, role: str, user: str | None = None, account: str | None = None) -> Result:
-        """Run a statement at once, as if somebody else did: no log-in, no faults.
+        """Run a statement immediately as an external user, without a login and without faults.
 
         Args:
-            role: The primary role; it need not be granted to the user.
-            user: Whose secondary roles and CURRENT_USER() apply; nobody's by default.
-            account: As `account` finds it; the first one by default.
+            role: The primary role. It need not be granted to the user.
+            user: The user whose secondary roles apply and whom CURRENT_USER() returns. No user by default.
+            account: An account name or identifier. Defaults to the first account.
 
         Raises:
-            SqlError: The refusal.
-            UnknownNameError: There is no such role, user or account.
+            SqlError: The statement failed.
+            UnknownNameError: The role, user or account does not exist.
         """
         return self.run(self.session_as(role=role, user=user, account=account), sql)
 
     def session_as(self, *, role: str, user: str | None = None, account: str | None = None) -> Session:
-        """A session without a log-in; the arguments are those of `run_as`."""
+        """Return a session without a login. See `run_as` for the arguments."""
         target = next(iter(self.accounts.values())) if account is None else self.account(account)
         return Session(
             id=0,
@@ -159,10 +159,10 @@ class Engine:
         )
 
     def run(self, session: Session, sql: str) -> Result:
-        """Run a statement at once, without faults.
+        """Run a statement immediately, without faults.
 
         Raises:
-            SqlError: The refusal.
+            SqlError: The statement failed.
         """
         query = Query(str(uuid.uuid4()), session, Request(sql))
         self._finish(query, self._begin(query))
@@ -171,7 +171,7 @@ class Engine:
         return query.result
 
     async def _wait(self, query: Query, entry: Entry, fault: Fault | None) -> None:
-        """Suffer a fault, then run, unless that takes too long or somebody cancels it first."""
+        """Apply the delay and the fault, then run the query, unless it times out or is canceled first."""
         limit = self.context(query.session, query.request.parameters).time_limit()
         try:
             async with asyncio.timeout(limit):
@@ -188,7 +188,7 @@ class Engine:
             self._finish(query, entry)
 
     def _finish(self, query: Query, entry: Entry) -> None:
-        """Run a query to its end."""
+        """Run a query to completion and record its outcome."""
         changes: list[Change] = []
         context = self.context(query.session, query.request.parameters)
         try:
@@ -201,7 +201,7 @@ class Engine:
         except SqlError as error:
             self._fail(query, entry, error, changes)
         except RecursionError:
-            # How deep statements may be nested is up to the interpreter, here and in the library that reads queries.
+            # Python's recursion limit bounds the nesting depth, in our parser and in the SQL library.
             self._fail(query, entry, errors.too_deep(), changes)
         except Exception:
             _LOG.exception("a defect of the endpoint met %s", entry.text)
@@ -223,7 +223,7 @@ class Engine:
         return Result(statement.execute(context).columns, [])
 
     def _run_all(self, query: Query, pieces: list[Piece]) -> Result:
-        """Run the statements of one request one by one, up to the first that is refused."""
+        """Run the statements of a multi-statement request in order, and stop at the first failure."""
         query.form = SEVERAL
         alone = {**query.request.parameters, "MULTI_STATEMENT_COUNT": 1}
         for piece in pieces:
@@ -245,15 +245,15 @@ class Engine:
         self._save(query.session.account, self.journal.finish(entry, outcome, form=query.form, changes=done), done)
 
     def context(self, session: Session, parameters: Mapping[str, Scalar] | None = None) -> Context:
-        """What a statement of a session works with now; `parameters` are set for that statement alone."""
+        """Return the context for a statement that starts now. `parameters` apply to that statement only."""
         account = self.accounts[session.account]
         peers = {each.identity.qualified: each.catalog for each in self.accounts.values() if each is not account}
         return Context(self._types, account.identity, account.catalog, session, self.now(), parameters or {}, peers)
 
-    # --- the journal ---------------------------------------------------------------------------------------------
+    # --- Journal ---
 
     def subject(self, session: Session, text: str) -> Subject:
-        """What faults are matched with."""
+        """Return the statement's attributes that faults are matched against."""
         catalog = self.accounts[session.account].catalog
         user = None if session.user is None else catalog[session.user].name
         return Subject(text, session.account, user, catalog[session.role].name)
@@ -285,7 +285,7 @@ class Engine:
         error: LoginError | None,
         changes: Iterable[Change],
     ) -> None:
-        """Journal an attempt to log in, and what it has changed in the user."""
+        """Record a login attempt in the journal, with its changes to the user."""
         catalog = self.accounts[account].catalog
         entry = self.journal.begin(
             Entry(
@@ -305,23 +305,23 @@ class Engine:
         outcome, detail, done = error.code if error else OK, error.cause if error else "", net(changes)
         self._save(account, self.journal.finish(entry, outcome, detail=detail, changes=done), done)
 
-    # --- the end -------------------------------------------------------------------------------------------------
+    # --- Cancellation and shutdown ---
 
     def close_session(self, session: Session) -> None:
-        """Abort what a closed session still runs; asynchronous queries go on."""
+        """Abort the running queries of a closed session, except asynchronous ones."""
         for query in self.queries.running:
             if query.session is session and not query.request.asynchronous:
                 query.cancel()
 
     def _abort_all(self, account: str, runners: Collection[int]) -> None:
-        """Abort whatever these users run, and whatever runs in these warehouses."""
+        """Abort the running queries of these users and warehouses."""
         for query in self.queries.running if runners else ():
             session = query.session
             if session.account == account and not {session.user, session.warehouse}.isdisjoint(runners):
                 query.cancel()
 
     def abort_detached(self) -> None:
-        """Abort what has lost its client long enough ago, in sessions with ABORT_DETACHED_QUERY."""
+        """Abort detached queries in sessions that set ABORT_DETACHED_QUERY."""
         limit = self._clock() - self._detached_after
         for query in self.queries.running:
             if query.listeners or query.session.active_at > limit:
@@ -331,7 +331,7 @@ class Engine:
                 query.cancel()
 
     async def close(self) -> None:
-        """End what still runs."""
+        """Cancel all running queries and wait for them to end."""
         running = [query.task for query in self.queries.running if query.task is not None]
         for task in running:
             task.cancel()
@@ -339,10 +339,10 @@ class Engine:
 
 
 def _pieces(request: Request, context: Context) -> list[Piece]:
-    """The statements of a request.
+    """Split a request into its statements.
 
     Raises:
-        SqlError: As `divide`, or because the request is refused whatever its text says.
+        SqlError: The request's preset error, or an error of `split_request`.
     """
     if request.refusal is not None:
         raise request.refusal

@@ -1,4 +1,4 @@
-"""The errors that the endpoint answers with: number, SQLSTATE and the shape of the message, as Snowflake words them."""
+"""The emulator's errors, with Snowflake's error numbers, SQLSTATEs and message formats."""
 
 from collections.abc import Iterable
 
@@ -7,31 +7,31 @@ EXECUTION = "SQL execution error:\n"
 ACCESS_CONTROL = "SQL access control error:\n"
 
 UNKNOWN_NUMBER = 999999
-"""Sent where Snowflake's own number is not publicly known, so that no client comes to depend on an invented one."""
+"""Used if Snowflake's error number is not public, so that clients cannot depend on an invented one."""
 UNKNOWN_SQLSTATE = "99999"
 
 _SHOWN_STATEMENT = 30
-"""Characters of a statement that the error of a request with several statements shows."""
+"""Characters of the failed statement that a multi-statement error includes."""
 
 MISSING = 2003
-"""Number of the one answer for what is absent and for what is invisible."""
+"""Error number for an object that is missing or not visible."""
 
 SYNTAX = 1003
 UNKNOWN_FUNCTION = 2140
 
 
 class SqlError(Exception):
-    """A refusal of the server.
+    """An error that the emulator returns to the client.
 
     Args:
         number: Snowflake's error number, without leading zeros.
-        sqlstate: The five characters of the SQLSTATE.
-        message: The text, with its family ("SQL compilation error:") where Snowflake prints one.
-        line, position: Where a syntax error is, from 1 and from 0; -1 for other errors.
+        sqlstate: The five-character SQLSTATE.
+        message: The message, including a prefix such as "SQL compilation error:" if Snowflake prints one.
+        line, position: Location of a syntax error. Lines start at 1 and positions at 0. Both are -1 for other errors.
     """
 
     keeps_changes = False
-    """Whether the statement has nevertheless done a part of its work."""
+    """Whether the statement partially succeeded, so that its changes must not be rolled back."""
 
     def __init__(self, number: int, sqlstate: str, message: str, *, line: int = -1, position: int = -1) -> None:
         super().__init__(message)
@@ -43,21 +43,21 @@ class SqlError(Exception):
 
     @property
     def code(self) -> str:
-        """The number as it is sent: six digits."""
+        """The error number as sent to the client, padded to six digits."""
         return f"{self.number:06d}"
 
 
 class LoginError(SqlError):
-    """A refused log-in or an unusable session token; the session endpoints send neither SQLSTATE nor family."""
+    """A failed login or an invalid session token. The session API sends no SQLSTATE and no message prefix."""
 
     def __init__(self, number: int, message: str, *, cause: str = "") -> None:
         super().__init__(number, UNKNOWN_SQLSTATE, message)
         self.cause = cause or message
-        """What was really wrong: for the journal, never sent."""
+        """The actual cause. It is recorded in the journal and never sent to the client."""
 
 
 def invalid_payload() -> LoginError:
-    """The body of a request that can't be read."""
+    """Return the error for a request body that cannot be parsed."""
     return LoginError(390142, "Incoming request does not contain a valid payload.")
 
 
@@ -70,11 +70,11 @@ def session_expired() -> LoginError:
 
 
 def _located(line: int, position: int) -> str:
-    """The family of an error that says which expression it is about."""
+    """Return the message prefix of a compilation error with a location."""
     return f"{COMPILATION.rstrip()} error line {line} at position {position}\n"
 
 
-# --- syntax and limits -----------------------------------------------------------------------------------------------
+# --- Syntax and limits ---
 
 
 def syntax(token: str, line: int, position: int) -> SqlError:
@@ -113,7 +113,7 @@ def unknown_function(name: str) -> SqlError:
 
 
 def argument_count(call: str, line: int, position: int, *, expected: int, found: int) -> SqlError:
-    """Too few (000938) or too many (000939) arguments in a call of a function."""
+    """Return the error for a function call with too few (000938) or too many (000939) arguments."""
     number, many = (938, "not enough") if found < expected else (939, "too many")
     comma = "," if found < expected else ""
     text = f"{many} arguments for function [{call}]{comma} expected {expected}, got {found}"
@@ -129,7 +129,7 @@ def unknown_table_function(name: str) -> SqlError:
 
 
 def variable_argument(text: str) -> SqlError:
-    """An argument of a table function that is no constant."""
+    """Return the error for a table function argument that is not a constant."""
     requirement = "Table function argument is required to be a constant."
     return SqlError(2018, "22023", f"{COMPILATION}Invalid argument [{text}] for table function. {requirement}")
 
@@ -140,20 +140,20 @@ def unknown_variable(name: str, line: int, position: int) -> SqlError:
 
 
 def unnumbered(text: str, *, sqlstate: str = UNKNOWN_SQLSTATE, family: str = COMPILATION) -> SqlError:
-    """A refusal that is known to exist while its number is not."""
+    """Return an error that Snowflake is known to raise, but whose number is not public."""
     return SqlError(UNKNOWN_NUMBER, sqlstate, f"{family}{text}")
 
 
-# --- objects ---------------------------------------------------------------------------------------------------------
+# --- Objects ---
 
 
 def missing(kind: str, name: str, hint: str = "") -> SqlError:
-    """Absent and invisible are one answer by design.
+    """Return the error for an object that is missing or not visible. Snowflake does not distinguish the two.
 
     Args:
-        kind: Object type in capitals, e.g. "DATABASE".
-        name: The printed name, qualified.
-        hint: What follows, if anything.
+        kind: Uppercase object type, such as "DATABASE".
+        name: The formatted, qualified name.
+        hint: Optional sentence to append.
     """
     text = f"{COMPILATION}{kind.capitalize()} '{name}' does not exist or not authorized.{hint}"
     return SqlError(MISSING, "42S02" if kind.endswith(("OBJECT", "TABLE", "VIEW")) else "02000", text)
@@ -178,7 +178,7 @@ def exists_invisibly(kind: str, name: str) -> SqlError:
 
 
 def no_current(kind: str, verb: str) -> SqlError:
-    """An unqualified name in a session that has no current database (090105) or schema (090106)."""
+    """Return the error for an unqualified name without a current database (090105) or schema (090106)."""
     number = 90105 if kind == "DATABASE" else 90106
     text = (
         f"{COMPILATION}Cannot perform {verb}. This session does not have a current {kind.lower()}. "
@@ -192,7 +192,7 @@ def unknown_account(name: str) -> SqlError:
 
 
 def warehouse_state(name: str, wanted: str) -> SqlError:
-    """RESUME of what runs (090063) and SUSPEND of what is suspended (090064)."""
+    """Return the error for resuming a running warehouse (090063) or suspending a suspended one (090064)."""
     number = 90063 if wanted == "resumed" else 90064
     return SqlError(number, "22000", f"Invalid state. Warehouse '{name}' cannot be {wanted}.")
 
@@ -209,7 +209,7 @@ def too_many_rows(limit: int) -> SqlError:
     return SqlError(90153, "22000", f"{COMPILATION}{text}")
 
 
-# --- properties and values -------------------------------------------------------------------------------------------
+# --- Properties and values ---
 
 
 def invalid_parameter_value(value: str, parameter: str) -> SqlError:
@@ -221,7 +221,7 @@ def invalid_property_value(value: str, name: str) -> SqlError:
 
 
 def invalid_property_type(value: str, name: str) -> SqlError:
-    """A single value where a list is due."""
+    """Return the error for a single value where a list is required."""
     return unnumbered(f"invalid type of property '{value}' for '{name}'")
 
 
@@ -249,7 +249,7 @@ def duplicate_property(name: str) -> SqlError:
 
 
 def unset_refused(text: str, name: str, object_name: str) -> SqlError:
-    """UNSET of a property that has none; `text` as `Refused` has it."""
+    """Return the error for a property that cannot be unset. `template` is `UnsetForbidden.text`."""
     return unnumbered(text.format(property=name, name=object_name)) if text else unsupported("UNSET")
 
 
@@ -258,7 +258,7 @@ def missing_options(names: Iterable[str]) -> SqlError:
 
 
 def arguments_missing(name: str) -> SqlError:
-    """A function or procedure without the types of its arguments; the message knows functions only."""
+    """Return the error for a function or procedure name without argument types. It always says "function"."""
     return SqlError(90208, "42601", f"Argument types of function '{name}' must be specified.")
 
 
@@ -267,11 +267,11 @@ def tags_unsupported(kind: str) -> SqlError:
 
 
 def wrong_kind(found: str, specified: str) -> SqlError:
-    """Another kind of the same name space holds the name."""
+    """Return the error for a name that belongs to another kind in the same namespace."""
     return unnumbered(f"Object found is of type '{found}', not specified type '{specified}'.")
 
 
-# --- storage ---------------------------------------------------------------------------------------------------------
+# --- Storage ---
 
 
 def url_prefix(url: str) -> SqlError:
@@ -279,12 +279,12 @@ def url_prefix(url: str) -> SqlError:
 
 
 def stage_location_missing(name: str) -> SqlError:
-    """What only external stages have, without a URL."""
+    """Return the error for an external stage setting on a stage without a URL."""
     return unnumbered(f"invalid stage ({name}): location not specified")
 
 
 def internal_stage() -> SqlError:
-    """What an internal stage can't have, or not have otherwise than it was made with."""
+    """Return the error for a setting that an internal stage does not support or cannot change."""
     return unnumbered("Cannot set URL, credentials, or encryption key of an internal or temporary stage.")
 
 
@@ -315,11 +315,11 @@ def notified_user_missing(name: str) -> SqlError:
 
 
 def account_monitor_notifies(name: str) -> SqlError:
-    """Only administrators are told what the account's resource monitor finds."""
+    """Return the error for NOTIFY_USERS on the account's resource monitor, which notifies only administrators."""
     return unnumbered(f"NOTIFY_USERS of resource monitor '{name}' must be empty at the level of the account.")
 
 
-# --- functions and procedures ----------------------------------------------------------------------------------------
+# --- Functions and procedures ---
 
 
 def ambiguous_overloading(kind: str, name: str) -> SqlError:
@@ -343,7 +343,7 @@ def return_columns(declared: int, actual: int) -> SqlError:
 
 
 def handler_refused(language: str) -> SqlError:
-    """HANDLER of a function or procedure whose language has none."""
+    """Return the error for HANDLER in a language that does not use one."""
     return SqlError(1420, "22023", f"{COMPILATION}invalid property 'handler' for '{language} function'")
 
 
@@ -358,7 +358,7 @@ def packages_not_found(packages: Iterable[str]) -> SqlError:
 
 
 def python_warehouse(kind: str) -> SqlError:
-    """CREATE of a Python function (391528) or procedure (391531) in a session without a warehouse."""
+    """Return the error for creating a Python function (391528) or procedure (391531) without a warehouse."""
     number, called = (391528, "UDFs") if kind == "FUNCTION" else (391531, "stored procedures")
     text = f"{COMPILATION}An active warehouse is required for creating Python {called}."
     return SqlError(number, "42601", text)
@@ -368,7 +368,7 @@ def handler_unusable(text: str) -> SqlError:
     return SqlError(100357, "P0000", text)
 
 
-# --- columns ---------------------------------------------------------------------------------------------------------
+# --- Columns ---
 
 
 def unsupported_data_type(word: str) -> SqlError:
@@ -396,7 +396,10 @@ def duplicate_column(column: str) -> SqlError:
 
 
 def virtual_column(number: int, text: str) -> SqlError:
-    """https://docs.snowflake.com/en/sql-reference/virtual-columns#error-reference"""
+    """Return a virtual column error.
+
+    https://docs.snowflake.com/en/sql-reference/virtual-columns#error-reference
+    """
     return SqlError(number, UNKNOWN_SQLSTATE, f"{COMPILATION}{text}")
 
 
@@ -464,12 +467,12 @@ def invalid_grouping(expression: str) -> SqlError:
 
 
 def invalid_identifier(name: str, line: int = 0, position: int = -1) -> SqlError:
-    """A column that is not known. Lines count from 1 and positions from 0; line 0 stands for no place."""
+    """Return the error for an unknown column. Lines start at 1 and positions at 0. Line 0 omits the location."""
     place = _located(line, position) if line else COMPILATION
     return SqlError(904, "42000", f"{place}invalid identifier '{name}'")
 
 
-# --- policies and tags -----------------------------------------------------------------------------------------------
+# --- Policies and tags ---
 
 
 def policy_in_use(name: str) -> SqlError:
@@ -478,26 +481,26 @@ def policy_in_use(name: str) -> SqlError:
 
 
 def body_type(name: str, expected: str, found: str) -> SqlError:
-    """What a policy's body comes to is not what the policy returns."""
+    """Return the error for a policy body whose type does not match the return type."""
     text = f"Expression type does not match column data type, expecting {expected} but got {found} for column {name}"
     return SqlError(2023, "22000", f"{COMPILATION}{text}")
 
 
 def conflict_rule(reason: str) -> SqlError:
-    """A tag's ON_CONFLICT that does not fit the tag."""
+    """Return the error for an ON_CONFLICT value that is invalid for the tag."""
     return SqlError(391892, UNKNOWN_SQLSTATE, f"Invalid on_conflict strategy: {reason}")
 
 
-# --- privileges ------------------------------------------------------------------------------------------------------
+# --- Privileges ---
 
 
 def insufficient(kind: str, name: str, hint: str = "") -> SqlError:
-    """The object is visible but the role may not do this to it.
+    """Return the error for a missing privilege on a visible object.
 
     Args:
-        kind: Object type in capitals, e.g. "DATABASE".
-        name: The printed name without what it is in; an account's locator.
-        hint: As in `missing`.
+        kind: Uppercase object type, such as "DATABASE".
+        name: The formatted, unqualified name, or the locator of an account.
+        hint: Optional sentence to append.
     """
     target = f"{kind.lower().replace(' ', '_')} '{name}'"
     text = f"{ACCESS_CONTROL}Insufficient privileges to operate on {target}.{hint}"
@@ -544,13 +547,13 @@ def _partly_done(error: SqlError) -> SqlError:
 
 
 def wrong_privilege(securable: str, privilege: str) -> SqlError:
-    """A privilege that the kind does not have; the kind as SHOW GRANTS calls it."""
+    """Return the error for a privilege that the kind does not have. `securable` is the kind as in SHOW GRANTS."""
     text = f"{COMPILATION}Invalid object type '{securable}' for privilege '{privilege}'."
     return SqlError(3008, UNKNOWN_SQLSTATE, text)
 
 
 def stage_privilege(privilege: str, location: str) -> SqlError:
-    """USAGE on an internal stage, READ or WRITE on an external one."""
+    """Return the error for USAGE on an internal stage, or READ or WRITE on an external stage."""
     return SqlError(3038, "42601", f"{COMPILATION}Cannot grant or revoke {privilege} on an {location} staging location")
 
 
@@ -563,7 +566,7 @@ def stage_order() -> SqlError:
 
 
 def bulk_restricted(verb: str, kind: str, grantee: str) -> SqlError:
-    """ON ALL of a kind that has no such form; `verb` says "grant … to" or "revoke … from" which kind of grantee."""
+    """Return the error for ON ALL with a kind that does not support it. `verb` is "grant" or "revoke"."""
     preposition = {"grant": "to", "revoke": "from"}[verb]
     text = f"Bulk {verb} on objects of type {kind} {preposition} {grantee} is restricted."
     return SqlError(3111, "0A000", f"{COMPILATION}{text}")
@@ -577,7 +580,7 @@ def imported_database() -> SqlError:
 
 
 def imported_object(verb: str) -> SqlError:
-    """GRANT (003104) and REVOKE (003105) on what an imported database holds."""
+    """Return the error for GRANT (003104) or REVOKE (003105) on an object in an imported database."""
     number = {"Grant": 3104, "Revoke": 3105}[verb]
     return SqlError(number, "42501", f"{verb} not executed: Operation not supported on a SHARE object.")
 
@@ -597,12 +600,12 @@ def dependent_grant(privilege: str, securable: str, role: str) -> SqlError:
 
 
 def future_ownership(kind: str) -> SqlError:
-    """A second role for the objects of a kind that a container is yet to hold."""
+    """Return the error for a future OWNERSHIP grant that another role already has in the same container."""
     text = f"A future grant with privilege 'OWNERSHIP' on objects of type '{kind}' was already made to another role."
     return SqlError(3504, "01000", f"{COMPILATION}{text}")
 
 
-# --- users -----------------------------------------------------------------------------------------------------------
+# --- Users ---
 
 
 def not_for_user_type(name: str, user_type: str) -> SqlError:
@@ -621,7 +624,7 @@ def key_unsupported() -> SqlError:
     return unnumbered("The provided public key uses an unsupported key algorithm.", family=EXECUTION)
 
 
-# --- network policies ------------------------------------------------------------------------------------------------
+# --- Network policies ---
 
 
 def network_policy_attached(policy: str, kind: str, holder: str) -> SqlError:
@@ -637,7 +640,7 @@ def network_policy_empty(policy: str) -> SqlError:
 
 
 def locked_out_by_change(policy: str, address: str) -> SqlError:
-    """A change of the policy that governs the session would refuse its own address."""
+    """Return the error for a change to the session's network policy that would block its own address."""
     text = (
         f"Changes cannot be applied to the network policy {policy} because current IP address/token {address} "
         "is not allowed in it."
@@ -646,7 +649,7 @@ def locked_out_by_change(policy: str, address: str) -> SqlError:
 
 
 def locked_out_by_policy(policy: str, address: str) -> SqlError:
-    """Attaching a policy would refuse the session's own address."""
+    """Return the error for attaching a network policy that would block the session's own address."""
     return unnumbered(
         f"Network policy {policy} cannot be activated. Requestor IP address/Token, {address}, must be included in the "
         'allowed_ip_list or allowed network rules. To add the specific IP, execute command "ALTER NETWORK POLICY '
@@ -656,14 +659,14 @@ def locked_out_by_policy(policy: str, address: str) -> SqlError:
 
 
 def rules_associated(kind: str, name: str) -> SqlError:
-    """The end of a database (098507) or schema (098508) with network rules that policies elsewhere list."""
+    """Return the error for dropping a database (098507) or schema (098508) with network rules that policies use."""
     number = 98507 if kind == "DATABASE" else 98508
     return SqlError(
         number, "2BP01", f"Cannot drop {kind.lower()} {name} as it includes network rule - policy associations."
     )
 
 
-# --- tasks and streams -----------------------------------------------------------------------------------------------
+# --- Tasks and streams ---
 
 
 def task_warehouse(name: str) -> SqlError:
@@ -671,17 +674,17 @@ def task_warehouse(name: str) -> SqlError:
 
 
 def invalid_predecessor(name: str) -> SqlError:
-    """A task to run after that is absent, has another owner or is in another schema."""
+    """Return the error for a predecessor task that is missing, has another owner or is in another schema."""
     return SqlError(91085, "42601", f"Invalid predecessor {name} was specified.")
 
 
 def task_privilege(privilege: str) -> SqlError:
-    """What the owner of a task lacks to run it: EXECUTE TASK or EXECUTE MANAGED TASK."""
+    """Return the error for a task owner that lacks EXECUTE TASK or EXECUTE MANAGED TASK."""
     return SqlError(91089, "23001", f"Cannot execute task, {privilege} privilege must be granted to owner role")
 
 
 def change_tracking_missing(table: str) -> SqlError:
-    """A stream that is to begin before its source's changes were tracked."""
+    """Return the error for a stream that would start before change tracking was enabled on its source."""
     text = f"Change tracking is not enabled or has been missing for the time range requested on table '{table}'."
     return SqlError(91930, "2F003", f"{COMPILATION}{text}")
 
@@ -695,7 +698,7 @@ def not_serverless(name: str) -> SqlError:
     return SqlError(91857, "42601", f"{name} is only allowed for serverless Tasks.")
 
 
-# --- shares ----------------------------------------------------------------------------------------------------------
+# --- Shares ---
 
 
 def other_database_shared(kind: str, name: str) -> SqlError:
@@ -725,7 +728,7 @@ def not_secure() -> SqlError:
     return SqlError(90838, "0A000", NOT_SECURE)
 
 
-# --- values ----------------------------------------------------------------------------------------------------------
+# --- Values ---
 
 _NOT_RECOGNIZED = {
     "Boolean": (100037, "22018"),
@@ -737,14 +740,14 @@ _NOT_RECOGNIZED = {
 
 
 def not_recognized(kind: str, value: str) -> SqlError:
-    """A text that is no value of the kind: Boolean, Date, Numeric, Time or Timestamp."""
+    """Return the error for a string that is not a valid Boolean, Date, Numeric, Time or Timestamp."""
     number, sqlstate = _NOT_RECOGNIZED[kind]
     noun = f"{kind} value" if kind in {"Boolean", "Numeric"} else kind
     return SqlError(number, sqlstate, f"{noun} '{value}' is not recognized")
 
 
 def out_of_range(value: str) -> SqlError:
-    """A number with more digits than its type has."""
+    """Return the error for a number that does not fit its type."""
     return SqlError(100039, "22003", f"Numeric value '{value}' is out of range")
 
 
@@ -764,11 +767,11 @@ def failed_cast(value: str, target: str) -> SqlError:
     return SqlError(100071, "22000", f"Failed to cast variant value {value} to {target}")
 
 
-# --- execution -------------------------------------------------------------------------------------------------------
+# --- Execution ---
 
 
 def multi_statement_failed(text: str, line: int, position: int, inner: str) -> SqlError:
-    """A statement of several in one request has failed; the error hides its number."""
+    """Return the error for a failed statement in a multi-statement request. It hides the original error number."""
     shown = text if len(text) <= _SHOWN_STATEMENT else f"{text[:_SHOWN_STATEMENT]}..."
     script = "    throw `Execution of multiple statements failed on statement {0} (at line {1}, position {2}).`"
     return SqlError(
@@ -794,7 +797,7 @@ def no_warehouse() -> SqlError:
 
 
 def internal() -> SqlError:
-    """The server's own fault."""
+    """Return Snowflake's internal error."""
     return SqlError(603, "XX000", "SQL execution internal error: Processing aborted due to error 300002:0.")
 
 

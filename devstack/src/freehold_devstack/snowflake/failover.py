@@ -1,4 +1,4 @@
-"""Failover of a database: a replica becomes the primary, and the former primary a replica.
+"""Database failover: a replica becomes the primary, and the former primary becomes a replica.
 
 https://docs.snowflake.com/en/sql-reference/sql/alter-database#database-replication-and-failover-parameters
 """
@@ -25,7 +25,7 @@ def _promote(_parser: Parser) -> Act:
             what: ",".join(sorted({*accounts(primary.database, what), primary.account} - {own}))
             for what in (REPLICATION, FAILOVER)
         }
-        # All others are replicas of this one from now on, the former primary included.
+        # All other copies, including the former primary, become replicas of this database.
         for account, catalog in context.peers.items():
             with catalog.transaction() as changes:
                 for each in _of_primary(account, catalog, primary):
@@ -38,7 +38,7 @@ def _promote(_parser: Parser) -> Act:
 
 
 def _of_primary(account: str, catalog: Catalog, primary: Primary) -> list[CatalogObject]:
-    """A primary and its replicas, as far as they are in an account."""
+    """Return the primary and those of its replicas that are in this account."""
     known = {"ACCOUNT": primary.account, "ID": primary.database.id}
     return [
         each
@@ -48,7 +48,7 @@ def _of_primary(account: str, catalog: Catalog, primary: Primary) -> list[Catalo
 
 
 def _follow(catalog: Catalog, database: CatalogObject, primary: Value) -> None:
-    """Make a database a replica of another primary."""
+    """Make a database a replica of the given primary."""
     properties = {name: value for name, value in database.properties.items() if name not in (REPLICATION, FAILOVER)}
     catalog.update(database, replace(database, properties={**properties, PRIMARY: primary}))
 

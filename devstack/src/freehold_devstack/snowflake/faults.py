@@ -1,4 +1,4 @@
-"""Faults on demand: what goes wrong with the next statements that match a pattern, or with a whole account."""
+"""Fault injection for statements that match a pattern, and freezing of whole accounts."""
 
 import asyncio
 import random
@@ -34,7 +34,7 @@ _COMMON_FIELDS = frozenset({"match", "account", "user", "role", "action", "times
 
 @dataclass(frozen=True)
 class Subject:
-    """What faults are matched with: a statement, or a log-in as the text `LOGIN <login name>`."""
+    """The attributes that faults are matched against. A login has the text `LOGIN <login name>`."""
 
     text: str
     account: str
@@ -43,47 +43,54 @@ class Subject:
 
 
 class Fault(BaseModel):
-    """One fault.
+    """An injected fault.
 
-    `error`, `delay` and `hang` are taken once for each statement; the others, which are about the connection, for every
-    HTTP attempt, repeats of the driver included.
+    `error`, `delay` and `hang` trigger once per statement. The other actions affect the connection, and trigger on
+    every HTTP attempt, including driver retries.
     """
 
     model_config = ConfigDict(extra="forbid")
 
     match: str = ".*"
-    """Regular expression that the text has to contain, regardless of case."""
+    """Regular expression to search for in the statement, ignoring case."""
     account: str | None = None
-    """Name of the account that it is limited to; `user` and `role` (the primary one) likewise."""
+    """Restricts the fault to this account. `user` and `role` (the primary role) restrict it in the same way."""
     user: str | None = None
     role: str | None = None
     action: Action
-    """error: refuse without executing. delay: execute later. hang: neither execute nor answer until it is aborted or
-    its time is up. drop-before, drop-after: cut the connection without, or after, executing. drop-during: cut it, and
-    execute later although the client is gone. http: answer with a status instead. expire-token: the session's token
-    has expired and must be renewed. lose-session: the session is no longer known."""
+    """The effect of the fault.
+
+    - error: fail without executing.
+    - delay: execute after a delay.
+    - hang: neither execute nor respond until the statement is aborted or times out.
+    - drop-before, drop-after: close the connection before or after executing.
+    - drop-during: close the connection, then execute after a delay.
+    - http: respond with an HTTP error status.
+    - expire-token: expire the session token, so that the client must renew it.
+    - lose-session: end the session.
+    """
     times: int | None = Field(default=1, ge=1)
-    """How many matches it hits; None for all until it is cleared."""
+    """Number of matches to affect. None affects all matches until the faults are cleared."""
     skip: int = Field(default=0, ge=0)
-    """How many matches it spares first."""
+    """Number of initial matches to skip."""
     number: int = UNKNOWN_NUMBER
-    """error: the number."""
+    """Error number of the `error` action."""
     sqlstate: str = UNKNOWN_SQLSTATE
-    """error: the SQLSTATE."""
+    """SQLSTATE of the `error` action."""
     message: str = "Injected fault."
-    """error: the message."""
+    """Message of the `error` action."""
     seconds: float = Field(default=1, ge=0)
-    """delay, drop-during: for how long; the mean, or for lognormal the median, of what is not fixed."""
+    """Delay of `delay` and `drop-during`. It is the mean of a random delay, or the median for lognormal."""
     distribution: Literal["fixed", "uniform", "exponential", "lognormal"] = "fixed"
-    """How the delays of several matches differ."""
+    """Distribution of the delay across matches."""
     spread: float = Field(default=0, ge=0)
-    """uniform: seconds more or less. lognormal: sigma."""
+    """Maximum deviation in seconds for uniform, or sigma for lognormal."""
     seed: int = 0
-    """Makes the delays the same ones every time."""
+    """Random seed, which makes the delays reproducible."""
     status: Literal[429, 503] = 503
-    """http: the status."""
+    """Status code of the `http` action."""
     retry_after: int | None = Field(default=None, ge=0)
-    """http: seconds in the header Retry-After."""
+    """Retry-After header of the `http` action, in seconds."""
 
     _random: random.Random = PrivateAttr(default_factory=random.Random)
 
@@ -104,14 +111,14 @@ class Fault(BaseModel):
         return self
 
     def hits(self, subject: Subject) -> bool:
-        """Whether it is about this subject."""
+        """Return whether the fault applies to this statement or login."""
         limits = ((self.account, subject.account), (self.user, subject.user), (self.role, subject.role))
         return all(wanted in {None, found} for wanted, found in limits) and bool(
             re.search(self.match, subject.text, re.IGNORECASE)
         )
 
     def latency(self) -> float:
-        """The next delay, in seconds."""
+        """Return the next delay in seconds."""
         match self.distribution:
             case "fixed":
                 return self.seconds
@@ -123,10 +130,10 @@ class Fault(BaseModel):
                 return self.seconds * self._random.lognormvariate(0, self.spread)
 
     async def happen(self) -> None:
-        """Let a statement or a log-in suffer it.
+        """Apply the fault to a statement or login: fail, delay or hang.
 
         Raises:
-            SqlError: The refusal.
+            SqlError: The action is `error`.
         """
         match self.action:
             case "error":
@@ -138,7 +145,7 @@ class Fault(BaseModel):
 
 
 class Faults:
-    """The faults that are waiting for a match, and the accounts that answer nothing at all."""
+    """The pending faults and the frozen accounts."""
 
     def __init__(self) -> None:
         self._waiting: list[Fault] = []
@@ -148,13 +155,13 @@ class Faults:
         self._waiting.append(fault.model_copy())
 
     def clear(self) -> None:
-        """Forget all faults, and thaw all accounts."""
+        """Remove all faults and thaw all accounts."""
         self._waiting.clear()
         for account in list(self._frozen):
             self.thaw(account)
 
     def take(self, subject: Subject, *actions: Action) -> Fault | None:
-        """The fault that hits now, if one of these actions is due."""
+        """Consume and return the first matching fault with one of these actions, or None if none is due."""
         for fault in self._waiting:
             if fault.action in actions and fault.hits(subject):
                 if fault.skip:
@@ -168,15 +175,15 @@ class Faults:
         return None
 
     def freeze(self, account: str) -> None:
-        """Let nothing of an account be answered until it is thawed."""
+        """Hold all requests to an account until it is thawed."""
         self._frozen.setdefault(account, asyncio.Event())
 
     def thaw(self, account: str) -> None:
-        """Answer what has been waiting, and what comes."""
+        """Resume processing an account's requests, including those on hold."""
         if (frozen := self._frozen.pop(account, None)) is not None:
             frozen.set()
 
     async def thawed(self, account: str) -> None:
-        """Wait while an account is frozen."""
+        """Wait until the account is not frozen."""
         if (frozen := self._frozen.get(account)) is not None:
             await frozen.wait()

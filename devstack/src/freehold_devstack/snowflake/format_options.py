@@ -1,7 +1,7 @@
-"""Options of file formats: what each format type takes, their defaults, and how Snowflake prints them.
+"""File format options: the options of each format type, their defaults, and their output format.
 
-https://docs.snowflake.com/en/sql-reference/sql/create-file-format: file formats have them as properties, stages in the
-brackets of FILE_FORMAT.
+File formats have them as properties, and stages inside FILE_FORMAT = (...). See
+https://docs.snowflake.com/en/sql-reference/sql/create-file-format
 """
 
 import json
@@ -29,14 +29,14 @@ from freehold_devstack.snowflake.values import (
 
 TYPE, FORMAT_NAME = "TYPE", "FORMAT_NAME"
 
-# --- values ----------------------------------------------------------------------------------------------------------
+# --- Values ---
 
 _BYTES = re.compile(r"0x((?:[0-9A-Fa-f]{2})+)|((?:\\x[0-9A-Fa-f]{2})+)|\\([0-3][0-7]{2})")
 _MAX_DELIMITER = 20
 
 
 def _characters(text: str) -> str:
-    """The characters that a text spells: as they are, or as hex or octal values of their bytes."""
+    """Decode a string that is an escape sequence or a hexadecimal or octal byte value. Return others unchanged."""
     if text in {r"\n", r"\r", r"\t", r"\r\n"}:
         return text.replace(r"\n", "\n").replace(r"\r", "\r").replace(r"\t", "\t")
     spelled = _BYTES.fullmatch(text)
@@ -53,11 +53,10 @@ def _characters(text: str) -> str:
 
 @dataclass(frozen=True)
 class _Characters:
-    """A string of characters, or a word that stands for what is none.
+    """A string option that also accepts one keyword, such as NONE or AUTO.
 
     Attributes:
-        high: The most characters.
-        allowed: The only strings that are taken; empty for any.
+        allowed: The accepted strings. Empty accepts any string.
     """
 
     word: str
@@ -99,7 +98,7 @@ _ENCODING = _words(
 
 @dataclass(frozen=True)
 class OptionValue:
-    """The value of an option: whatever is wrong with one, the answer is that for another type."""
+    """The value type of an option. Every invalid value is reported as a literal of the wrong type."""
 
     type: ValueType
 
@@ -114,7 +113,7 @@ class OptionValue:
             raise InvalidFormError from None
 
 
-# --- options ---------------------------------------------------------------------------------------------------------
+# --- Options ---
 
 
 @dataclass(frozen=True)
@@ -122,8 +121,8 @@ class Option:
     """An option of one format type.
 
     Attributes:
-        hidden: Whether neither SHOW nor DESCRIBE tells it.
-        read_only: Whether it is told but can't be given.
+        hidden: Whether SHOW and DESCRIBE omit the option.
+        read_only: Whether the option is shown but cannot be set.
     """
 
     name: str
@@ -211,13 +210,13 @@ FORMATS: Mapping[str, tuple[Option, ...]] = {
     "PARQUET": _PARQUET,
     "XML": _XML,
 }
-"""The options of each format type, in the order of DESCRIBE."""
+"""The options of each format type, in the order that DESCRIBE prints them."""
 
 TYPES = OptionValue(choice(*FORMATS))
 
 
 def all_options() -> tuple[Option, ...]:
-    """The options of all format types: with all values that any of them takes, and the default where they share it."""
+    """Return the union of the options of all format types. An option has a default only if the types agree on it."""
     known: dict[str, Option] = {}
     for option in (option for options in FORMATS.values() for option in options if not option.read_only):
         known.setdefault(option.name, option)
@@ -227,18 +226,19 @@ def all_options() -> tuple[Option, ...]:
     return tuple(known.values())
 
 
-# --- rules -----------------------------------------------------------------------------------------------------------
+# --- Validation ---
 
 
 def settled(format_type: str, values: Mapping[str, Value], given: Iterable[str]) -> dict[str, Value]:
-    """The options of a format type, complete, of values that may have been meant for another.
+    """Validate the values for a format type, and return all of its options with defaults filled in.
 
     Args:
-        values: Of options by name; None stands for the default.
-        given: What the statement spells out.
+        values: Values by option name, with None for the default. Options of other format types are ignored.
+        specified: Names of the options that the statement sets.
 
     Raises:
-        SqlError: 001420 for an option of another type, 001008 for a value, 999999 for what doesn't go together.
+        SqlError: 001420 if the statement sets an option of another type, 001008 for an invalid value, 999999 for
+            conflicting options.
     """
     options = {option.name: option for option in FORMATS[format_type] if not option.read_only}
     named = frozenset(given)
@@ -276,9 +276,9 @@ def _check_delimiters(values: Mapping[str, Value]) -> None:
 
 @dataclass(frozen=True)
 class FileFormat:
-    """FILE_FORMAT of a stage: the name of a file format, or a type with its options, all of them told.
+    """FILE_FORMAT of a stage: the name of a file format, or a format type with all of its options.
 
-    A name is read as {"FORMAT_NAME": parts}, options as {"TYPE": type, <option>: value, …}.
+    A name is stored as {"FORMAT_NAME": parts}, and options as {"TYPE": type, <option>: value, ...}.
     """
 
     sql_name: str = "STRING"
@@ -301,14 +301,14 @@ class FileFormat:
         return {TYPE: format_type, **settled(format_type, values, given)}
 
 
-# --- printing --------------------------------------------------------------------------------------------------------
+# --- Output ---
 
 Row = tuple[str, str, str, str]
 """Name, type, value and default of an option."""
 
 
 def described(format_type: str, values: Mapping[str, Value]) -> list[Row]:
-    """What DESCRIBE prints of a format: the defaults are those of CSV for what CSV has."""
+    """Return the DESCRIBE rows of a format. For an option that CSV also has, the CSV default is shown."""
     rows = [(TYPE, "String", format_type, "CSV")]
     csv = {option.name: option.default for option in _CSV}
     for option in FORMATS[format_type]:
@@ -320,7 +320,7 @@ def described(format_type: str, values: Mapping[str, Value]) -> list[Row]:
 
 
 def as_json(format_type: str, values: Mapping[str, Value]) -> str:
-    """The column format_options of SHOW FILE FORMATS."""
+    """Return the format_options column of SHOW FILE FORMATS."""
     shown = {
         option.name: values.get(option.name, option.default) for option in FORMATS[format_type] if not option.hidden
     }
@@ -328,7 +328,7 @@ def as_json(format_type: str, values: Mapping[str, Value]) -> str:
 
 
 def printed(value: Value) -> str:
-    """A value as DESCRIBE spells it: characters escaped as in a string, lists in square brackets."""
+    """Format a value as DESCRIBE does, with strings escaped and lists in square brackets."""
     if value is None:
         return ""
     if isinstance(value, bool):

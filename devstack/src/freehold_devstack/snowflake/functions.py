@@ -1,4 +1,4 @@
-"""Functions that SELECT can call: those about the session are here, types add their own."""
+"""Registry of the functions that SELECT can call. Defines the context functions, and object types register others."""
 
 import json
 from collections.abc import Callable, Mapping
@@ -9,7 +9,7 @@ from freehold_devstack.snowflake.datatypes import DataType, data_type
 from freehold_devstack.snowflake.results import Cell
 
 VERSION = "10.37.0"
-"""What CURRENT_VERSION() says."""
+"""The result of CURRENT_VERSION()."""
 
 
 @dataclass(frozen=True)
@@ -17,9 +17,8 @@ class Function:
     """A scalar function.
 
     Attributes:
-        call: What it answers for its arguments.
-        least, most: How many arguments it takes.
-        acts: Whether it changes something.
+        call: Computes the result from the arguments.
+        has_side_effects: Whether a call changes the account.
     """
 
     name: str
@@ -32,13 +31,13 @@ class Function:
 
 @dataclass(frozen=True)
 class TableFunction:
-    """A function of INFORMATION_SCHEMA that `SELECT … FROM TABLE(…)` calls.
+    """An INFORMATION_SCHEMA function, called with `SELECT ... FROM TABLE(...)`.
 
     Attributes:
-        columns: The names of what it returns, all of them texts.
-        signatures: The lists of arguments that it takes, any one of them.
-        rows: What it returns for its arguments by name.
-        named: Whether the arguments are given by name; else they are in order.
+        columns: Names of the result columns, which are all strings.
+        signatures: The accepted lists of argument names.
+        rows: Computes the rows from the arguments, keyed by name.
+        named: Whether arguments are passed by name rather than by position.
     """
 
     name: str
@@ -50,11 +49,11 @@ class TableFunction:
 
 FUNCTIONS: dict[str, Function] = {}
 TABLE_FUNCTIONS: dict[str, TableFunction] = {}
-"""The known functions by their names, without schema."""
+"""The registered table functions, by unqualified name."""
 
 
 def register(*functions: Function | TableFunction) -> None:
-    """Make functions known; a type does it where it is declared."""
+    """Register functions. An object type calls this in the module that declares it."""
     for function in functions:
         if isinstance(function, Function):
             FUNCTIONS[function.name] = function

@@ -1,4 +1,4 @@
-"""What new objects are granted by the future grants of the containers that they are made in."""
+"""Applying future grants to new objects."""
 
 from dataclasses import replace
 
@@ -9,7 +9,7 @@ from freehold_devstack.snowflake.grants.privileges import grantable, managed_sch
 
 
 def apply(context: Context, obj: CatalogObject) -> CatalogObject:
-    """Give a new object its owner and its grants by the future grants in force; the record as it is then.
+    """Apply the effective future grants, including OWNERSHIP, to a new object and return its updated record.
 
     https://docs.snowflake.com/en/sql-reference/sql/grant-privilege#future-grants-on-database-or-schema-objects
     """
@@ -26,7 +26,7 @@ def apply(context: Context, obj: CatalogObject) -> CatalogObject:
 
 
 def _in_force(context: Context, obj: CatalogObject) -> list[Grant]:
-    """Those of the nearest container that has any for the kind: they shut out those of the database altogether."""
+    """Return the future grants of the nearest container that has any for the kind. Schema overrides database."""
     for container in list(context.catalog.lineage(obj))[1:]:
         grants = [grant for grant in context.catalog.future_grants(container) if grant.future == obj.kind]
         if container.id != obj.parent and managed_schema(context, obj) is not None:

@@ -1,4 +1,4 @@
-"""What a declaration of an object type says of the grammar of CREATE and ALTER: properties, clauses, further forms."""
+"""Building blocks for an object type's CREATE and ALTER grammar: properties, clauses and actions."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -18,10 +18,11 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Refused:
-    """As a property's `unset`: there is no UNSET of it.
+    """Value of `Property.unset` for a property that cannot be unset.
 
     Attributes:
-        text: The error, with the names of property and object where {property} and {name} stand; 000002 without it.
+        text: Error message template with the placeholders {property} and {name} (of the object). If empty, the error is
+            000002.
     """
 
     text: str = ""
@@ -32,15 +33,15 @@ REFUSED = Refused()
 
 @dataclass(frozen=True)
 class Property:
-    """A property that CREATE and ALTER … SET give.
+    """A property that CREATE and ALTER ... SET can assign.
 
     Attributes:
-        default: What CREATE stores without it.
-        unset: What UNSET stores, which is not always the default.
-        only: The one statement that takes it; None for CREATE and ALTER alike.
-        privilege: What SET and UNSET of it need on the object; None for what ALTER of the type needs.
-        only_role: System role without which it can't be given at all.
-        feature: What has to be enabled by the edition for it.
+        default: The value that CREATE stores if the property is omitted.
+        unset: The value that UNSET stores. It can differ from the default.
+        only: The only statement that accepts the property. None for both CREATE and ALTER.
+        privilege: Privilege on the object required for SET and UNSET. None for the type's ALTER privilege.
+        only_role: System role required to set the property.
+        feature: Edition feature required to set the property.
     """
 
     name: str
@@ -58,10 +59,10 @@ Setting = Property | Parameter
 
 @dataclass(frozen=True)
 class Clause:
-    """Words of CREATE that set a property without a value, before the object type or after the name.
+    """CREATE keywords that set a property to a fixed value, before the object type or after the name.
 
     Attributes:
-        alterable: Whether CREATE OR ALTER can change it where it stands before the object type.
+        alterable: For a modifier before the object type, whether CREATE OR ALTER can change it.
     """
 
     words: str
@@ -71,16 +72,16 @@ class Clause:
 
 
 Given = Mapping[str, Value]
-"""Properties with the values that a statement gives them."""
+"""Property values that a statement specifies, by name."""
 
 
 @dataclass(frozen=True)
 class Part:
-    """Words of CREATE that a grammar of their own follows.
+    """A CREATE or ALTER clause with its own grammar.
 
     Attributes:
-        parse: Reads what follows the words.
-        unsaid: The properties where the words are left out.
+        parse: Parses the input after the keywords.
+        defaults: The property values if the clause is omitted.
     """
 
     words: str
@@ -89,17 +90,17 @@ class Part:
 
 
 Act = Callable[["Context", CatalogObject], Result | None]
-"""Does something to an object; without a result of its own the statement just succeeds."""
+"""Applies a change to an object. Returning None yields the default success result."""
 
 
 @dataclass(frozen=True)
 class Action:
-    """A form of ALTER that is peculiar to the type.
+    """A type-specific form of ALTER.
 
     Attributes:
-        words: What follows the name.
-        parse: Reads what follows the words.
-        privilege: What it needs on the object; None where the act itself asks.
+        words: The keywords after the object name.
+        parse: Parses the input after the keywords.
+        privilege: Required privilege on the object. None if the handler checks privileges itself.
     """
 
     words: str
@@ -108,7 +109,7 @@ class Action:
 
 
 def uncovered(feature: str) -> Callable[[Parser], NoReturn]:
-    """The grammar of what Snowflake documents and is not covered here: refused by its name, not as unknown."""
+    """Return a parser that rejects documented but unimplemented syntax as unsupported, not as a syntax error."""
 
     def parse(_parser: Parser) -> NoReturn:
         raise errors.unsupported(feature)

@@ -1,4 +1,4 @@
-"""Hints: the sentence about the missing privilege that servers since 2026 append to 002003 and 003001."""
+"""Hints about the missing privilege, which Snowflake appends to errors 002003 and 003001 since 2026."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -11,13 +11,13 @@ _CALLED: Mapping[str, str] = {
     "DATABASE ROLE": "ROLE",
     "EXTERNAL VOLUME": "VOLUME",
 }
-"""What a kind is called where not by its own words; every policy is a POLICY."""
+"""Nouns that hints use instead of the kind. In addition, every policy kind becomes POLICY."""
 
 _TO_SEE: Mapping[str, str] = dict.fromkeys(("DATABASE", "SCHEMA"), "USAGE or any other privilege")
-"""What it takes to see an object of a kind, by what the kind is called."""
+"""The privilege that a hint requires for seeing an object, by noun."""
 
 _TO_SEE_BY_ACCOUNT: Mapping[str, str] = {"USER": "USAGE", "NETWORK RULE": "MONITOR"}
-"""The kinds for which a privilege on the account is asked."""
+"""Kinds whose hint names a privilege on the account instead."""
 
 
 def _called(kind: str) -> str:
@@ -26,24 +26,24 @@ def _called(kind: str) -> str:
 
 @dataclass(frozen=True)
 class Hints:
-    """The hints of one session.
+    """Builds the hints for one session.
 
     Attributes:
-        role: Its primary role; None leaves all hints out, as older servers do.
-        locator: The account's.
+        role: The primary role. None disables hints, as in older Snowflake versions.
+        locator: The account locator.
     """
 
     role: str | None
     locator: str
 
     def granted(self, privilege: str, kind: str, name: str) -> str:
-        """That the role must have this privilege; the kind in capitals, the name qualified and printed."""
+        """Return the hint for a missing privilege. `kind` is uppercase, and `name` is qualified and formatted."""
         if self.role is None:
             return ""
         return f" Your primary role {self.role} must have {privilege} granted on {_called(kind)} {name}."
 
     def seen(self, kind: str, name: str) -> str:
-        """What the role must have to see an object, which is the same whether or not there is one."""
+        """Return the hint for an object that is not visible. It does not reveal whether the object exists."""
         if kind == "COLUMN":
             return ""
         if kind in _TO_SEE_BY_ACCOUNT:

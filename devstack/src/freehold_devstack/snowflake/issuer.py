@@ -1,4 +1,4 @@
-"""A test issuer of OAuth access tokens and OIDC identity tokens: what an identity provider is to Snowflake."""
+"""A test identity provider that issues OAuth access tokens and OIDC identity tokens."""
 
 import base64
 import hmac
@@ -15,16 +15,16 @@ from freehold_devstack.snowflake import jws
 _KEY_ID = "test"
 _KEY_BITS = 2048
 PATH = "/issuer"
-"""Where an endpoint serves it."""
+"""URL prefix under which the emulator serves the issuer."""
 
 
 @dataclass(frozen=True)
 class Client:
-    """Who may fetch tokens with the grant `client_credentials`.
+    """An OAuth client that can request tokens with the `client_credentials` grant.
 
     Attributes:
-        claims: What its tokens say besides issuer, times and scope.
-        scopes: What it may ask for; it gets all of it when it asks for nothing.
+        claims: Claims added to its tokens, besides the issuer, timestamps and scope.
+        scopes: The allowed scopes. A request without scopes gets all of them.
     """
 
     secret: str
@@ -33,14 +33,14 @@ class Client:
 
 
 class Issuer:
-    """Signs tokens and serves what others need to fetch and to check them.
+    """Signs tokens, and serves the token, key set and discovery endpoints.
 
     Args:
-        url: Its identity: the claim `iss`.
-        clients: By their ids.
-        clock: Seconds since 1970.
-        life: Seconds that its tokens live.
-        key: What it signs with; a new RSA key by default.
+        url: The value of the `iss` claim.
+        clients: Clients by client ID.
+        clock: Returns seconds since the Unix epoch.
+        life: Token lifetime in seconds.
+        key: The signing key. Defaults to a new RSA key.
     """
 
     def __init__(
@@ -64,11 +64,11 @@ class Issuer:
 
     @property
     def keys(self) -> dict[str, list[dict[str, str]]]:
-        """Its JSON Web Key Set."""
+        """The issuer's JSON Web Key Set."""
         return {"keys": [jws.print_jwk(self.public_key, _KEY_ID)]}
 
     def token(self, **claims: object) -> str:
-        """A token with these claims; issuer and times are its own where they are not given."""
+        """Return a signed token with these claims. `iss`, `iat` and `exp` are added unless given."""
         now = int(self._clock())
         times: dict[str, object] = {"iss": self.url, "iat": now, "exp": now + self._life}
         return jws.sign(times | claims, self._key, kid=_KEY_ID)
@@ -95,13 +95,13 @@ class Issuer:
         return web.json_response(answer)
 
     def _client(self, request: web.Request) -> Client | None:
-        """Who asks, by `Authorization: Basic …`."""
+        """Return the client authenticated by HTTP Basic credentials, or None."""
         scheme, _, encoded = request.headers.get("Authorization", "").partition(" ")
         try:
             sent, _, proof = base64.b64decode(encoded, validate=True).decode().partition(":")
         except ValueError:
             return None
-        # RFC 6749, 2.3.1: both are encoded as in a form before they are joined.
+        # RFC 6749, section 2.3.1: the ID and secret are form-encoded before they are joined.
         name, secret = unquote_plus(sent), unquote_plus(proof)
         client = self._clients.get(name) if scheme == "Basic" else None
         known = client is not None and hmac.compare_digest(client.secret.encode(), secret.encode())

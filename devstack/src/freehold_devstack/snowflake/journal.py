@@ -1,4 +1,4 @@
-"""The journal: every statement and log-in that the endpoint received, with what came of it."""
+"""The journal of all statements and logins that the emulator received, with their outcomes."""
 
 import asyncio
 import re
@@ -15,24 +15,24 @@ from freehold_devstack.snowflake.parser import Name
 OK = "ok"
 
 SEVERAL = Form("SEVERAL STATEMENTS")
-"""Form of a request with several statements, each of which has an entry of its own."""
+"""Form of a multi-statement request. Each of its statements also has its own entry."""
 
 _READS = frozenset({"DESC", "DESCRIBE", "LIST", "SELECT", "SHOW", "USE", SEVERAL.verb})
-"""Verbs of statements that change nothing in the account."""
+"""Verbs of statements that do not change the account."""
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One statement or log-in.
+    """One statement or login.
 
     Attributes:
-        sequence: From 1, without gaps.
-        time: Milliseconds since 1970, when it was received.
-        text: As sent, but for what it gives to secret properties.
-        form: What it was understood as; None where it was not.
-        outcome: "ok", the six digits of an error, or None while it runs.
-        detail: What was really wrong with a refused log-in, which the client isn't told.
-        changes: The records that it changed.
+        sequence: Consecutive number, starting at 1.
+        time: Time of receipt, in milliseconds since the Unix epoch.
+        text: The statement as sent, with secrets redacted.
+        form: Summary of the parsed statement, or None if it was not parsed.
+        outcome: "ok", a six-digit error code, or None while running.
+        detail: The actual cause of a failed login, which is not sent to the client.
+        changes: The catalog records that changed.
     """
 
     sequence: int
@@ -52,14 +52,14 @@ class Entry:
     changes: tuple[Change, ...] = ()
 
     def is_a(self, verb: str, kind: str = "") -> bool:
-        """Whether it is a statement of this verb, about this object type where one is given."""
+        """Return whether the statement has this verb and, if given, this object type."""
         if self.form is not None:
             return self.form.verb == verb and kind in {"", self.form.kind}
         return " ".join(self.text.upper().split()[:4]).startswith(f"{verb} {kind}".rstrip())
 
     @property
     def reads(self) -> bool:
-        """Whether it is of a kind that changes nothing in the account."""
+        """Whether the statement is of a kind that does not change the account."""
         if self.form is not None and self.form.acts:
             return False
         return self.is_a("ALTER", "SESSION") or any(map(self.is_a, _READS))
@@ -73,29 +73,29 @@ _FACTS = tuple(each.name for each in fields(Entry) if each.name != "changes")
 
 
 def entry_facts(entry: Entry) -> dict[str, object]:
-    """An entry without its changes, for JSON."""
+    """Return the entry's fields for JSON serialization, without `changes`."""
     return {name: getattr(entry, name) for name in _FACTS}
 
 
 def read_entry(facts: Mapping[str, Any]) -> Entry:
-    """An entry from what `entry_facts` has become in JSON."""
+    """Build an entry from the JSON form of `entry_to_dict`."""
     form = facts["form"]
     read = None if form is None else Form(**{**form, "name": tuple(form["name"])})
     return Entry(**{**facts, "form": read})
 
 
 class Records(ABC):
-    """Entries in the order of their arrival, and what tests ask of them."""
+    """Queries and test assertions over journal entries, in order of arrival."""
 
     @abstractmethod
     def since(self, sequence: int = 0) -> list[Entry]:
-        """The entries after a sequence number."""
+        """Return the entries after a sequence number."""
 
     def statements(self, pattern: str = "", *, since: int = 0, outcome: str | None = None) -> list[Entry]:
-        """The statements whose text a regular expression finds, regardless of case.
+        """Return the statements whose text matches a regular expression, ignoring case.
 
         Args:
-            outcome: Only those that ended in this.
+            outcome: Return only statements with this outcome.
         """
         search = re.compile(pattern, re.IGNORECASE).search
         return [
@@ -105,32 +105,32 @@ class Records(ABC):
         ]
 
     def no(self, verb: str, kind: str = "", *, since: int = 0) -> None:
-        """There was no statement of this verb, whatever came of it.
+        """Assert that no statement with this verb was received, whether or not it succeeded.
 
         Args:
-            kind: Only those about this object type.
+            kind: Consider only statements on this object type.
 
         Raises:
-            AssertionError: There was; it names them.
+            AssertionError: Lists the matching statements.
         """
         found = (entry for entry in self.statements(since=since) if entry.is_a(verb, kind))
         _refuse(f"no {verb} {kind}".rstrip(), found)
 
     def each_once(self, verb: str, kind: str = "", *, since: int = 0) -> None:
-        """No two statements of this verb succeeded for the same object; the arguments are those of `no`.
+        """Assert that this verb succeeded at most once per object. See `assert_none` for the arguments.
 
         Raises:
-            AssertionError: Some did; it names them.
+            AssertionError: Lists the repeated statements.
         """
         done = [entry for entry in self.statements(since=since, outcome=OK) if entry.is_a(verb, kind)]
         counts = Counter(map(_about, done))
         _refuse(f"each {verb} {kind}".rstrip() + " once", (entry for entry in done if counts[_about(entry)] > 1))
 
     def only_reads(self, *, since: int = 0) -> None:
-        """Nothing but statements that change nothing.
+        """Assert that all statements were read-only.
 
         Raises:
-            AssertionError: There were others; it names them.
+            AssertionError: Lists the other statements.
         """
         others = (entry for entry in self.statements(since=since) if not entry.reads)
         _refuse("only reads", others)
@@ -146,7 +146,7 @@ def _refuse(wanted: str, offenders: Iterable[Entry]) -> None:
 
 
 class Journal(Records):
-    """The entries of one endpoint."""
+    """The in-memory journal of one emulator."""
 
     def __init__(self) -> None:
         self._entries: list[Entry] = []
@@ -157,7 +157,7 @@ class Journal(Records):
         return len(self._entries) + 1
 
     def restore(self, entry: Entry, changes: tuple[Change, ...]) -> None:
-        """Take over an entry of an earlier process. Those that it never finished are lost, so they are counted anew."""
+        """Append an entry from an earlier process. It is renumbered, because unfinished entries were not saved."""
         self._entries.append(replace(entry, sequence=self.next_sequence, changes=changes))
 
     def begin(self, entry: Entry) -> Entry:
@@ -186,7 +186,7 @@ class Journal(Records):
         """Wait until the journal satisfies a condition.
 
         Raises:
-            TimeoutError: It did not in time.
+            TimeoutError: The condition was not met in time.
         """
         async with asyncio.timeout(seconds):
             while not condition(self):

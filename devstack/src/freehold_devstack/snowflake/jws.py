@@ -1,4 +1,4 @@
-"""JSON web tokens and keys (RFC 7515, 7517 to 7519), signed with RSA or EC keys: reading, checking and making them."""
+"""Parsing, verifying and signing JSON Web Tokens and keys (RFC 7515, 7517 to 7519), with RSA or EC keys."""
 
 import base64
 from collections.abc import Mapping
@@ -20,10 +20,10 @@ _RSA_DIGESTS = {"RS256": hashes.SHA256(), "RS384": hashes.SHA384(), "RS512": has
 
 @dataclass(frozen=True)
 class _Curve:
-    """A curve, and what signs with its keys.
+    """An elliptic curve with its signature algorithm.
 
     Attributes:
-        name: The curve's name in JSON web keys.
+        name: The curve's name in a JSON Web Key.
     """
 
     name: str
@@ -33,7 +33,7 @@ class _Curve:
 
     @property
     def bytes(self) -> int:
-        """Length of each half of a signature and of each coordinate of a key."""
+        """Length in bytes of each half of a signature and of each key coordinate."""
         return (self.curve.key_size + 7) // 8
 
 
@@ -50,20 +50,20 @@ _T = TypeVar("_T", str, int)
 
 
 class InvalidTokenError(Exception):
-    """Why a token is refused."""
+    """The token is invalid. The message gives the reason."""
 
 
 class ExpiredTokenError(InvalidTokenError):
-    """The token was good once."""
+    """The token has expired."""
 
 
 class UnsupportedKeyError(ValueError):
-    """A key that no token is signed with."""
+    """The key's type or curve is not supported for signing tokens."""
 
 
 @dataclass(frozen=True)
 class Token:
-    """A token as it was received: nothing of it is proved before `verify`."""
+    """A parsed JSON Web Token. Its contents are untrusted until `verify` succeeds."""
 
     header: Mapping[str, Any]
     claims: Mapping[str, Any]
@@ -72,10 +72,10 @@ class Token:
 
     @classmethod
     def parse(cls, text: str) -> "Token":
-        """Read the compact form.
+        """Parse the compact serialization.
 
         Raises:
-            InvalidTokenError: It is none.
+            InvalidTokenError: The string is not a JSON Web Token.
         """
         try:
             signed, _, signature = text.rpartition(".")
@@ -85,10 +85,10 @@ class Token:
             raise InvalidTokenError(f"not a JSON web token: {error}") from None
 
     def verify(self, key: PublicKey) -> None:
-        """Check the signature.
+        """Verify the signature.
 
         Raises:
-            InvalidTokenError: The key has not signed it, or its algorithm is not the key's.
+            InvalidTokenError: The signature or the algorithm does not match the key.
         """
         algorithm = self.header.get("alg")
         try:
@@ -105,10 +105,10 @@ class Token:
         raise InvalidTokenError(f"algorithm {algorithm} does not fit the key")
 
     def claim(self, name: str, kind: type[_T]) -> _T:
-        """A claim that must be there.
+        """Return a required claim.
 
         Raises:
-            InvalidTokenError: It is not, or of another type.
+            InvalidTokenError: The claim is missing or has the wrong type.
         """
         value = self.claims.get(name)
         if not isinstance(value, kind) or isinstance(value, bool):
@@ -117,7 +117,7 @@ class Token:
 
     @property
     def audiences(self) -> frozenset[str]:
-        """The claim `aud`, one or several; what is no text is none."""
+        """The values of the `aud` claim. Values that are not strings are ignored."""
         audience = self.claims.get("aud")
         several = audience if isinstance(audience, list) else [audience]
         return frozenset(each for each in several if isinstance(each, str))
@@ -126,12 +126,12 @@ class Token:
         """Check `iat` and `exp`.
 
         Args:
-            skew: Seconds by which it may have been issued in the future.
-            life: Seconds after which it is too old, whatever its `exp` says.
+            skew: Seconds by which `iat` may be in the future.
+            max_age: Seconds after `iat` at which the token expires, regardless of `exp`.
 
         Raises:
-            ExpiredTokenError: It is too old.
-            InvalidTokenError: It was issued in the future, or says too little.
+            ExpiredTokenError: The token has expired.
+            InvalidTokenError: `iat` is in the future, or a claim is missing.
         """
         issued, expires = self.claim("iat", int), self.claim("exp", int)
         if issued > now + skew:
@@ -141,7 +141,7 @@ class Token:
 
 
 def sign(claims: Mapping[str, object], key: PrivateKey, **header: str) -> str:
-    """Make a token; `header` is what stands in it besides algorithm and type."""
+    """Return a signed token. `header` holds header fields in addition to `alg` and `typ`."""
     algorithm = "RS256" if isinstance(key, rsa.RSAPrivateKey) else _curve(key).algorithm
     parts = ({"alg": algorithm, "typ": "JWT", **header}, claims)
     text = ".".join(_encode(orjson.dumps(part)) for part in parts)
@@ -155,11 +155,11 @@ def sign(claims: Mapping[str, object], key: PrivateKey, **header: str) -> str:
 
 
 def read_der(der: bytes) -> PublicKey:
-    """A public key from its DER form.
+    """Load a DER-encoded public key.
 
     Raises:
-        UnsupportedKeyError: It is neither an RSA key nor an EC key on a known curve.
-        ValueError: It is no key at all.
+        UnsupportedKeyError: The key is neither RSA nor EC on a supported curve.
+        ValueError: The data is not a public key.
     """
     key = load_der_public_key(der)
     if not isinstance(key, PublicKey):
@@ -176,7 +176,7 @@ def _curve(key: ec.EllipticCurvePublicKey | ec.EllipticCurvePrivateKey) -> _Curv
 
 
 def print_jwk(key: PublicKey, key_id: str) -> dict[str, str]:
-    """A public key as an entry of a JSON Web Key Set."""
+    """Return a public key as a JSON Web Key."""
     if isinstance(key, rsa.RSAPublicKey):
         numbers = key.public_numbers()
         return {"kty": "RSA", "alg": "RS256", "kid": key_id, "n": _number(numbers.n), "e": _number(numbers.e)}
@@ -188,10 +188,10 @@ def print_jwk(key: PublicKey, key_id: str) -> dict[str, str]:
 
 
 def read_jwk(entry: Mapping[str, object]) -> PublicKey:
-    """A public key from an entry of a JSON Web Key Set.
+    """Load a public key from a JSON Web Key.
 
     Raises:
-        ValueError: It is neither an RSA key nor one on a known curve.
+        ValueError: The key is neither RSA nor EC on a supported curve.
     """
     try:
         if entry["kty"] == "RSA":

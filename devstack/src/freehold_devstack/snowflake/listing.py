@@ -1,4 +1,4 @@
-"""Which objects a SHOW is about: the filters LIKE, IN, STARTS WITH, LIMIT and WITH PRIVILEGES, and where they look."""
+"""The filters of SHOW (LIKE, IN, STARTS WITH, LIMIT and WITH PRIVILEGES) and the objects they select."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -14,11 +14,11 @@ from freehold_devstack.snowflake.object_types import Types
 from freehold_devstack.snowflake.parser import Name, Parser, print_name
 
 ROW_LIMIT = 10_000
-"""Rows that SHOW returns at most."""
+"""Maximum number of rows that SHOW returns."""
 
 
 def _characters(pattern: str) -> Iterator[tuple[str, bool]]:
-    """The characters of a LIKE pattern, and whether each is a wildcard: backslash escapes the one after it."""
+    """Yield (character, is wildcard) for a LIKE pattern. A backslash escapes the next character."""
     escaped = False
     for character in pattern:
         if character == "\\" and not escaped:
@@ -29,17 +29,17 @@ def _characters(pattern: str) -> Iterator[tuple[str, bool]]:
 
 
 def like(pattern: str) -> re.Pattern[str]:
-    """The matcher of a LIKE pattern of SHOW: case is ignored and the whole name must fit."""
+    """Compile the LIKE pattern of a SHOW into a case-insensitive regular expression, for use with `fullmatch`."""
     first, *others = _between_wildcards(pattern)
-    # What stands between two wildcards is found where it comes first, and never looked for again: a pattern of many
-    # wildcards would take forever else.
+    # Atomic groups match each middle segment at its first occurrence. Backtracking would be too slow for patterns with
+    # many wildcards.
     middle = (f"(?>.*?{each})" for each in others[:-1])
     last = f".*{others[-1]}" if others else ""
     return re.compile("".join((first, *middle, last)), re.IGNORECASE | re.DOTALL)
 
 
 def _between_wildcards(pattern: str) -> list[str]:
-    """The expressions, of fixed length each, between the % of a LIKE pattern."""
+    """Return fixed-length regular expressions for the segments between the % wildcards."""
     found = [""]
     for each, is_wildcard in _characters(pattern):
         if is_wildcard and each == "%":
@@ -49,15 +49,15 @@ def _between_wildcards(pattern: str) -> list[str]:
     return found
 
 
-# --- filters ---------------------------------------------------------------------------------------------------------
+# --- Filters ---
 
 
 @dataclass(frozen=True)
 class Scope:
-    """The operand of IN: a kind, and a name unless the session's current object is meant.
+    """The operand of IN. Without a name, it refers to the session's current object of the kind.
 
     Attributes:
-        overload: As of `Target`.
+        overload: Argument types of a function or procedure.
     """
 
     kind: str
@@ -67,7 +67,7 @@ class Scope:
 
 @dataclass(frozen=True)
 class Filters:
-    """What narrows a SHOW."""
+    """The filters of a SHOW statement."""
 
     pattern: str | None = None
     scope: Scope | None = None
@@ -79,7 +79,7 @@ class Filters:
 
     @property
     def name(self) -> str | None:
-        """The one name, in any case, that LIKE lets through if it has no wildcards."""
+        """The only name that LIKE matches, ignoring case. None if there is no pattern or it has wildcards."""
         characters = [] if self.pattern is None else list(_characters(self.pattern))
         if self.pattern is None or any(is_wildcard for _, is_wildcard in characters):
             return None
@@ -87,7 +87,7 @@ class Filters:
 
     @property
     def detail(self) -> str:
-        """What a form of SHOW says of them."""
+        """The filters as a string, for `StatementForm.detail`."""
         named = {
             "LIKE": self.pattern,
             "IN": None if self.scope is None else f"{self.scope.kind} {print_name(self.scope.name or ())}".strip(),
@@ -100,7 +100,7 @@ class Filters:
         return " ".join(f"{words} {value}".strip() for words, value in named.items() if value is not None)
 
     def names(self, objects: Iterable[CatalogObject]) -> list[CatalogObject]:
-        """Those objects whose names LIKE and STARTS WITH let through."""
+        """Return the objects whose names match LIKE and STARTS WITH."""
         matcher = None if self.pattern is None else like(self.pattern)
         return [
             obj
@@ -109,7 +109,7 @@ class Filters:
         ]
 
     def page(self, objects: Sequence[CatalogObject]) -> Sequence[CatalogObject]:
-        """The rows that LIMIT … FROM picks: those that follow the first whose name begins as FROM says."""
+        """Apply LIMIT ... FROM. The page starts after the first object whose name starts with the FROM string."""
         if self.after is not None:
             first = next((i for i, obj in enumerate(objects) if obj.name.startswith(self.after)), None)
             objects = [obj for obj in objects if obj.name > self.after] if first is None else objects[first + 1 :]
@@ -117,7 +117,7 @@ class Filters:
 
 
 def parse_filters(parser: Parser, types: Types, show: Show, scopes: Sequence[str]) -> Filters:
-    """Take LIKE, IN, STARTS WITH, LIMIT and WITH PRIVILEGES, in this order, as far as the statement has them."""
+    """Parse the optional LIKE, IN, STARTS WITH, LIMIT and WITH PRIVILEGES clauses, in this order."""
     filters = Filters()
     if show.like and parser.accept("LIKE"):
         filters = replace(filters, pattern=parser.string())
@@ -155,7 +155,7 @@ def _at_filter(parser: Parser) -> bool:
 
 
 def scopes_of(object_type: ObjectType, types: Types) -> list[str]:
-    """The kinds that IN may name for a type, the account first."""
+    """Return the kinds that IN accepts for a type, outermost first."""
     scopes: list[str] = []
     while object_type.container != "ACCOUNT":
         object_type = types[object_type.container]
@@ -164,10 +164,10 @@ def scopes_of(object_type: ObjectType, types: Types) -> list[str]:
 
 
 def root_of(context: Context, scopes: Sequence[str], scope: Scope | None, *, named: bool = False) -> CatalogObject:
-    """The container that a SHOW looks in; without IN the innermost current one.
+    """Return the container that a SHOW searches. Without IN, this is the innermost current container.
 
     Raises:
-        SqlError: when the scope is missing or invisible: 002043, or 002003 that names it where `named`.
+        SqlError: 002043 if the scope is missing or not visible, or 002003 with its name if `named` is set.
     """
     if scope is None:
         currents = [context.current(kind) for kind in reversed(scopes) if kind != "ACCOUNT"]
@@ -193,7 +193,10 @@ def objects_in(
     dropped: bool = False,
     named: str | None = None,
 ) -> list[CatalogObject]:
-    """All objects of a type below a container, seen or not, by container and name; `named` as in `Catalog.members`."""
+    """Return all objects of a type under a container, visible or not, sorted by container and name.
+
+    See `Catalog.members` for `dropped` and `named`.
+    """
     if root.kind == object_type.container:
         containers = [root]
     else:

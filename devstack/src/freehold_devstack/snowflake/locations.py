@@ -1,4 +1,4 @@
-"""Locations in cloud storage: their URLs, whose storage they mean, and what lies in what.
+"""Cloud storage URLs: their providers, and whether one location contains another.
 
 https://docs.snowflake.com/en/sql-reference/sql/create-stage
 """
@@ -11,19 +11,19 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.context import Context
 
 ANYWHERE = "*"
-"""As an allowed location: all of them."""
+"""An allowed location that matches every URL."""
 
 
 @dataclass(frozen=True)
 class Storage:
-    """Storage of one provider.
+    """The storage service of one provider.
 
     Attributes:
-        provider: STORAGE_PROVIDER of the integrations for it; empty where there are none.
-        cloud: The column `cloud` of SHOW STAGES.
-        credentials: Forms of CREDENTIALS: what has to be given together, and what may be added.
-        encryption: TYPE of ENCRYPTION, and what has to be and may be given with it.
-        label: What errors about private connectivity call it.
+        provider: STORAGE_PROVIDER of its storage integrations. Empty if it supports none.
+        cloud: The `cloud` column of SHOW STAGES.
+        credentials: The accepted forms of CREDENTIALS, each as (required keys, optional keys).
+        encryption: (required keys, optional keys) for each TYPE of ENCRYPTION.
+        label: The name used in errors about private connectivity.
     """
 
     provider: str
@@ -63,7 +63,7 @@ STORAGES: Mapping[str, Storage] = {
         "Azure Storage",
     ),
 }
-"""The storages by the scheme of their URLs."""
+"""Storage services by URL scheme."""
 
 _BUCKET = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _AZURE = re.compile(
@@ -72,10 +72,10 @@ _AZURE = re.compile(
 
 
 def storage_of(url: str) -> Storage:
-    """Whose storage a URL means.
+    """Return the storage service of a URL.
 
     Raises:
-        SqlError: 001011 for a URL of no known scheme, 999999 for one without a bucket or container.
+        SqlError: 001011 for an unknown scheme, 999999 for a URL without a bucket or container.
     """
     scheme, separator, rest = url.partition("://")
     if not separator or scheme not in STORAGES:
@@ -88,13 +88,13 @@ def storage_of(url: str) -> Storage:
 
 
 def lies_in(url: str, locations: Iterable[str]) -> bool:
-    """Whether a URL is one of the locations or below one; paths count as case-sensitive."""
+    """Return whether a URL equals or is under one of the locations. Paths are case-sensitive."""
     place = url.rstrip("/") + "/"
     return any(location == ANYWHERE or place.startswith(location.rstrip("/") + "/") for location in locations)
 
 
 def check_private_connectivity(context: Context, storage: Storage) -> None:
-    """Refuse with 511300 private connectivity to another cloud than the account's own."""
+    """Raise 511300 if the storage is in a different cloud than the account."""
     platform = context.identity.region.partition("_")[0]
     if storage.cloud != platform:
         raise errors.private_connectivity(storage.label, platform.lower())

@@ -1,4 +1,4 @@
-"""From a log-in request to a session: the role, what is current, and the session parameters."""
+"""Creating a session from a login request: its role, current objects and session parameters."""
 
 import re
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.values import Boolean, Integer, InvalidValueErr
 _DRIVER_FACTS = frozenset(
     {"CLIENT_APPLICATION_PATH", "CLIENT_COMPILER", "CLIENT_RUNTIME_NAME", "CLIENT_RUNTIME_VERSION"}
 )
-"""What the driver tells of itself among the session parameters; they are none."""
+"""Driver metadata that is sent with the session parameters. It is ignored."""
 
 _BARE = re.compile(r"[A-Z_][A-Z0-9_$]*")
 _QUOTED = re.compile(r'"((?:[^"]|"")+)"')
@@ -25,12 +25,12 @@ _ADVICE = "Contact your local system administrator, or attempt to login with ano
 
 
 def open_session(login: Login, account: Account, proof: Proof, session_id: int) -> Session:
-    """The session that a log-in starts; nothing is current in it yet.
+    """Return the session for a login. It has no current database, schema or warehouse yet.
 
     Raises:
-        LoginError: 390186 or 390189 for a role that the user lacks or that does not exist, 390186 or 390317 for one
-            that the token forbids.
-        SqlError: 001420 or 001008 for a session parameter.
+        LoginError: 390186 if the role is not granted to the user, 390189 if it does not exist, 390186 or 390317 if the
+            token forbids it.
+        SqlError: 001420 or 001008 for an invalid session parameter.
     """
     held = {account.catalog[role].name: role for role in account.catalog.inherited_roles(proof.user.id)}
     return Session(
@@ -47,15 +47,15 @@ def open_session(login: Login, account: Account, proof: Proof, session_id: int) 
 
 
 def _secondary(user: CatalogObject) -> Secondary:
-    """DEFAULT_SECONDARY_ROLES: all where nothing is said, none as an empty list or by that word."""
+    """Evaluate DEFAULT_SECONDARY_ROLES: ALL if unset, NONE for an empty list or the string NONE."""
     default = user.properties.get("DEFAULT_SECONDARY_ROLES", "ALL")
     return "ALL" if default is None or (default and default != "NONE") else "NONE"
 
 
 def make_named_current(login: Login, context: Context) -> None:
-    """Make current what the connection names, or else the user's defaults, as far as the session's roles see it.
+    """Set the current database, schema and warehouse from the connection, or else from the user's defaults.
 
-    The rest is left out without a word, as if it were not there; statements find out later.
+    Objects that are missing or not visible are silently skipped. Statements that need them fail later.
     """
     account = context.catalog.account
     default_database, default_schema, default_warehouse = _defaults(context)
@@ -74,7 +74,7 @@ def make_named_current(login: Login, context: Context) -> None:
 
 
 def _defaults(context: Context) -> tuple[str | None, str | None, str | None]:
-    """The database, schema and warehouse that the session's user has after a log-in."""
+    """Return the default database, schema and warehouse of the session's user."""
     if context.session.user is None:
         return None, None, None
     properties = context.catalog[context.session.user].properties
@@ -87,7 +87,7 @@ def _seen(context: Context, kind: str, name: str | None, container: CatalogObjec
 
 
 def _stored_name(written: str) -> str | None:
-    """The name that a connection's text stands for; None where folding would make another one of it."""
+    """Return the exact name for a connection's identifier, or None if it is neither quoted nor valid uppercase."""
     if quoted := _QUOTED.fullmatch(written):
         return quoted[1].replace('""', '"')
     return written if _BARE.fullmatch(written) else None
@@ -114,17 +114,17 @@ def _named_role(written: str, account: Account, held: Mapping[str, int]) -> Cata
 
 
 def _permitted(role: CatalogObject, proof: Proof) -> CatalogObject:
-    """The role, if the token that was logged in with does not forbid it."""
+    """Return the role, or raise an error if the login token forbids it."""
     if proof.limit is None or role.name in proof.limit.roles:
         return role
     raise proof.limit.refusal(role.name)
 
 
 def wire_values(sent: Mapping[str, object]) -> dict[str, Scalar]:
-    """Session parameters as a client sends them outside SQL: typed, or as text.
+    """Convert session parameters that a client sends outside SQL, as typed values or as strings.
 
     Raises:
-        SqlError: 001420 for an unknown parameter, 001008 for a value that it does not take.
+        SqlError: 001420 for an unknown parameter, 001008 for an invalid value.
     """
     names = {name: name.upper() for name in sent if name.upper() not in _DRIVER_FACTS}
     return {known: _wire_value(known, sent[name]) for name, known in names.items()}
@@ -147,5 +147,5 @@ def _wire_value(name: str, value: object) -> Scalar:
 
 
 def refusal(error: SqlError) -> LoginError:
-    """Any refusal as the log-in endpoint sends it."""
+    """Convert any error to a `LoginError`."""
     return error if isinstance(error, LoginError) else LoginError(error.number, error.message)

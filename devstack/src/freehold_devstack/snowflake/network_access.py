@@ -1,4 +1,4 @@
-"""Which addresses network policies let in, which policy governs whom, and what holds on to rules and policies."""
+"""Network policy evaluation, and the attachments that block changes to policies and rules."""
 
 from collections.abc import Iterator
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
@@ -13,11 +13,11 @@ IP_LISTS = ("ALLOWED_IP_LIST", "BLOCKED_IP_LIST")
 RULE_LISTS = ("ALLOWED_NETWORK_RULE_LIST", "BLOCKED_NETWORK_RULE_LIST")
 
 _ADDRESSES = frozenset({"IPV4", "IPV6"})
-"""The types of rules that say something of an address."""
+"""Network rule types that match IP addresses."""
 
 
 def is_network(version: type[IPv4Network | IPv6Network], value: str) -> bool:
-    """Whether a text is an address or a range of addresses in CIDR notation."""
+    """Return whether a string is an IP address or a CIDR range."""
     try:
         version(value, strict=False)
     except ValueError:
@@ -26,31 +26,31 @@ def is_network(version: type[IPv4Network | IPv6Network], value: str) -> bool:
 
 
 def entries(obj: CatalogObject, name: str) -> tuple[str, ...]:
-    """A property that is a list of texts."""
+    """Return the value of a property that holds a list of strings."""
     return texts(obj.properties.get(name))
 
 
 def values(rule: CatalogObject) -> tuple[str, ...]:
-    """What a network rule is about."""
+    """Return the VALUE_LIST of a network rule."""
     return entries(rule, "VALUE_LIST")
 
 
 def rules(catalog: Catalog, policy: CatalogObject, name: str) -> list[CatalogObject]:
-    """The network rules in one of a policy's lists."""
+    """Return the live network rules in one of a policy's rule lists."""
     listed = (catalog[int(rule)] for rule in entries(policy, name))
     return [rule for rule in listed if catalog.is_live(rule)]
 
 
-# --- log-ins ---------------------------------------------------------------------------------------------------------
+# --- Logins ---
 
 
 def governing(catalog: Catalog, holder: CatalogObject) -> CatalogObject | None:
-    """The policy that holds for a user or the account: the user's own, else the account's."""
+    """Return the effective policy of a user or the account, or None. A user's policy overrides the account's."""
     return _named(catalog, in_force(catalog, holder, PARAMETER).value)
 
 
 def attached_to(catalog: Catalog, holder: CatalogObject) -> CatalogObject | None:
-    """The policy that a user or the account has itself."""
+    """Return the policy attached directly to a user or the account, or None."""
     return _named(catalog, holder.parameters.get(PARAMETER))
 
 
@@ -59,9 +59,9 @@ def _named(catalog: Catalog, name: Scalar) -> CatalogObject | None:
 
 
 def admits(catalog: Catalog, policy: CatalogObject, address: str) -> bool:
-    """Whether a policy lets a client in: what is blocked comes first, then only what is allowed is.
+    """Return whether a policy allows an address. The address must not be blocked, and must be allowed.
 
-    A list of allowed rules without any about addresses leaves these as they are.
+    If the policy has allowed rules but no allowed IP rule or IP list, every address that is not blocked is allowed.
     """
     if _names(catalog, policy, "BLOCKED", address):
         return False
@@ -79,7 +79,7 @@ def _names(catalog: Catalog, policy: CatalogObject, which: str, address: str) ->
 
 
 def check_activation(context: Context, holder: CatalogObject, policy: CatalogObject) -> None:
-    """Refuse to attach what lets nobody in (098519), or not the session itself."""
+    """Reject attaching a policy that is empty (098519) or that would block the session's own address."""
     if not any(entries(policy, name) for name in (*IP_LISTS, *RULE_LISTS)):
         raise errors.network_policy_empty(policy.name)
     own = context.session.user is not None and PARAMETER in context.catalog[context.session.user].parameters
@@ -89,7 +89,7 @@ def check_activation(context: Context, holder: CatalogObject, policy: CatalogObj
 
 
 def check_change(context: Context, policy: CatalogObject) -> None:
-    """Refuse a change after which an attached policy lets nobody in (098519), or not the session itself (098506)."""
+    """Reject a change that leaves an attached policy empty (098519) or blocks the session's address (098506)."""
     if not holders(context.catalog, policy):
         return
     if not any(entries(policy, name) for name in (*IP_LISTS, *RULE_LISTS)):
@@ -101,24 +101,24 @@ def check_change(context: Context, policy: CatalogObject) -> None:
         raise errors.locked_out_by_change(policy.name, context.session.address)
 
 
-# --- associations ----------------------------------------------------------------------------------------------------
+# --- Associations ---
 
 
 def holders(catalog: Catalog, policy: CatalogObject) -> list[CatalogObject]:
-    """The account and the users that a policy is attached to."""
+    """Return the account and the users that a policy is attached to."""
     possible = [catalog.account, *catalog.members("USER")]
     return [holder for holder in possible if holder.parameters.get(PARAMETER) == policy.name]
 
 
 def policies_with(catalog: Catalog, rule: CatalogObject) -> Iterator[CatalogObject]:
-    """The policies that list a network rule."""
+    """Yield the policies that reference a network rule."""
     for policy in catalog.members("NETWORK POLICY"):
         if any(str(rule.id) in entries(policy, name) for name in RULE_LISTS):
             yield policy
 
 
 def check_unassociated(context: Context, container: CatalogObject) -> None:
-    """Refuse the end of a database (098507) or schema (098508) whose network rules policies list."""
+    """Reject dropping a database (098507) or schema (098508) with network rules that a policy references."""
     for rule in context.catalog.of_kind("NETWORK RULE"):
         if context.catalog.contains(container, rule) and any(policies_with(context.catalog, rule)):
             raise errors.rules_associated(container.kind, container.name)

@@ -1,4 +1,4 @@
-"""What a declaration of an object type says; the statements of all types are derived from it."""
+"""The declaration of an object type. The statements for all types are driven by these declarations."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -18,14 +18,14 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Form:
-    """What a statement was understood as.
+    """Summary of a parsed statement, as recorded in the journal.
 
     Attributes:
-        verb: CREATE, ALTER, SHOW, ...
-        kind: Object type, or its plural.
-        name: Of the object, as far as the statement spells it out.
-        detail: What else tells it from others of its verb, e.g. "OR REPLACE", or which form of ALTER it is.
-        acts: Whether it changes something although its verb is that of a question.
+        verb: CREATE, ALTER, SHOW and so on.
+        kind: The object type, singular or plural.
+        name: The object name, qualified as in the statement.
+        detail: The variant of the statement, such as "OR REPLACE" or the form of ALTER.
+        acts: Whether the statement has side effects although its verb is read-only.
     """
 
     verb: str
@@ -43,10 +43,10 @@ class Statement(Protocol):
 
     @property
     def form(self) -> Form:
-        """What it was understood as."""
+        """Summary of the statement, for the journal."""
 
     def execute(self, context: "Context") -> Result:
-        """Do it, inside a transaction of the catalog."""
+        """Run the statement. The caller holds a catalog transaction."""
 
 
 @dataclass(frozen=True)
@@ -54,8 +54,8 @@ class ShowColumn:
     """A column of SHOW.
 
     Attributes:
-        history: Shown by SHOW … HISTORY alone.
-        feature: What has to be enabled by the edition for it.
+        history: Whether the column appears only in SHOW ... HISTORY.
+        feature: Edition feature required for the column to appear.
     """
 
     column: Column
@@ -66,18 +66,18 @@ class ShowColumn:
 
 @dataclass(frozen=True)
 class Show:
-    """The grammar of a type's SHOW and what it prints.
+    """The grammar and output of a type's SHOW statement.
 
     Attributes:
-        terse: The columns of SHOW TERSE; None where there is no such form.
-        like, scoped, starts_with, limit, privileges: Which of the filters LIKE, IN, STARTS WITH, LIMIT and WITH
-            PRIVILEGES it takes.
-        options: Words before LIMIT that let through only some objects.
-        required: Whether IN has to be there and to name the container.
-        named: Whether the error about a container that is missing names it.
-        cut: Whether the rows beyond 10,000 are left out without a word, instead of an error.
-        own: Whether there is a form SHOW USER … that leaves out what Snowflake itself provides.
-        built_in: The rows of that; the name is the second cell.
+        terse: The columns of SHOW TERSE, or None if TERSE is not supported.
+        like, scoped, starts_with, limit, privileges: Whether LIKE, IN, STARTS WITH, LIMIT and WITH PRIVILEGES are
+            supported.
+        options: Keywords accepted before LIMIT, each with a predicate that filters the objects.
+        scope_required: Whether IN is required and must name the direct container.
+        names_missing_scope: Whether the error for a missing container includes its name.
+        truncates: Whether rows beyond 10,000 are silently dropped instead of causing an error.
+        has_user_form: Whether SHOW USER ... is supported. That form omits the built-in rows.
+        built_in: Rows for Snowflake's built-in objects. The second cell is the name.
     """
 
     columns: tuple[ShowColumn, ...]
@@ -97,28 +97,28 @@ class Show:
 
 
 Describer = Callable[["Context", CatalogObject], Result]
-"""Answers DESCRIBE of an object."""
+"""Returns the result of DESCRIBE for an object."""
 
 
-# --- what else a type knows ------------------------------------------------------------------------------------------
+# --- Privileges, cloning and hooks ---
 
 
 @dataclass(frozen=True)
 class Rights:
-    """What statements need on objects of a type, and who sees these.
+    """The privileges that statements require on objects of a type, and the visibility rules.
 
     Attributes:
-        grantable: What can be granted on one besides OWNERSHIP.
-        create: What CREATE needs on the container; the kind's own privilege by default.
-        create_role: System role that alone may CREATE, whatever the privileges.
-        alter, describe: What ALTER … SET and DESCRIBE need on it; None where any privilege will do.
-        show_parameters: What SHOW PARAMETERS needs on it; None where any privilege will do.
-        implied: Privileges on it that another privilege stands for, by that one: on the account or on the object.
-        own_settings: What ALTER … SET and UNSET of oneself take no privilege for, if it is a type of user.
-        known: Whether every role knows which objects of the type there are.
-        visible_with: Privileges on the account that show all objects of the type.
-        shown_to: Privileges on the object that make SHOW list it, besides OWNERSHIP; None where any will do.
-        shown_when: Whether SHOW lists it, where the rule is peculiar to the type.
+        grantable: Privileges that can be granted on an object, besides OWNERSHIP.
+        create: Privilege on the container required for CREATE. Defaults to CREATE <kind>.
+        create_role: System role required for CREATE. If set, privileges are not checked.
+        alter: Privilege required for ALTER ... SET.
+        describe, show_parameters: Privileges required for DESCRIBE and SHOW PARAMETERS. None accepts any privilege.
+        implied: Maps a privilege on the account or the object to the object privileges that it implies.
+        self_settings: Settings that users can set and unset on themselves without a privilege.
+        visible_to_all: Whether every role can see all objects of the type.
+        visible_with: Account privileges that make all objects of the type visible.
+        shown_to: Object privileges, besides OWNERSHIP, with which SHOW lists an object. None accepts any privilege.
+        shown_when: Type-specific predicate that decides whether SHOW lists an object.
     """
 
     grantable: frozenset[str] = frozenset()
@@ -149,15 +149,15 @@ def _as_copied(_context: "Context", copy: CatalogObject, _copies: Mapping[int, i
 
 @dataclass(frozen=True)
 class Copying:
-    """How objects of a type are copied.
+    """The behavior of CLONE and LIKE for a type.
 
     Attributes:
-        clone: What CREATE … CLONE needs on its source; None where there is no such form.
-        clonable: Whether an object can be cloned, be it by itself or with what it is in.
-        cloning: What else CREATE … CLONE asks of the source, given what the statement says itself.
-        cloned: The record of a copy that was made with what it is in, given the ids of all such copies by those of
-            their originals.
-        like: What CREATE … LIKE copies of its source; None where there is no such form.
+        clone_privilege: Privilege on the source required for CREATE ... CLONE. None if CLONE is not supported.
+        is_clonable: Returns whether an object can be cloned, directly or with its container.
+        before_clone: Runs additional checks on the source, given the statement's clause values.
+        after_clone: Returns the final record of an object cloned with its container, given a map from source IDs to
+            copy IDs.
+        like: Returns the properties that CREATE ... LIKE copies. None if LIKE is not supported.
     """
 
     clone: str | None = None
@@ -185,20 +185,18 @@ def _indifferent(_context: "Context", obj: CatalogObject) -> CatalogObject:
 
 @dataclass(frozen=True)
 class Lifecycle:
-    """What a type checks and does when one of its objects is made, changed or ended.
+    """Type-specific hooks that run when an object is created, changed or dropped.
 
     Attributes:
-        settle: Checks a record against the type's own rules before it is stored, and completes it. It is given the
-            names of the settings that the statement spells out, and of OR REPLACE, OR ALTER, CLONE and LIKE those that
-            it says.
-        created: What else happens after CREATE.
-        redefining: May refuse CREATE OR ALTER of what is there.
-        renamed: What else happens after RENAME, given the record before and after.
-        owner_changing: The record for a new owner; it may refuse.
-        guarding: May refuse to let anything change in it.
-        dropping: What else happens before DROP; it may refuse.
-        restricting: What else may refuse DROP … RESTRICT.
-        replacing: As `dropping`, before CREATE OR REPLACE ends the old object; None where that is no different.
+        normalize: Validates and completes a record before it is stored. It receives the names of the settings in the
+            statement, and any of OR REPLACE, OR ALTER, CLONE and LIKE that the statement uses.
+        before_or_alter: Can reject CREATE OR ALTER of an existing object.
+        after_rename: Receives the old and the new record.
+        before_owner_change: Returns the record to store for a new owner, or rejects the transfer.
+        check_writable: Can reject changes to the object's contents.
+        before_drop: Runs before DROP, and can reject it.
+        before_drop_restrict: Runs additional checks for DROP ... RESTRICT.
+        before_replace: Runs before CREATE OR REPLACE drops the old object. None uses `before_drop`.
     """
 
     settle: Callable[["Context", CatalogObject, frozenset[str]], CatalogObject] = _unchanged
@@ -212,45 +210,47 @@ class Lifecycle:
     replacing: Callable[["Context", CatalogObject], None] | None = None
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Declaration ---
 
 
 @dataclass(frozen=True)
 class ObjectType:
-    """An object type.
+    """The declaration of an object type.
 
     Attributes:
-        kind, plural: Its words in SQL, e.g. "DATABASE", "DATABASES".
-        aliases: Other words for it, singular and plural, that all statements but CREATE take.
-        container: Kind of what it lives in.
-        namespace: What its names must be unique in, within a container.
-        granted_as: What SHOW GRANTS calls it; the kind with underscores by default.
-        noun: What errors call it, in capitals; the kind by default.
-        title, qualified: What the status of a statement calls it, by default as its kind, and whether by its full name.
-        overload: What tells apart objects of one name, of the properties that the signature gives; None where names
-            are enough.
-        feature: What has to be enabled by the edition for it.
+        kind, plural: The SQL keywords, such as "DATABASE" and "DATABASES".
+        aliases: (singular, plural) synonyms that all statements except CREATE accept.
+        container: Kind of the containing object.
+        namespace: The set in which names must be unique within a container. Defaults to the kind.
+        granted_as: The kind in SHOW GRANTS. Defaults to the kind with underscores.
+        noun: The uppercase noun in error messages. Defaults to the kind.
+        title: The noun in status messages. Defaults to the capitalized kind.
+        qualified: Whether status messages use the fully qualified name.
+        overload: Returns the argument types from the signature's properties. None if the type has no overloads.
+        feature: Edition feature that the type requires.
         modifiers: Clauses between CREATE and the kind.
-        signature: Reads what stands right after the name in CREATE.
+        signature: Parses the input directly after the name in CREATE.
         clauses: Clauses after the name.
-        required: Properties that clauses have to give, unless CREATE clones.
-        sources: Properties that say what else it is made from, which CREATE OR ALTER does not take.
-        parameters: Names of the parameters that can be set on it.
-        listed: Those that CREATE also takes with commas between them.
-        parameters_in_create: Whether CREATE can set them, or ALTER and CREATE OR ALTER alone.
-        alter_parts: What may stand in ALTER after the settings or alone.
-        actions: Forms of ALTER that are peculiar to the type.
-        or_replace, or_alter, if_not_exists, renames, moves, swaps, retained, cascades, taggable: What CREATE, ALTER,
-            DROP and UNDROP can do with it; one that moves can be renamed into another container, a retained one can be
-            brought back.
-        kept_days: Days for which a dropped one can be brought back, in the current schema alone; None where the
-            retention time rules.
-        tagged_at_creation: Whether CREATE takes TAG, if ALTER does.
-        copies_grants: Whether CREATE takes COPY GRANTS.
-        describe: What DESCRIBE answers; None where there is no such statement.
-        describe_forms: Words after the name in DESCRIBE, and what it answers then.
-        extra_describes, extra_shows: Further DESCRIBE and SHOW statements about the type, by the words after the verb.
-        relation: Whether SHOW OBJECTS lists it.
+        required: Properties that clauses must set, unless CREATE uses CLONE or LIKE.
+        sources: Properties that name another source for the object. CREATE OR ALTER rejects them.
+        parameters: Names of the parameters that can be set on an object.
+        comma_separated: Settings that CREATE also accepts with commas between them.
+        parameters_in_create: Whether CREATE can set parameters. If not, only ALTER and CREATE OR ALTER can.
+        alter_parts: Clauses that ALTER accepts after the settings or on their own.
+        actions: Type-specific forms of ALTER.
+        or_replace, or_alter, if_not_exists, renames, swaps, cascades, taggable: Whether the corresponding syntax is
+            supported.
+        moves: Whether RENAME can move an object to another container.
+        restorable: Whether UNDROP is supported.
+        undrop_days: Fixed number of days during which UNDROP works, and only in the current schema. None uses the
+            retention time.
+        tagged_at_creation: Whether CREATE accepts TAG for a taggable type.
+        copies_grants: Whether CREATE accepts COPY GRANTS.
+        describe: Implements DESCRIBE. None if DESCRIBE is not supported.
+        describe_forms: Keywords accepted after the name in DESCRIBE, each with its implementation.
+        extra_describes, extra_shows: Parsers of additional DESCRIBE and SHOW statements, by the keywords after the
+            verb.
+        relation: Whether SHOW OBJECTS lists the type.
     """
 
     kind: str
@@ -299,22 +299,22 @@ class ObjectType:
 
     @property
     def creating(self) -> str:
-        """The privilege on the container that CREATE needs."""
+        """The privilege on the container that CREATE requires."""
         return self.rights.create or f"CREATE {self.kind}"
 
     @property
     def class_name(self) -> str:
-        """The name space as the catalog keys it."""
+        """The namespace of the type's permanent objects in the catalog."""
         return self.namespace or self.kind
 
     @property
     def called(self) -> str:
-        """What the status of a statement calls the type."""
+        """The type's noun in status messages."""
         return self.title or self.kind.capitalize()
 
     @property
     def securable(self) -> str:
-        """What SHOW GRANTS calls it."""
+        """The type's name in SHOW GRANTS."""
         return self.granted_as or self.kind.replace(" ", "_")
 
     @cached_property
@@ -325,10 +325,10 @@ class ObjectType:
 
     @cached_property
     def clause_words(self) -> Vocabulary[Clause | Part]:
-        """The clauses by their words."""
+        """The clauses, by keywords."""
         return Vocabulary({clause.words: clause for clause in self.clauses})
 
     @cached_property
     def action_words(self) -> Vocabulary[Action]:
-        """The forms of ALTER that are peculiar to the type, by their words."""
+        """The type-specific forms of ALTER, by keywords."""
         return Vocabulary({action.words: action for action in self.actions})

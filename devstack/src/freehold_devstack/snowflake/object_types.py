@@ -1,4 +1,4 @@
-"""All object types, and the words that statements know them by."""
+"""The registry of object types and their keywords."""
 
 from collections.abc import Iterable, Iterator, Mapping
 
@@ -9,11 +9,7 @@ from freehold_devstack.snowflake.unbuilt import UNBUILT
 
 
 class Types(Mapping[str, ObjectType]):
-    """The object types by kind, and the words that statements know them and what is theirs by.
-
-    Args:
-        declared: All of them.
-    """
+    """The object types by kind, with keyword tables for their names, privileges, modifiers and extra statements."""
 
     def __init__(self, declared: Iterable[ObjectType]) -> None:
         self._by_kind = {object_type.kind: object_type for object_type in declared}
@@ -50,9 +46,9 @@ class Types(Mapping[str, ObjectType]):
         return Vocabulary(by_words)
 
     def is_next(self, parser: Parser) -> bool:
-        """Whether the words of an object type come next."""
+        """Return whether the next tokens name an object type."""
         return parser.at_any(self._words[False, False])
 
     def parse(self, parser: Parser, *, plural: bool, creating: bool) -> ObjectType | None:
-        """Take the words of an object type, if they come next; the longest match wins."""
+        """Parse an object type, or return None if none comes next. The longest match wins."""
         return parser.accept_any(self._words[plural, creating])

@@ -1,4 +1,4 @@
-"""Parameters: what exists, its type and built-in default, and where a value in force comes from."""
+"""Snowflake parameters: their types, their defaults, and the resolution of effective values."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -10,18 +10,18 @@ from freehold_devstack.snowflake.values import SIZES, Boolean, Choice, Integer, 
 _LOG_LEVELS = choice("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
 _GEO_FORMATS = choice("GeoJSON", "WKT", "WKB", "EWKT", "EWKB")
 TASK_SIZE = Choice({word: word for word in ("XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "X2LARGE")})
-"""The sizes that a serverless task can run in."""
+"""Warehouse sizes available to serverless tasks."""
 _TIMESTAMP_FORMAT = "YYYY-MM-DD HH24:MI:SS.FF3 TZHTZM"
 
 
 @dataclass(frozen=True)
 class Parameter:
-    """One parameter.
+    """The definition of a parameter.
 
     Attributes:
-        requires: Privilege on the account that setting it takes, besides the rights on the object.
-        standard_high: Its upper bound on Standard edition, where that is lower.
-        only_role: System role without which it can't be set.
+        requires: Account privilege required to set it, in addition to the privileges on the object.
+        standard_max: Upper bound in Standard Edition, if that is lower.
+        only_role: System role required to set it.
     """
 
     name: str
@@ -233,7 +233,7 @@ SESSION_PARAMETERS = (
     "USE_CACHED_RESULT",
     "WEEK_START",
 )
-"""What ALTER SESSION and log-ins may set."""
+"""Parameters that ALTER SESSION and logins can set."""
 
 STORED_SESSION_PARAMETERS = (
     "BINARY_INPUT_FORMAT",
@@ -269,7 +269,7 @@ STORED_SESSION_PARAMETERS = (
     "UNSUPPORTED_DDL_ACTION",
     "WEEK_OF_YEAR_POLICY",
 )
-"""Further session parameters, which users and tasks may hold; no session here would act by them, so none takes them."""
+"""Session parameters that can be stored on users and tasks. Sessions reject them, because they would have no effect."""
 
 USER_PARAMETERS = (
     *SESSION_PARAMETERS,
@@ -283,7 +283,7 @@ USER_PARAMETERS = (
     "SEARCH_PATH",
     "SIMULATED_DATA_SHARING_CONSUMER",
 )
-"""What can be set on users."""
+"""Parameters that can be set on users."""
 
 STORAGE_PARAMETERS = (
     "DATA_RETENTION_TIME_IN_DAYS",
@@ -309,19 +309,19 @@ STORAGE_PARAMETERS = (
     "QUOTED_IDENTIFIERS_IGNORE_CASE",
     "ENABLE_CONSOLE_OUTPUT",
 )
-"""What databases hand down to schemas."""
+"""Parameters that schemas inherit from databases."""
 
 
 @dataclass(frozen=True)
 class InForce:
-    """A value and the kind of object that it is set on; the level of a built-in default is empty."""
+    """A parameter's value and the kind of object it is set on. The level is empty for a default."""
 
     value: Scalar
     level: str
 
 
 def in_force(catalog: Catalog, obj: CatalogObject, name: str) -> InForce:
-    """The value of a parameter for an object: its own, else that of the nearest container, else the default."""
+    """Return a parameter's value from the object, else from its nearest container, else the default."""
     for step in catalog.lineage(obj):
         if name in step.parameters:
             return InForce(step.parameters[name], step.kind)

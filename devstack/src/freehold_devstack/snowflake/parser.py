@@ -1,4 +1,4 @@
-"""A cursor over tokens with the steps that every statement's grammar is made of."""
+"""A token cursor with the parsing primitives that all statement grammars use."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -10,16 +10,16 @@ from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 
 MAX_IDENTIFIER = 255
-"""Characters, not bytes; quotes not counted."""
+"""Maximum identifier length in characters, excluding quotes."""
 
 Name = tuple[str, ...]
-"""The parts of a qualified name as stored: folded where they were bare, unquoted where they were quoted."""
+"""The exact parts of a qualified name: unquoted parts in uppercase, quoted parts without their quotes."""
 
 _BARE = re.compile(r"[A-Z_][A-Z0-9_$]*")
 
 
 def phrases(text: str) -> tuple[str, ...]:
-    """The keywords of a comma-separated list, each of one or more words."""
+    """Split a comma-separated list into phrases, and normalize their whitespace."""
     return tuple(" ".join(phrase.split()) for phrase in text.split(","))
 
 
@@ -28,10 +28,10 @@ Meaning = TypeVar("Meaning")
 
 
 class Vocabulary(Generic[Meaning]):
-    """What phrases of one or more keywords stand for.
+    """A lookup table from phrases of one or more keywords to values.
 
     Args:
-        meanings: By the words, which blanks separate; the empty phrase doesn't count.
+        values: Values by space-separated phrase. An empty phrase is ignored.
     """
 
     def __init__(self, meanings: Mapping[str, Meaning]) -> None:
@@ -41,11 +41,11 @@ class Vocabulary(Generic[Meaning]):
             self._by_first.setdefault(words[0], []).append((words, meaning))
 
     def beginning_with(self, word: str) -> Sequence[tuple[tuple[str, ...], Meaning]]:
-        """The words and meanings of the phrases that begin with this word, the longest first."""
+        """Return the (words, value) pairs of the phrases that start with this word, longest first."""
         return self._by_first.get(word, ())
 
 
-# https://docs.snowflake.com/en/sql-reference/reserved-keywords: those that can't name an object.
+# Keywords that cannot be object names: https://docs.snowflake.com/en/sql-reference/reserved-keywords
 _RESERVED = frozenset(
     phrases("""
         ACCOUNT, ALL, ALTER, AND, ANY, AS, BETWEEN, BY, CHECK, COLUMN, CONNECT, CONSTRAINT, CREATE, CROSS, CURRENT,
@@ -60,16 +60,15 @@ _RESERVED = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class Literal:
-    """The right-hand side of `PROPERTY = value`, before a property gives it a meaning.
+    """The right-hand side of `PROPERTY = value`, before it is converted to the property's type.
 
     Attributes:
-        kind: OPERATOR for what stands in brackets.
-        text: As written.
-        value: A string without its escapes, a word in capitals, a quoted identifier as stored, a number with its sign.
-        name: The parts of a name; empty for what is none.
-        items: The values in brackets: `(value, …)`.
-        group: The assignments in brackets: `(NAME = value …)`, strings as names with their quotes; None for what is no
-            such thing.
+        kind: The token kind. OPERATOR for a value in parentheses.
+        text: The source text.
+        value: An unescaped string, an uppercase word, an identifier without its quotes, or a signed number.
+        name: The parts of a name. Empty if the literal is not a name.
+        items: The values of `(value, ...)`.
+        group: The assignments of `(NAME = value ...)`, otherwise None. String keys keep their quotes.
     """
 
     kind: TokenKind
@@ -81,27 +80,27 @@ class Literal:
 
 
 def print_identifier(part: str) -> str:
-    """The identifier as Snowflake prints it in qualified names: quoted only where it must be."""
+    """Format an identifier as Snowflake does in qualified names, with quotes only if needed."""
     return part if _BARE.fullmatch(part) else '"' + part.replace('"', '""') + '"'
 
 
 def print_name(parts: Sequence[str]) -> str:
-    """The qualified name as Snowflake prints it."""
+    """Format a qualified name as Snowflake does."""
     return ".".join(map(print_identifier, parts))
 
 
 def qualified(name: Name, schema: Name) -> Name:
-    """The name of an object in full, which is looked up in a schema as far as it isn't qualified."""
+    """Return the fully qualified name, taking missing qualifiers from `schema`."""
     return (*schema[: len(schema) + 1 - len(name)], *name)
 
 
 class Parser:
-    """Reads one statement from left to right.
+    """Parses one statement from left to right.
 
     Args:
-        tokens: One statement's tokens, END last.
-        source: The text that they were made of.
-        fold_quoted: QUOTED_IDENTIFIERS_IGNORE_CASE of the session.
+        tokens: The statement's tokens, ending with END.
+        source: The text that was tokenized.
+        fold_quoted: The session's QUOTED_IDENTIFIERS_IGNORE_CASE.
     """
 
     def __init__(self, tokens: Sequence[Token], *, source: str = "", fold_quoted: bool = False) -> None:
@@ -112,34 +111,34 @@ class Parser:
 
     @property
     def token(self) -> Token:
-        """The token that comes next."""
+        """The next token."""
         return self._tokens[self._next]
 
     @property
     def fold_quoted(self) -> bool:
-        """QUOTED_IDENTIFIERS_IGNORE_CASE of the session."""
+        """The session's QUOTED_IDENTIFIERS_IGNORE_CASE."""
         return self._fold_quoted
 
     def unexpected(self, token: Token | None = None) -> SqlError:
-        """The syntax error that a token is, by default the next one."""
+        """Return a syntax error at the given token, or at the next one by default."""
         token = token or self.token
         if token.kind is TokenKind.VARIABLE:
             return errors.unknown_variable(token.text.upper(), token.line, token.position)
         return errors.syntax(token.text, token.line, token.position)
 
     def advance(self) -> Token:
-        """Take the next token, whatever it is."""
+        """Consume and return the next token."""
         token = self.token
         if token.kind is not TokenKind.END:
             self._next += 1
         return token
 
     def at(self, *words: str) -> bool:
-        """Whether the input goes on with these keywords or operators."""
+        """Return whether these keywords or operators come next."""
         return self._matches(self._next, words)
 
     def ahead(self, *words: str) -> bool:
-        """Whether these keywords or operators stand together anywhere in the rest of the input."""
+        """Return whether this sequence of keywords or operators occurs anywhere in the remaining input."""
         return any(self._matches(index, words) for index in range(self._next, len(self._tokens)))
 
     def _matches(self, index: int, words: Sequence[str]) -> bool:
@@ -152,85 +151,85 @@ class Parser:
         return len(found) == len(words) and all(token.keyword == word for token, word in zip(found, words, strict=True))
 
     def accept(self, *words: str) -> bool:
-        """Take these keywords or operators if they come next."""
+        """Consume these keywords or operators if they come next, and return whether they did."""
         if self.at(*words):
             self._next += len(words)
             return True
         return False
 
     def accept_phrase(self, phrase: str) -> bool:
-        """As `accept`, for several words in one text."""
+        """Like `accept`, for space-separated words in one string."""
         return self.accept(*phrase.split())
 
     def accept_any(self, vocabulary: Vocabulary[Meaning]) -> Meaning | None:
-        """Take the longest of some phrases that comes next, and say what it stands for."""
+        """Consume the longest matching phrase and return its value, or None if no phrase matches."""
         for words, meaning in vocabulary.beginning_with(self.token.keyword):
             if self.accept(*words):
                 return meaning
         return None
 
     def choose_any(self, vocabulary: Vocabulary[Meaning]) -> Meaning:
-        """As `accept_any`, where one of them has to come."""
+        """Like `accept_any`, but raise a syntax error if no phrase matches."""
         meaning = self.accept_any(vocabulary)
         if meaning is None:
             raise self.unexpected()
         return meaning
 
     def at_any(self, vocabulary: Vocabulary[Meaning]) -> bool:
-        """Whether the input goes on with one of some phrases."""
+        """Return whether one of the phrases comes next."""
         return any(self.at(*words) for words, _ in vocabulary.beginning_with(self.token.keyword))
 
     def accept_next_of_list(self) -> bool:
-        """Take a comma, unless two words follow it: those begin another clause."""
+        """Consume a comma, unless two words follow it and so start another clause."""
         ahead = [token.kind for token in self._tokens[self._next + 1 : self._next + 3]]
         return {*ahead} - {TokenKind.WORD, TokenKind.QUOTED} != set() and self.accept(",")
 
     def list_of(self, take: Callable[[], Item]) -> list[Item]:
-        """Take one or more of something, with commas between them."""
+        """Parse one or more comma-separated items."""
         items = [take()]
         while self.accept(","):
             items.append(take())
         return items
 
     def bracketed_list_of(self, take: Callable[[], Item]) -> list[Item]:
-        """As `list_of`, in brackets."""
+        """Parse one or more comma-separated items in parentheses."""
         self.expect("(")
         items = self.list_of(take)
         self.expect(")")
         return items
 
     def expect(self, *words: str) -> None:
-        """Take these keywords or operators; anything else is a syntax error at the first that differs."""
+        """Consume these keywords or operators, or raise a syntax error at the first mismatch."""
         for word in words:
             if not self.accept(word):
                 raise self.unexpected()
 
     def choose(self, *words: str) -> str:
-        """Take one of these words."""
+        """Consume and return one of these words, or raise a syntax error."""
         for word in words:
             if self.accept(word):
                 return word
         raise self.unexpected()
 
     def word(self) -> str:
-        """Take any bare word, in capitals."""
+        """Consume an unquoted word and return it in uppercase."""
         if self.token.kind is not TokenKind.WORD:
             raise self.unexpected()
         return self.advance().value
 
     def at_word(self) -> bool:
-        """Whether the input goes on with a bare word."""
+        """Return whether an unquoted word comes next."""
         return self.token.kind is TokenKind.WORD
 
     def at_assignment(self) -> bool:
-        """Whether the input goes on with `NAME =`."""
+        """Return whether `NAME =` comes next."""
         return self.at_word() and self._tokens[self._next + 1].text == "="
 
     def _at_string_assignment(self) -> bool:
         return self.token.kind is TokenKind.STRING and self._tokens[self._next + 1].text == "="
 
     def end(self) -> None:
-        """The statement ends here."""
+        """Raise a syntax error unless all input was consumed."""
         if self.token.kind is not TokenKind.END:
             raise self.unexpected()
 
@@ -238,11 +237,11 @@ class Parser:
         return self.token.kind is TokenKind.END
 
     def identifier(self) -> str:
-        """Take one identifier and fold it as the session does.
+        """Parse one identifier, applying the session's case folding.
 
         Raises:
-            SqlError: 001003 for a reserved word or an empty name, 999999 for one that is too long or holds NUL,
-                000002 for the function IDENTIFIER.
+            SqlError: 001003 for a reserved word or an empty name, 999999 for a name that is too long or contains NUL,
+                000002 for IDENTIFIER().
         """
         token = self.token
         if self.at("IDENTIFIER", "(") and self._tokens[self._next + 2].kind in {TokenKind.STRING, TokenKind.VARIABLE}:
@@ -261,14 +260,14 @@ class Parser:
         return name
 
     def name(self, *, parts: int) -> Name:
-        """Take a name of at most `parts` parts."""
+        """Parse a name with at most `parts` parts."""
         name = [self.identifier()]
         while len(name) < parts and self.accept("."):
             name.append(self.identifier())
         return tuple(name)
 
     def full_name(self, *, parts: int) -> Name:
-        """Take a name with all of its parts."""
+        """Parse a name with exactly `parts` parts."""
         start = self.token
         name = self.name(parts=parts)
         if len(name) < parts:
@@ -276,17 +275,17 @@ class Parser:
         return name
 
     def names(self, *, parts: int) -> list[Name]:
-        """Take `name [, …]`."""
+        """Parse `name [, ...]`."""
         return self.list_of(lambda: self.name(parts=parts))
 
     def string(self) -> str:
-        """Take a string literal."""
+        """Parse a string literal."""
         if self.token.kind is not TokenKind.STRING:
             raise self.unexpected()
         return self.advance().value
 
     def integer(self) -> int:
-        """Take a whole number without a sign, of 64 bits at most."""
+        """Parse an unsigned integer below 2**63."""
         if self.token.kind is not TokenKind.NUMBER or not self.token.text.isdigit():
             raise self.unexpected()
         if (number := int(self.token.text)) >= 2**63:
@@ -294,20 +293,20 @@ class Parser:
         self.advance()
         return number
 
-    # --- text as written -----------------------------------------------------------------------------------------
+    # --- Source text ---
 
     @property
     def statement(self) -> str:
-        """The whole statement as written, comments and blanks around it left out."""
+        """The statement's source text, without surrounding whitespace and comments."""
         return self.slice(self._tokens[0], self._tokens[-1])
 
     def slice(self, first: Token, end: Token | None = None) -> str:
-        """The text from one token up to another, by default the next one, without blanks and comments before that."""
+        """Return the source from `first` through the last token before `end`, which defaults to the next token."""
         last = self._tokens[(self._next if end is None else self._tokens.index(end)) - 1]
         return self._source[first.start : last.start + len(last.text)]
 
     def rest(self) -> str:
-        """Take everything up to the end of the statement, as written."""
+        """Consume the rest of the statement and return its source text."""
         if self.at_end():
             raise self.unexpected()
         first = self.token
@@ -315,7 +314,7 @@ class Parser:
         return self.slice(first)
 
     def expression(self, *ends: str) -> str:
-        """Take an expression as written: up to a comma, a bracket that closes, or some words, outside of brackets."""
+        """Consume an expression and return its source. It ends at a top-level comma, `)` or one of `ends`."""
         first, depth = self.token, 0
         while not self.at_end() and (depth or not any(self.at(*words.split()) for words in (",", ")", *ends))):
             depth += self.at("(") - self.at(")")
@@ -325,7 +324,7 @@ class Parser:
         return self.slice(first)
 
     def bracketed(self) -> str:
-        """Take what stands in brackets, which may hold brackets itself, as written and without the outer ones."""
+        """Consume balanced parentheses and return the source text between the outer pair."""
         self.expect("(")
         first, depth = self.token, 1
         while True:
@@ -338,13 +337,13 @@ class Parser:
                 raise self.unexpected()
             self.advance()
 
-    # --- values --------------------------------------------------------------------------------------------------
+    # --- Values ---
 
     def literal(self) -> Literal:
-        """Take a value: a string, a number, a word, a name, or values or assignments in brackets.
+        """Parse a string, number, word or name, or a list of values or assignments in parentheses.
 
         Raises:
-            SqlError: 001003 for anything else, 999999 for a name in brackets that is assigned to twice.
+            SqlError: 001003 for any other input, 999999 for a duplicate assignment.
         """
         first = self.token
         if self.accept("("):
@@ -384,15 +383,15 @@ class Parser:
 
 
 def parser_of(text: str) -> Parser:
-    """A cursor over SQL that a value holds, such as the name of an object."""
+    """Return a parser for SQL stored in a string, such as an object name."""
     return Parser(tokenize(text), source=text)
 
 
 def name_in(text: str, *, parts: int) -> Name:
-    """The name that a text holds, of at most `parts` parts.
+    """Parse a string that holds exactly one name with at most `parts` parts.
 
     Raises:
-        SqlError: As of `Parser.name`; 001003 for anything after it.
+        SqlError: An error of `Parser.name`, or 001003 for trailing input.
     """
     parser = parser_of(text)
     name = parser.name(parts=parts)

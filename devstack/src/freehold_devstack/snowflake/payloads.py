@@ -1,4 +1,4 @@
-"""The bodies of the protocol's requests. What drivers say beyond them is let be; what is in them has to fit."""
+"""Request bodies of the driver protocol. Declared fields are validated strictly, and others are ignored."""
 
 from collections.abc import Mapping
 from typing import Any, TypeVar
@@ -15,13 +15,13 @@ _STRICT = ConfigDict(strict=True, frozen=True, extra="ignore")
 
 
 class Payload(BaseModel):
-    """A body in JSON, whose fields are spelt in camel case."""
+    """A JSON request body with camelCase field names."""
 
     model_config = ConfigDict(**_STRICT, alias_generator=to_camel)
 
 
 class Credentials(BaseModel):
-    """The `data` of a log-in, whose fields are spelt in capitals."""
+    """The `data` object of a login request, with uppercase field names."""
 
     model_config = ConfigDict(**_STRICT, alias_generator=str.upper)
 
@@ -60,10 +60,10 @@ _P = TypeVar("_P", bound=Payload)
 
 
 async def read(request: web.Request, payload: type[_P]) -> _P:
-    """The body of a request.
+    """Read and validate a request body.
 
     Raises:
-        SqlError: 390142 for what is not encoded as it says, no JSON, or not of this form.
+        SqlError: 390142 if the body cannot be decoded, is not JSON, or does not match the model.
     """
     try:
         return payload.model_validate_json(await request.read())

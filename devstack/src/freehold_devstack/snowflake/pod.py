@@ -42,13 +42,13 @@ SEED = Seed(
         )
     ]
 )
-"""The account as step 3 of docs/install.md leaves it, except for the user's public key."""
+"""The account after step 3 of docs/install.md, except for the user's public key."""
 
 VOLUME = Path("/var/lib/emulator")
 """An emptyDir: the account and the certificate authority survive a container restart, but not the pod."""
 
 ADMIN = VOLUME / "admin.json"
-"""Arguments of the `ControlClient`. The token of the admin side is stored nowhere else."""
+"""File with the arguments of `ControlClient`. It is the only place where the control API token is stored."""
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
@@ -72,8 +72,8 @@ class ApiServer:
     """A minimal Kubernetes client.
 
     Attributes:
-        url: scheme, host and port.
-        credentials: folder with `ca.crt` and `token`, as a pod has it for its service account.
+        url: Scheme, host and port.
+        credentials: Directory with `ca.crt` and `token`, as mounted for a pod's service account.
     """
 
     url: str
@@ -86,12 +86,12 @@ class ApiServer:
         return cls(f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}", SERVICE_ACCOUNT)
 
     def request(self, method: str, path: str, body: Mapping[str, Any] | None = None) -> Any:
-        """Return the JSON response, or None if a GET or DELETE finds nothing.
+        """Return the JSON response, or None if a GET or DELETE returns 404.
 
-        A PATCH with a whole manifest is a server-side apply, and any other PATCH a JSON merge patch.
+        A PATCH with a full manifest is a server-side apply. Any other PATCH is a JSON merge patch.
 
         Raises:
-            PendingError: the request failed.
+            PendingError: The request failed.
         """
         headers = {"Authorization": f"Bearer {(self.credentials / 'token').read_text()}"}
         if body is not None:
@@ -115,11 +115,11 @@ class ApiServer:
 
 
 class ProviderConfig:
-    """The emulator's ProviderConfig and its Secret. All methods are idempotent, and raise PendingError to be retried.
+    """Manages the emulator's ProviderConfig and Secret. Methods are idempotent, and raise PendingError for a retry.
 
     Args:
-        api: client with the permissions that the chart grants.
-        manifest: the ProviderConfig, without `spec.caBundle`.
+        api: A client with the permissions that the chart grants.
+        manifest: The ProviderConfig, without `spec.caBundle`.
     """
 
     def __init__(self, api: ApiServer, manifest: Mapping[str, Any]) -> None:
@@ -144,7 +144,7 @@ class ProviderConfig:
         found = self._api.request("GET", self._path)
         if found is None:
             manifest = {**self._manifest, "spec": self._manifest["spec"] | {"caBundle": ca}}
-            # Unlike a POST, an apply is allowed by a permission that is limited to this name.
+            # Unlike POST, server-side apply works with an RBAC rule that is restricted to this name.
             found = self._api.request("PATCH", self._path, manifest)
         elif not self._is_ours(found):
             raise PendingError(
@@ -165,7 +165,7 @@ class ProviderConfig:
         if found is None or not self._is_ours(found):
             return
         if "deletionTimestamp" not in found["metadata"]:
-            # The account is discarded as a whole, so no deletion has to wait for a DROP.
+            # The whole account is discarded, so deletions need not wait for DROP statements.
             abandon = {"metadata": {"annotations": {"freehold.dev/abandon-dependents": "true"}}}
             self._api.request("PATCH", self._path, abandon)
         for path in (*self._dependents(), self._path):
@@ -205,14 +205,14 @@ def serve(provider_config: Manifest, ready_port: Annotated[int, typer.Option(hel
 
 
 async def _serve(manifest: Mapping[str, Any], ready_port: int) -> None:
-    # The first process of a container ignores a signal for which it has no handler.
+    # PID 1 of a container ignores signals that have no handler.
     if task := asyncio.current_task():
         asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, task.cancel)
     spec, config = manifest["spec"], ProviderConfig(ApiServer.in_cluster(), manifest)
     certificate = issue(VOLUME / "tls", [spec["host"], "localhost"])
     ca = certificate.ca.read_text()
     emulator = SnowflakeEndpoint(SEED, certificate, host="", port=spec["port"], state=VOLUME / "state")
-    # Before the first login: the controllers do not retry a key that was refused.
+    # Set the key before the first login, because the controllers do not retry a rejected key.
     key = await _retry(config.public_key)
     emulator.sql(f"ALTER USER FREEHOLD SET RSA_PUBLIC_KEY = '{key}'", role="ACCOUNTADMIN")
     ADMIN.touch(mode=0o600)
@@ -251,10 +251,10 @@ def sql(
 
 
 async def _retry(step: Callable[[], Any], seconds: float = float("inf")) -> Any:
-    """Return the result of the step's first success, and log each new cause of failure.
+    """Retry a step until it succeeds and return its result. Log each new failure message.
 
     Raises:
-        PendingError: the last failure, after that many seconds.
+        PendingError: The step still fails after `seconds`.
     """
     deadline, logged = time.monotonic() + seconds, ""
     while True:

@@ -1,4 +1,4 @@
-"""Masking and row access policies: their signature and body, what holds them to columns, and the type of each kind."""
+"""Code shared by masking and row access policies: signature, body, attachments and type declaration."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -32,10 +32,10 @@ from freehold_devstack.snowflake.values import Text
 
 ARGUMENTS, RETURNS, BODY = "ARGUMENTS", "RETURNS", "BODY"
 
-# --- signature and body ----------------------------------------------------------------------------------------------
+# --- Signature and body ---
 
 _PROPERTIES = ("COMMENT", "EXEMPT_OTHER_POLICIES")
-"""What may follow a body in CREATE, with `=` and a value."""
+"""Properties that can follow the body in CREATE."""
 
 _UNFINISHED = frozenset(
     phrases("""
@@ -43,7 +43,7 @@ _UNFINISHED = frozenset(
         RLIKE, SOME, THEN, WHEN
     """)
 )
-"""Words after which an expression goes on."""
+"""Keywords that cannot end an expression."""
 
 _OF_POLICIES = frozenset(
     phrases("""
@@ -52,14 +52,14 @@ _OF_POLICIES = frozenset(
         SYSTEM$GET_TAG_ON_CURRENT_COLUMN, SYSTEM$GET_TAG_ON_CURRENT_TABLE
     """)
 )
-"""Functions of Snowflake's that bodies of policies call, besides those that every expression may."""
+"""Built-in functions that policy bodies can call, in addition to those allowed in any expression."""
 
 
 def parse_signature(parser: Parser) -> Given:
-    """Take `AS (<argument> <type> [, …]) RETURNS <type> -> <body>`.
+    """Parse `AS (<argument> <type> [, ...]) RETURNS <type> -> <body>`.
 
     Raises:
-        SqlError: 001003 for anything else and for a body that is no expression, 000904 for what is no argument.
+        SqlError: 001003 for a syntax error in the signature or body, 000904 for an identifier that is not an argument.
     """
     parser.expect("AS", "(")
     arguments: dict[str, DataType] = {}
@@ -79,7 +79,7 @@ def parse_signature(parser: Parser) -> Given:
 
 
 def _take_body(parser: Parser) -> tuple[str, Place]:
-    """Take an expression as written, up to the first property that follows it."""
+    """Consume the body up to the first property after it, and return its source text and location."""
     first, depth, ended = parser.token, 0, False
     while not parser.at_end() and not (ended and not depth and any(parser.at(name, "=") for name in _PROPERTIES)):
         depth += parser.at("(") - parser.at(")")
@@ -96,13 +96,13 @@ def _parse_body(parser: Parser, written: tuple[str, Place]) -> Expression:
 
 
 def arguments_of(policy: CatalogObject) -> list[Output]:
-    """The arguments of a policy, the first of which is what a masking policy masks."""
+    """Return the arguments of a policy. A masking policy masks the first one."""
     arguments: Any = policy.properties[ARGUMENTS]
     return [Output(each["name"], data_type(each["type"])) for each in arguments]
 
 
 def check_body(context: Context, policy: CatalogObject, body: Expression) -> None:
-    """Refuse a body that can't be worked out or doesn't come to what the policy returns.
+    """Check that the body compiles and that its type matches the policy's return type.
 
     Raises:
         SqlError: 000904, 002003, 002023, 002140, 002141 or 003001.
@@ -116,13 +116,13 @@ def check_body(context: Context, policy: CatalogObject, body: Expression) -> Non
 
 
 def _container(context: Context, policy: CatalogObject) -> Name:
-    """Where tables that are less than fully qualified are looked up: the session's current schema."""
+    """Return the schema for resolving unqualified tables: the current schema, or else the policy's schema."""
     current = context.current("SCHEMA")
     return context.catalog.path(policy)[:-1] if current is None else context.catalog.path(current)
 
 
 def _check_function(context: Context, function: Name) -> None:
-    """The role that owns the policy must be allowed to call what its body calls."""
+    """Check that the policy's owner can call a function that the body uses."""
     if function[0] not in _OF_POLICIES or len(function) > 1:
         check_called(context, function)
 
@@ -130,7 +130,7 @@ def _check_function(context: Context, function: Name) -> None:
 _FAMILIES = {"FLOAT": "NUMBER", "DECFLOAT": "NUMBER", "TIMESTAMP_LTZ": "DATE", "TIMESTAMP_NTZ": "DATE"} | {
     "TIMESTAMP_TZ": "DATE"
 }
-"""Types that Snowflake turns into one another without being asked, by one of them."""
+"""Maps types that Snowflake coerces into each other to one representative type."""
 
 
 def _fits(found: DataType, returns: DataType) -> bool:
@@ -149,17 +149,17 @@ def _set_body(parser: Parser) -> Act:
     return act
 
 
-# --- what policies are attached to -----------------------------------------------------------------------------------
+# --- Attachments ---
 
 
 @dataclass(frozen=True)
 class Attachment:
-    """A policy on a table or view, or on one of its columns.
+    """A policy attached to a table, view or column.
 
     Attributes:
-        policy: Its id.
-        column: Empty for a row access policy.
-        arguments: The columns that it is given; of a masking policy the masked one first.
+        policy: The policy's ID.
+        column: The masked column. Empty for a row access policy.
+        arguments: The columns passed to the policy. For a masking policy, the masked column comes first.
     """
 
     policy: int
@@ -168,7 +168,7 @@ class Attachment:
 
 
 def attachments(relation: CatalogObject) -> Iterator[Attachment]:
-    """The policies that are set on a table or view itself: masking policies by column, then the row access policy."""
+    """Yield the policies set directly on a table or view: masking policies by column, then the row access policy."""
     for column in _kept(relation):
         if (masking := column.get("masking_policy")) is not None:
             yield Attachment(masking["policy"], column["name"], tuple(masking["using"]))
@@ -178,19 +178,19 @@ def attachments(relation: CatalogObject) -> Iterator[Attachment]:
 
 
 def _kept(relation: CatalogObject) -> Sequence[Mapping[str, Any]]:
-    """The columns as the catalog keeps them: there may be very many, and their types don't matter here."""
+    """Return the raw column records. Parsing their types is unnecessary here and slow for wide tables."""
     columns: Any = relation.properties[COLUMNS]
     return tuple(columns)
 
 
 def relations(catalog: Catalog) -> Iterator[CatalogObject]:
-    """All tables and views that policies can be set on."""
+    """Yield all live tables and views."""
     for kind in ("TABLE", "VIEW"):
         yield from catalog.of_kind(kind)
 
 
 def _uses(catalog: Catalog) -> Iterator[tuple[CatalogObject, int]]:
-    """Every tag, table and view that has policies, itself or by its tags, with the id of each."""
+    """Yield (object, policy ID) for each policy on a tag, table or view, set directly or through a tag."""
     brought = {str(tag.id): held for tag in catalog.of_kind("TAG") if (held := policies_of_tag(tag))}
     for tag, policies in brought.items():
         yield from ((catalog[int(tag)], policy) for policy in policies)
@@ -201,20 +201,20 @@ def _uses(catalog: Catalog) -> Iterator[tuple[CatalogObject, int]]:
 
 
 def check_unused(context: Context, policy: CatalogObject) -> None:
-    """Refuse to drop or replace a policy that a column, table, view or tag has.
+    """Reject dropping or replacing a policy that is attached to a column, table, view or tag.
 
     Raises:
-        SqlError: 999999.
+        SqlError: 003531.
     """
     if any(used == policy.id for _, used in _uses(context.catalog)):
         raise errors.policy_in_use(policy.name)
 
 
 def check_unused_outside(context: Context, container: CatalogObject) -> None:
-    """Refuse the end of a schema or database with a policy that something elsewhere has.
+    """Reject dropping a schema or database with a policy that is attached to an object outside it.
 
     Raises:
-        SqlError: 999999.
+        SqlError: 003531.
     """
     catalog = context.catalog
     for holder, policy in _uses(catalog):
@@ -222,11 +222,11 @@ def check_unused_outside(context: Context, container: CatalogObject) -> None:
             raise errors.policy_in_use(catalog[policy].name)
 
 
-# --- the types -------------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 
 def settled(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Check a new definition; an old one keeps its signature."""
+    """Validate a new policy body. CREATE OR ALTER cannot change the signature."""
     if BODY not in given:
         return draft
     old = context.catalog.get(draft.id)
@@ -272,11 +272,11 @@ def policy_type(
     properties: tuple[Property, ...] = (),
     options: Callable[[Context, CatalogObject], Scalar] = lambda *_: "",
 ) -> ObjectType:
-    """The type of a kind of policies.
+    """Return the object type for a policy kind.
 
     Args:
-        properties: What it has besides a comment.
-        options: What the column of that name shows.
+        properties: Properties in addition to COMMENT.
+        options: Computes the `options` column of SHOW.
     """
     return ObjectType(
         kind=kind,

@@ -1,4 +1,4 @@
-"""Where policies are set: POLICY_REFERENCES, by policy or by what has them.
+"""The POLICY_REFERENCES table function, queried by policy or by entity.
 
 https://docs.snowflake.com/en/sql-reference/functions/policy_references
 """
@@ -33,11 +33,11 @@ class Reference:
     """One use of a policy.
 
     Attributes:
-        policy: The policy; of one that the seed provides its type and name.
-        entity: The table, view, tag, user or account that has it.
-        column: None where it isn't on a column.
-        arguments: The columns that it is given; none where that is just the one that it is on.
-        tag: The tag that brought it.
+        policy: The policy, or (kind, name) for a policy that the seed provides.
+        entity: The table, view, tag, user or account that the policy is attached to.
+        column: The column, or None if the policy is not on a column.
+        arguments: The columns passed to the policy. Empty if only `column` is passed.
+        tag: The tag through which the policy applies.
     """
 
     policy: CatalogObject | tuple[str, Name]
@@ -60,17 +60,17 @@ class Reference:
 
 
 def _three_parts(context: Context, obj: CatalogObject) -> tuple[str | None, ...]:
-    """Database, schema and name; what is in no schema has but a name."""
+    """Return (database, schema, name), padded with None for an object outside a schema."""
     path = context.catalog.path(obj)
     return (*(None,) * (3 - len(path)), *path)
 
 
 def rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
-    """The rows of POLICY_REFERENCES.
+    """Return the rows of POLICY_REFERENCES.
 
     Raises:
-        SqlError: 002003 for what is missing or invisible; 999999 for a domain that has no policies and for a role that
-            may know of none of the policies.
+        SqlError: 002003 for an object that is missing or not visible. 999999 for an unsupported domain, or if the role
+            can see none of the entity's policies.
     """
     if "POLICY_NAME" in arguments:
         found = _of_policy(context, arguments)
@@ -79,7 +79,7 @@ def rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | Non
     return [reference.row(context) for reference in found]
 
 
-# --- by policy -------------------------------------------------------------------------------------------------------
+# --- Lookup by policy ---
 
 
 def _of_policy(context: Context, arguments: Mapping[str, str]) -> list[Reference]:
@@ -98,7 +98,7 @@ def _of_policy(context: Context, arguments: Mapping[str, str]) -> list[Reference
 
 
 def _policy(context: Context, path: Name) -> CatalogObject:
-    """The policy of this name, of whichever kind, for who may apply it."""
+    """Return the masking or row access policy with this name. The role must have APPLY on it."""
     kinds = [context.types[kind] for kind in _KINDS]
     container = context.container(kinds[0], path, "SELECT")
     for kind in kinds:
@@ -108,7 +108,7 @@ def _policy(context: Context, path: Name) -> CatalogObject:
     raise context.missing("POLICY", print_name((*context.catalog.path(container), path[-1])))
 
 
-# --- by what has them ------------------------------------------------------------------------------------------------
+# --- Lookup by entity ---
 
 
 def _of_entity(context: Context, name: str, domain: str) -> list[Reference]:
@@ -125,7 +125,7 @@ def _of_entity(context: Context, name: str, domain: str) -> list[Reference]:
 
 
 def _entity(context: Context, path: Name, domain: str) -> CatalogObject:
-    """What has policies, by its name and domain; for the account the name is its locator."""
+    """Resolve an entity by name and domain. The name of the account is its locator."""
     if domain == "ACCOUNT":
         if path != (context.identity.locator,):
             raise errors.unknown_account(print_name(path))
@@ -143,7 +143,7 @@ def _entity(context: Context, path: Name, domain: str) -> CatalogObject:
 
 
 def _references(context: Context, entity: CatalogObject) -> Iterator[Reference]:
-    """The policies on a table, view or tag; those that tags bring come after its own."""
+    """Yield the policies on a table, view or tag. Tag-based policies come after direct ones."""
     policy_of: Callable[[int], CatalogObject] = context.catalog.__getitem__
     if entity.kind == "TAG":
         for policy in policies_of_tag(entity):
@@ -163,7 +163,7 @@ def _references(context: Context, entity: CatalogObject) -> Iterator[Reference]:
 def _brought(
     context: Context, entity: CatalogObject, column: Column, columns: tuple[Column, ...]
 ) -> Iterator[Reference]:
-    """The masking policies of a column's tags that mask its type; one on the column itself takes their place."""
+    """Yield the tag-based masking policies that match the column's type. A direct policy overrides them."""
     if column.masking_policy is not None:
         return
     found = [
@@ -177,7 +177,7 @@ def _brought(
 
 
 def _status(policy: CatalogObject, columns: tuple[Column, ...]) -> str:
-    """Whether the table has the columns that a conditional policy asks for, by their names."""
+    """Return POLICY_STATUS, based on whether the table has the columns that a conditional policy needs."""
     types = {column.name: column.type for column in columns}
     for argument in arguments_of(policy)[1:]:
         if argument.name not in types:
@@ -187,11 +187,11 @@ def _status(policy: CatalogObject, columns: tuple[Column, ...]) -> str:
     return _ACTIVE
 
 
-# --- who may know ----------------------------------------------------------------------------------------------------
+# --- Visibility ---
 
 
 def _may_know(context: Context, reference: Reference) -> bool:
-    """Whoever may apply all policies of a kind knows where they are, others of what they own themselves."""
+    """Return whether the role has APPLY on the account, or has APPLY on the policy and owns the entity."""
     if not isinstance(reference.policy, CatalogObject):
         return context.authority.owns(reference.entity)
     if context.authority.holds_on_account(f"APPLY {reference.policy.kind}"):

@@ -1,4 +1,4 @@
-"""Queries: statements as clients send them, and their answers, which can be fetched again for a while."""
+"""Submitted queries, and a bounded history from which their results can be fetched again."""
 
 import asyncio
 from collections import OrderedDict
@@ -18,15 +18,15 @@ _REMEMBERED_ROWS = 500_000
 
 @dataclass(frozen=True)
 class Request:
-    """What came with a statement.
+    """A statement and the options that the client sent with it.
 
     Attributes:
-        id: The client's idempotency key; a repeated one is answered with the first one's query.
-        parameters: Session parameters for this statement alone.
-        asynchronous: Whether the client goes away and comes back for the result.
-        describe_only: Whether it asks for the columns alone.
-        refusal: Why it is refused whatever its text says.
-        delay: Seconds that it waits before it runs on, whatever becomes of its client.
+        id: The client's idempotency key. A retry with the same key gets the original query.
+        parameters: Session parameters for this statement only.
+        asynchronous: Whether the client fetches the result with a later request.
+        describe_only: Whether the client requests only the result columns.
+        error: If set, the request fails with this error regardless of its text.
+        delay: Seconds to wait before executing, even if the client disconnects.
     """
 
     text: str
@@ -40,12 +40,12 @@ class Request:
 
 @dataclass
 class Query:
-    """A statement that was received, and its answer once there is one.
+    """A received statement and, once it has finished, its result or error.
 
     Attributes:
-        task: What runs it; None once it ran without having to wait for anything.
-        children: The queries of a request with several statements.
-        listeners: HTTP requests that wait for it now.
+        task: The task that runs a delayed query. None if the query ran immediately.
+        children: The individual queries of a multi-statement request.
+        waiters: Number of HTTP requests that are waiting for the query.
     """
 
     id: str
@@ -64,17 +64,17 @@ class Query:
 
     @property
     def rows(self) -> int:
-        """How many rows its answer has."""
+        """Number of rows in the result."""
         return 0 if self.result is None else len(self.result.rows)
 
     def cancel(self) -> None:
-        """Stop it before it takes effect; a query that is done stays as it is."""
+        """Cancel the query before it takes effect. Do nothing if it has finished."""
         if self.task is not None:
             self.task.cancel()
 
 
 class Queries:
-    """The latest queries of an endpoint: the older ones make room, and those with many rows make it early."""
+    """The most recent queries. The oldest are evicted when there are too many queries or result rows."""
 
     def __init__(self) -> None:
         self._by_id: OrderedDict[str, Query] = OrderedDict()
@@ -83,14 +83,14 @@ class Queries:
         self._rows = 0
 
     def add(self, query: Query) -> None:
-        """Remember a query, for its session's user and for repeats of its request."""
+        """Store a query, indexed by its ID and by its request ID."""
         self._by_id[query.id] = query
         if query.request.id:
             self._by_request[query.session.id, query.request.id] = query
         self._make_room()
 
     def settle(self, query: Query) -> None:
-        """Note that a query is done."""
+        """Count the rows of a finished query toward the size limit."""
         if query.id in self._by_id:
             self._rows += query.rows
             self._make_room()
@@ -102,16 +102,16 @@ class Queries:
             self._rows -= forgotten.rows
 
     def start(self, query: Query, task: "asyncio.Task[None]") -> None:
-        """Note what runs a query that has to wait."""
+        """Track the task that runs a delayed query."""
         query.task = task
         self._running[query.id] = query
         task.add_done_callback(lambda _: self._running.pop(query.id))
 
     def get(self, session: Session, query_id: str) -> Query:
-        """A query of the session's user, from this session or another.
+        """Return a query that the session's user started, in any session.
 
         Raises:
-            SqlError: 000709 when it is unknown, forgotten or somebody else's.
+            SqlError: 000709 if the query is unknown, was evicted or belongs to another user.
         """
         query = self._by_id.get(query_id)
         if query is None or (query.session.account, query.session.user) != (session.account, session.user):
@@ -119,7 +119,7 @@ class Queries:
         return query
 
     def of_request(self, session: Session, request_id: str) -> Query | None:
-        """The query that a request has already started."""
+        """Return the query that this request ID already started, or None."""
         return self._by_request.get((session.id, request_id))
 
     @property

@@ -1,4 +1,4 @@
-"""Secrets: which properties hold them, and statements without them."""
+"""Redaction of secret property values in statements."""
 
 import re
 
@@ -24,7 +24,7 @@ SECRETS = frozenset(
         "TOKEN",
     }
 )
-"""Properties whose values are shown nowhere. Public keys are no secrets, but nobody wants to read them either."""
+"""Properties whose values are always redacted. Public keys are included only to keep the output readable."""
 
 HIDDEN = "***"
 
@@ -38,5 +38,5 @@ _GIVEN = re.compile(
 
 
 def redact(sql: str) -> str:
-    """A statement with `***` for what it gives to secret properties, whether or not it could be parsed."""
+    """Replace the values of secret properties with `***`. This also works for statements that cannot be parsed."""
     return _GIVEN.sub(rf"\1\2\3\4'{HIDDEN}'", sql)

@@ -1,7 +1,7 @@
-"""Databases that accounts replicate to each other: to whom they are offered, and the read-only replicas.
+"""Database replication between accounts: target accounts and read-only replicas.
 
-https://docs.snowflake.com/en/user-guide/db-replication-config, sql-reference/sql/alter-database,
-show-replication-databases
+See https://docs.snowflake.com/en/user-guide/db-replication-config, and the SQL reference for ALTER DATABASE and SHOW
+REPLICATION DATABASES.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,17 +18,17 @@ from freehold_devstack.snowflake.parser import Name, Parser, print_name
 from freehold_devstack.snowflake.results import Result, boolean, text, timestamp
 
 PRIMARY = "PRIMARY"
-"""Property: what a replica is of, its account and its id there; of a new one, its name in three parts."""
+"""Property of a replica with its primary's account and ID. During CREATE, it holds the primary's three-part name."""
 
 REPLICATION, FAILOVER = "REPLICATION", "FAILOVER"
-"""Properties: the accounts that a database is offered to, parted by commas."""
+"""Properties with a database's target accounts, separated by commas."""
 
 
 _HIGHEST_EDITION = "BUSINESS_CRITICAL"
 
 
 def accounts(database: CatalogObject, what: str) -> list[str]:
-    """The accounts that a database is offered to for REPLICATION or FAILOVER, as ORGANIZATION.ACCOUNT."""
+    """Return the target accounts of a database for REPLICATION or FAILOVER, as ORGANIZATION.ACCOUNT."""
     return [account for account in str(database.properties.get(what) or "").split(",") if account]
 
 
@@ -36,16 +36,16 @@ def is_replica(database: CatalogObject) -> bool:
     return isinstance(database.properties.get(PRIMARY), Mapping)
 
 
-# --- replicas --------------------------------------------------------------------------------------------------------
+# --- Replicas ---
 
 
 @dataclass(frozen=True)
 class Primary:
-    """The database that a replica is of.
+    """The primary database of a replica.
 
     Attributes:
-        account: Where it is, as ORGANIZATION.ACCOUNT.
-        catalog: That account's.
+        account: The primary's account, as ORGANIZATION.ACCOUNT.
+        catalog: The catalog of that account.
     """
 
     account: str
@@ -58,10 +58,10 @@ class Primary:
 
 
 def replicating(context: Context, draft: CatalogObject) -> CatalogObject:
-    """The record of a new replica.
+    """Return the record of a new replica, with its primary resolved.
 
     Raises:
-        SqlError: 002003 when there is no such database, or it is not offered to this account.
+        SqlError: 002003 if the primary does not exist or replication to this account is not enabled.
     """
     organization, account, database = texts(draft.properties[PRIMARY])
     catalog = context.peers.get(f"{organization}.{account}")
@@ -73,7 +73,7 @@ def replicating(context: Context, draft: CatalogObject) -> CatalogObject:
 
 
 def primary_of(context: Context, replica: CatalogObject) -> Primary | None:
-    """What a replica is of; None when its account is gone, or when it is none."""
+    """Return the primary of a replica, or None if the database is not a replica or the primary's account is gone."""
     known = replica.properties.get(PRIMARY)
     if not isinstance(known, Mapping):
         return None
@@ -85,13 +85,13 @@ def primary_of(context: Context, replica: CatalogObject) -> Primary | None:
 
 
 def check_writable(database: CatalogObject) -> None:
-    """Refuse to change what is in a replica."""
+    """Raise an error if the database is a replica, because replicas are read-only."""
     if is_replica(database):
         raise errors.unnumbered(f"Database '{database.name}' is a read-only secondary database and cannot be modified.")
 
 
 def check_no_replicas(context: Context, database: CatalogObject) -> None:
-    """Refuse the end of a database that there are replicas of."""
+    """Reject dropping a database that has replicas."""
     known = {"ACCOUNT": context.identity.qualified, "ID": database.id}
     for account, catalog in context.peers.items():
         if any(each.properties.get(PRIMARY) == known for each in catalog.members("DATABASE")):
@@ -112,7 +112,7 @@ def _refresh(_parser: Parser) -> Act:
 
 
 def _mirror(context: Context, replica: CatalogObject, primary: Primary) -> None:
-    """Give the replica the schemas that its primary has."""
+    """Synchronize the replica's schemas with those of its primary."""
     theirs = {schema.name: schema for schema in primary.catalog.members("SCHEMA", primary.database.id)}
     for schema in theirs.values():
         if primary.catalog.children(schema.id):
@@ -129,7 +129,7 @@ def _mirror(context: Context, replica: CatalogObject, primary: Primary) -> None:
             context.catalog.add(replace(added, created_on=context.now))
 
 
-# --- whom a database is offered to -----------------------------------------------------------------------------------
+# --- Target accounts ---
 
 
 def _with_accounts(context: Context, database: CatalogObject, changed: Mapping[str, Sequence[str]]) -> None:
@@ -138,7 +138,7 @@ def _with_accounts(context: Context, database: CatalogObject, changed: Mapping[s
 
 
 def _check_account(context: Context, name: str, *, any_edition: bool) -> None:
-    """Refuse to offer a database to an account that is not there, or whose edition protects it less."""
+    """Reject a target account that does not exist, or that has a lower edition than a Business Critical source."""
     if name not in context.identity.peers:
         raise errors.unknown_account(name)
     peer = context.peers.get(name)
@@ -173,7 +173,7 @@ def _disable(what: str, parser: Parser) -> Act:
 
     def act(context: Context, database: CatalogObject) -> None:
         context.require_role("ACCOUNTADMIN")
-        # An account that no longer gets the replica can't be failed over to either.
+        # Disabling replication to an account also disables failover to it.
         affected = (REPLICATION, FAILOVER) if what == REPLICATION else (FAILOVER,)
         kept = {
             each: [account for account in accounts(database, each) if names is not None and account not in names]
@@ -191,10 +191,10 @@ ACTIONS = (
     Action("DISABLE FAILOVER", partial(_disable, FAILOVER)),
     Action("REFRESH", _refresh),
 )
-"""The forms of ALTER DATABASE that are about replication."""
+"""The replication forms of ALTER DATABASE."""
 
 
-# --- SHOW REPLICATION DATABASES --------------------------------------------------------------------------------------
+# --- SHOW REPLICATION DATABASES ---
 
 _COLUMNS = (
     text("region_group"), text("snowflake_region"), timestamp("created_on"), text("account_name"), text("name"),
@@ -205,7 +205,7 @@ _COLUMNS = (
 
 @dataclass(frozen=True)
 class _Replicated:
-    """A primary database or a replica, and the account that it is in, as ORGANIZATION.ACCOUNT."""
+    """A primary or replica database with its account, as ORGANIZATION.ACCOUNT."""
 
     account: str
     catalog: Catalog
@@ -250,11 +250,11 @@ class _ShowReplicationDatabases:
 
 
 def _own(context: Context) -> Iterator[_Replicated]:
-    """This account's primaries and replicas that the session sees."""
+    """Yield this account's primaries and replicas that are visible to the session."""
     own = context.identity.qualified
     for database in context.catalog.members("DATABASE"):
         primary = primary_of(context, database)
-        # One that was offered before is listed for ever.
+        # A database remains listed after its replication is disabled.
         listed = primary is not None or database.properties.get(REPLICATION) is not None
         if listed and context.sees(database):
             name = f"{own}.{print_name((database.name,))}" if primary is None else primary.name
@@ -262,7 +262,7 @@ def _own(context: Context) -> Iterator[_Replicated]:
 
 
 def _elsewhere(context: Context) -> Iterator[_Replicated]:
-    """What other accounts offer to this one, and the replicas that they have of its databases."""
+    """Yield the databases in other accounts that replicate to this account or are replicas of its databases."""
     own = context.identity.qualified
     for account, catalog in sorted(context.peers.items()):
         for database in catalog.members("DATABASE"):
@@ -275,7 +275,7 @@ def _elsewhere(context: Context) -> Iterator[_Replicated]:
 
 
 def parse_show(parser: Parser) -> Statement:
-    """Take what follows SHOW REPLICATION DATABASES."""
+    """Parse the input after SHOW REPLICATION DATABASES."""
     pattern = parser.string() if parser.accept("LIKE") else None
     primary = parser.name(parts=3) if parser.accept("WITH", "PRIMARY") else None
     return _ShowReplicationDatabases(pattern, primary)

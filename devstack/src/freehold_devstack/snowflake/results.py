@@ -1,4 +1,4 @@
-"""Result sets, and how the driver's JSON format spells columns and cells."""
+"""Result sets and their encoding in the driver's JSON format."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,27 +8,30 @@ from typing import Any
 from freehold_devstack.snowflake.catalog import Scalar
 
 Cell = Scalar | float | Decimal | bytes | tuple[int, int]
-"""What a cell may hold. Dates are days since 1970; times and timestamps count units of their scale, since midnight or
-since 1970; those with a time zone come with its offset in minutes. Semi-structured values are JSON, as text."""
+"""The value of a result cell.
+
+Dates are days since the Unix epoch. Times and timestamps are units of their scale since midnight or the epoch. A
+timestamp with a time zone is paired with its offset in minutes. Semi-structured values are JSON strings.
+"""
 
 _TEXT_LENGTH = 16_777_216
 _BINARY_LENGTH = 8_388_608
 _SCALED = frozenset({"fixed", "time", "timestamp_ltz", "timestamp_ntz", "timestamp_tz"})
 _ZERO_OFFSET = 1440
-"""What stands for UTC in a cell with a time zone, in minutes."""
+"""Added to the UTC offset of a TIMESTAMP_TZ cell on the wire, in minutes."""
 
 
 @dataclass(frozen=True)
 class Column:
-    """One column.
+    """A result column.
 
     Attributes:
-        type: Name of the type on the wire: text, fixed, real, decfloat, boolean, date, time, timestamp_ltz, _ntz or
-            _tz, binary, variant, object, array or vector.
-        scale: Decimal places; of times, digits of the second's fraction.
-        precision: Digits of a number.
-        length: Of text in characters, of binary data in bytes; the greatest by default.
-        dimension, element: Of a vector: how many elements, and their type on the wire.
+        type: The wire type: text, fixed, real, decfloat, boolean, date, time, timestamp_ltz, timestamp_ntz,
+            timestamp_tz, binary, variant, object, array or vector.
+        scale: Decimal places of a number, or fractional-second digits of a time.
+        precision: Total digits of a number.
+        length: Characters of text, or bytes of binary data. None uses the type's default.
+        dimension, element: Length of a vector, and the wire type of its elements.
     """
 
     name: str
@@ -41,7 +44,7 @@ class Column:
     element: str = ""
 
     def rowtype(self) -> dict[str, Any]:
-        """The column's entry in `rowtype`."""
+        """Return the column's entry in the response's `rowtype`."""
         length = byte_length = None
         if self.type == "text":
             length = self.length or _TEXT_LENGTH
@@ -63,7 +66,7 @@ class Column:
         return entry
 
     def cell(self, value: Cell) -> str | None:
-        """A value as the wire spells it."""
+        """Encode a value for the wire."""
         match value:
             case None:
                 return None
@@ -81,7 +84,7 @@ class Column:
                 return str(value)
 
     def _seconds(self, units: int) -> str:
-        """Units of the scale as seconds."""
+        """Format units of the column's scale as seconds."""
         if not self.scale:
             return str(units)
         whole, fraction = divmod(abs(units), 10**self.scale)
@@ -106,7 +109,7 @@ def timestamp(name: str) -> Column:
 
 @dataclass(frozen=True)
 class Result:
-    """What a statement answers."""
+    """The result set of a statement."""
 
     columns: tuple[Column, ...]
     rows: Sequence[tuple[Cell, ...]]
@@ -118,13 +121,13 @@ class Result:
         return [[column.cell(value) for column, value in zip(self.columns, row, strict=True)] for row in self.rows]
 
     def records(self) -> list[dict[str, Cell]]:
-        """The rows by column name, for in-process use."""
+        """Return the rows as dictionaries keyed by column name, for in-process use."""
         names = [column.name for column in self.columns]
         return [dict(zip(names, row, strict=True)) for row in self.rows]
 
 
 def status(message: str) -> Result:
-    """The one-cell result of a statement that isn't a query."""
+    """Return the single-cell result of a statement that is not a query."""
     return Result((text("status"),), [(message,)])
 
 
@@ -133,4 +136,4 @@ DONE = status("Statement executed successfully.")
 MULTIPLE = Result(
     (Column("multiple statement execution", nullable=False),), [("Multiple statements executed successfully.",)]
 )
-"""The result of a request with several statements; each of them has its own."""
+"""The result of a multi-statement request. Each statement also has its own result."""

@@ -1,4 +1,4 @@
-"""What a task runs, a statement or a block of Snowflake Scripting, and on which condition: texts, kept as written."""
+"""Syntax checks for task bodies, Snowflake Scripting blocks and WHEN conditions. The text is stored as written."""
 
 from collections.abc import Sequence
 from itertools import pairwise
@@ -14,18 +14,18 @@ _VERBS = frozenset(
         LS, MERGE, PUT, REMOVE, REVOKE, RM, SELECT, SET, SHOW, TRUNCATE, UNDROP, UNSET, UPDATE, USE, WITH
     """)
 )
-"""The words that a statement begins with."""
+"""Keywords that can start a statement."""
 
 _OPENING = ("BEGIN", "DECLARE")
 _CLOSED_BY_NAME = ("IF", "FOR", "WHILE", "LOOP", "REPEAT")
-"""What END may end besides blocks and CASE: these are told by the word after END, so their beginnings don't count."""
+"""Constructs that close with END <keyword>. Neither their start nor their END changes the nesting depth."""
 _TRANSACTION = ("TRANSACTION", "WORK", "NAME", ";")
 _NO_BLOCK = (*_TRANSACTION, ",", ")", ".", "FROM", "<EOF>")
-"""What follows a BEGIN that is a name or starts a transaction."""
+"""Tokens after BEGIN that show it is an identifier or starts a transaction."""
 
 
 class Blocks:
-    """Follows the blocks of one statement, token by token."""
+    """Tracks the nesting of scripting blocks in one statement, token by token."""
 
     def __init__(self) -> None:
         self._open = 0
@@ -34,11 +34,11 @@ class Blocks:
 
     @property
     def inside(self) -> bool:
-        """Whether the last token stands in a block, where semicolons end no statement of the request."""
+        """Whether the last token is inside a block, where a semicolon does not end the statement."""
         return self._open > 0
 
     def take(self, token: Token, following: Token) -> None:
-        """Go one token further."""
+        """Process one token, with one token of lookahead."""
         word = token.value if token.kind is TokenKind.WORD else ""
         ahead = following.value if following.kind is TokenKind.WORD else following.text
         if not self.inside:
@@ -54,7 +54,7 @@ class Blocks:
         self._before = word
 
     def begin(self, word: str) -> None:
-        """Go into a block by its first word."""
+        """Open a block that starts with this keyword."""
         self._open += 1
         self._declaring += word == "DECLARE"
 
@@ -64,10 +64,10 @@ class Blocks:
 
 
 def parse_body(parser: Parser) -> str:
-    """Take everything up to the end: one statement or one block.
+    """Consume the rest of the input as one statement or block, and return its source text.
 
     Raises:
-        SqlError: 001003 for what is neither, as far as that can be told; what the body refers to need not be there.
+        SqlError: 001003 if a shallow syntax check fails. Referenced objects need not exist.
     """
     first = parser.token
     place = Place(first.line, first.position)
@@ -82,10 +82,10 @@ def parse_body(parser: Parser) -> str:
 
 
 def check_block(text: str, place: Place | None = None) -> None:
-    """Refuse what is not one block, with or without a semicolon behind it.
+    """Check that the text is exactly one block, optionally followed by a semicolon.
 
     Args:
-        place: Where the text begins in the statement; None for a text of its own.
+        location: Start of the text in the enclosing statement, or None for standalone text.
 
     Raises:
         SqlError: 001003.
@@ -101,7 +101,7 @@ def check_block(text: str, place: Place | None = None) -> None:
 
 
 def _block_end(tokens: Sequence[Token]) -> Token | None:
-    """The token that stands where the one block that a text should be doesn't end; None if it does."""
+    """Return the first token after the block, END if the block is unclosed, or None if there is exactly one block."""
     blocks = Blocks()
     blocks.begin(tokens[0].value)
     for token, following in pairwise(tokens[1:]):
@@ -114,14 +114,14 @@ def _block_end(tokens: Sequence[Token]) -> Token | None:
 _IN_CONDITIONS = frozenset(
     phrases("AND, CAST, IN, NOT, OR, SYSTEM$GET_PREDECESSOR_RETURN_VALUE, SYSTEM$STREAM_HAS_DATA, TRY_CAST")
 )
-"""The words that brackets may follow in a condition, which no warehouse evaluates."""
+"""Keywords and functions that can precede `(` in a WHEN condition, which is evaluated without a warehouse."""
 
 
 def parse_condition(parser: Parser) -> str:
-    """Take the expression of WHEN, up to the AS that follows it or the end.
+    """Parse a WHEN condition up to AS or the end of the input, and return its source text.
 
     Raises:
-        SqlError: 001003 for what is no expression, 999999 for a function, column or query that it can't have.
+        SqlError: 001003 for an invalid expression, 999999 for an unsupported function, column or subquery.
     """
     first = parser.token
     text = parser.expression("AS")

@@ -1,4 +1,4 @@
-"""Accounts as a test or a seed file describes them, and the catalogs that they start with."""
+"""Seed models that describe the initial accounts, and the code that builds their catalogs."""
 
 import base64
 import datetime
@@ -48,12 +48,12 @@ class SeedAccessToken(_Model):
 
 
 class SeedWorkloadIdentity(_Model):
-    """A workload that logs in with the identity tokens of an OIDC issuer."""
+    """A workload identity that logs in with OIDC identity tokens."""
 
     issuer: str
     subject: str
     audiences: list[str] = []
-    """What `aud` may say; by default what Snowflake's drivers ask for."""
+    """Accepted values of `aud`. Defaults to the audience that Snowflake's drivers request."""
 
     def stored(self) -> dict[str, Value]:
         audiences = {"OIDC_AUDIENCE_LIST": tuple(self.audiences)} if self.audiences else {}
@@ -61,12 +61,12 @@ class SeedWorkloadIdentity(_Model):
 
 
 class _Policies(_Model):
-    """What stands in for authentication policies and network policies."""
+    """Simplified equivalents of authentication policies and network policies."""
 
     authentication_methods: list[Method] | None = None
-    """The ways to log in that are admitted; without it all are."""
+    """Allowed authentication methods. By default, all are allowed."""
     allowed_ip_list: list[str] | None = None
-    """Networks to log in from, e.g. 127.0.0.0/8; without it there is no network policy."""
+    """Networks from which logins are allowed, such as 127.0.0.0/8. By default, there is no network policy."""
 
     @field_validator("allowed_ip_list")
     @classmethod
@@ -77,23 +77,23 @@ class _Policies(_Model):
 
 
 class SeedUser(_Policies):
-    """A user and what it logs in with. Its policies come before the account's."""
+    """A user and its credentials. The user's policies override the account's."""
 
     login_name: str | None = None
-    """What clients log in as; the user's own name by default."""
+    """Defaults to the user name."""
     email: str | None = None
     password: str | None = None
     access_tokens: dict[str, SeedAccessToken] = {}
     workload_identity: SeedWorkloadIdentity | None = None
     rsa_public_key: str | None = None
-    """PEM, as `openssl … -pubout` prints it; RSA or EC."""
+    """RSA or EC public key in PEM format, as printed by `openssl ... -pubout`."""
     rsa_public_key_2: str | None = None
-    """The second key of a rotation."""
+    """Second public key, for key rotation."""
     default_role: str | None = None
     default_secondary_roles: Literal["ALL", "NONE"] = "ALL"
     disabled: bool = False
     roles: list[str] = []
-    """Roles granted to it."""
+    """Roles granted to the user."""
 
     @field_validator("rsa_public_key", "rsa_public_key_2")
     @classmethod
@@ -104,16 +104,16 @@ class SeedUser(_Policies):
 
 
 class SeedRole(_Model):
-    """A role beside the system's."""
+    """A custom role."""
 
     comment: str = ""
     owner: str = "USERADMIN"
     granted_to: list[str] = []
-    """Roles that it is granted to."""
+    """Roles to which this role is granted."""
 
 
 class SeedExternalOAuth(_Model):
-    """A security integration of the type EXTERNAL_OAUTH, in Snowflake's words and with its defaults."""
+    """An EXTERNAL_OAUTH security integration, with Snowflake's property names and defaults."""
 
     issuer: str
     audience_list: list[str] = Field(min_length=1)
@@ -151,21 +151,23 @@ class SeedAccount(_Policies):
     peers: list[str] = []
     """Other accounts of the organization, as ORGANIZATION.ACCOUNT."""
     listings: dict[str, str] = {}
-    """Listings that it may import: the share of each, as ORGANIZATION.ACCOUNT.SHARE, by its global name."""
+    """Listings that the account can import. Maps each global name to its share, as ORGANIZATION.ACCOUNT.SHARE."""
     provided: dict[str, list[str]] = {}
-    """Objects that can't be made here and that every role may name all the same: full names as SQL reads them, by type,
-    such as SECRET. Integrations of all types are INTEGRATION."""
+    """Objects that the emulator cannot create but that every role can reference.
+
+    Maps a type, such as SECRET, to fully qualified names in SQL syntax. All integrations have the type INTEGRATION.
+    """
     hints: bool = True
-    """Whether errors name the privilege that is missing."""
+    """Whether errors name the missing privilege."""
     bundles: dict[str, bool] = {}
-    """Behaviour change bundles that are switched on or off, e.g. 2026_08."""
+    """Behavior change bundles to enable or disable, by name, such as 2026_08."""
     pat_network_policy_evaluation: NetworkPolicyEvaluation = "ENFORCED_REQUIRED"
-    """What log-ins by programmatic access token have to do with network policies."""
+    """Controls whether network policies are required and enforced for logins with programmatic access tokens."""
     external_oauth: list[SeedExternalOAuth] = []
     users: dict[str, SeedUser] = {}
     roles: dict[str, SeedRole] = {}
     statements: list[str] = []
-    """What ACCOUNTADMIN runs at the start: grants, above all."""
+    """Statements that ACCOUNTADMIN runs when the account is created, typically grants."""
 
     @model_validator(mode="after")
     def _check_roles(self) -> Self:
@@ -191,7 +193,7 @@ class SeedAccount(_Policies):
         )
 
     def policy(self, user: str) -> LoginPolicy:
-        """What governs the log-ins of a user, whether or not the seed has it."""
+        """Return the login policy of a user. The user need not be in the seed."""
         own: _Policies = self.users.get(user, _Policies())
         methods = self.authentication_methods if own.authentication_methods is None else own.authentication_methods
         networks = self.allowed_ip_list if own.allowed_ip_list is None else own.allowed_ip_list
@@ -203,19 +205,19 @@ class SeedAccount(_Policies):
 
 
 class SeedClient(_Model):
-    """Who may fetch tokens from the test issuer."""
+    """An OAuth client of the test issuer."""
 
     secret: str
     claims: dict[str, str | list[str]] = {}
-    """What its tokens say besides issuer, times and scopes: `sub` and `aud` above all."""
+    """Claims added to its tokens besides the issuer, timestamps and scopes, typically `sub` and `aud`."""
     scopes: list[str] = []
 
 
 class SeedIssuer(_Model):
-    """The test issuer that the endpoint itself serves, below /issuer."""
+    """The test issuer that the emulator serves under /issuer."""
 
     url: str
-    """What its tokens say as `iss`."""
+    """The value of the `iss` claim."""
     clients: dict[str, SeedClient] = {}
 
     def clients_by_id(self) -> dict[str, Client]:
@@ -223,7 +225,7 @@ class SeedIssuer(_Model):
 
 
 class SeedKeySet(_Model):
-    """The keys of an issuer, as it publishes them (RFC 7517)."""
+    """The JSON Web Key Set of an issuer (RFC 7517)."""
 
     keys: list[dict[str, object]]
 
@@ -236,19 +238,19 @@ class SeedKeySet(_Model):
 
 
 class Seed(_Model):
-    """All accounts of an endpoint, and the issuers that they may trust."""
+    """The emulator's accounts and the token issuers that they can trust."""
 
     accounts: list[SeedAccount] = Field(default_factory=lambda: [SeedAccount()], min_length=1)
     issuers: dict[str, SeedKeySet] = {}
-    """Issuers elsewhere, by their URLs."""
+    """Key sets of external issuers, by issuer URL."""
     issuer: SeedIssuer | None = None
 
     @classmethod
     def load(cls, path: Path) -> Self:
-        """Read a YAML or JSON file.
+        """Load a seed from a YAML or JSON file.
 
         Raises:
-            ValueError: It is neither, or something in it makes no sense; says where.
+            ValueError: The file cannot be parsed or is invalid. The message includes the location.
         """
         try:
             return cls.model_validate(yaml.safe_load(path.read_text()))
@@ -264,10 +266,10 @@ def _is_in(networks: Iterable[str], address: str) -> bool:
 
 
 def public_key_body(pem: str) -> str:
-    """A public key as Snowflake takes it: without the lines around it.
+    """Return a public key in the form that Snowflake accepts: base64 without the PEM delimiters.
 
     Raises:
-        ValueError: It is no key, or one that no token is signed with.
+        ValueError: The input is not a public key, or its type is not supported.
     """
     der = load_pem_public_key(pem.encode()).public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
     jws.read_der(der)
@@ -275,7 +277,7 @@ def public_key_body(pem: str) -> str:
 
 
 def user_properties(name: str, user: SeedUser) -> dict[str, Value]:
-    """A user's properties by their SQL names."""
+    """Return a user's properties by SQL name."""
     keys = {"RSA_PUBLIC_KEY": user.rsa_public_key, "RSA_PUBLIC_KEY_2": user.rsa_public_key_2}
     defaults: dict[str, Value] = {prop.name: prop.default for prop in USER.properties}
     return defaults | {
@@ -293,7 +295,7 @@ def user_properties(name: str, user: SeedUser) -> dict[str, Value]:
 
 
 class _Planter:
-    """Fills an empty catalog."""
+    """Populates an empty catalog from a seed."""
 
     def __init__(self, catalog: Catalog, now: int) -> None:
         self._catalog = catalog
@@ -354,5 +356,5 @@ class _Planter:
 
 
 def plant(catalog: Catalog, account: SeedAccount, now: int) -> None:
-    """Give an empty catalog the account, its system roles, and the roles and users of the seed."""
+    """Add the account, its system roles, and the seed's roles and users to an empty catalog."""
     _Planter(catalog, now).plant(account)

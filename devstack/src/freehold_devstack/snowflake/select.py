@@ -1,4 +1,4 @@
-"""SELECT as far as control needs it: literals, casts and functions without FROM, and table functions."""
+"""The subset of SELECT that a control plane needs: literals, casts and functions without FROM, and table functions."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ _WORDS: Sequence[tuple[str, str, Cell]] = (
     ("TRUE", "BOOLEAN", True),
     ("FALSE", "BOOLEAN", False),
 )
-"""The words that are values, and their types."""
+"""Keyword literals, as (keyword, type, value)."""
 
 register(
     Function("PARSE_JSON", data_type("VARIANT"), lambda _, given: parse_json(given[0]), least=1, most=1),
@@ -32,7 +32,7 @@ register(
 
 @dataclass(frozen=True)
 class Expression:
-    """What a SELECT computes, its type, and whether that changes something."""
+    """An expression in a SELECT list: its type, its evaluator, and whether it has side effects."""
 
     type: DataType
     value: Callable[[Context], Cell]
@@ -48,7 +48,7 @@ class Expression:
 
 @dataclass(frozen=True)
 class Item:
-    """One item of a SELECT list, under the name of its column."""
+    """One item of a SELECT list, with its column name."""
 
     name: str
     expression: Expression
@@ -71,9 +71,10 @@ class Select:
 
 
 def parse_select(parser: Parser) -> Statement:
-    """
+    """Parse the input after SELECT.
+
     Raises:
-        SqlError: 000002 for a query of which only Snowflake knows the answer.
+        SqlError: 000002 for a query that is valid in Snowflake but that the emulator cannot run.
     """
     if parser.ahead("FROM", "TABLE", "("):
         return parse_select_from_function(parser)
@@ -88,7 +89,7 @@ def parse_select(parser: Parser) -> Statement:
 
 
 def _is_beyond(text: str, error: SqlError) -> bool:
-    """Whether a query has been refused for what Snowflake would have taken, as far as the library knows."""
+    """Return whether the SQL library accepts a query that our parser rejected, so that it is merely unsupported."""
     if error.number not in {errors.SYNTAX, errors.UNKNOWN_FUNCTION}:
         return False
     try:
@@ -106,7 +107,7 @@ def _parse_items(parser: Parser) -> Select:
 
 
 def _parse_item(parser: Parser) -> Item:
-    """Take an expression and its alias; without one the column is called as the expression is written, in capitals."""
+    """Parse an expression and its alias. Without an alias, the column name is the uppercase source text."""
     first = parser.token
     expression = _parse_expression(parser)
     written = parser.slice(first).upper()
@@ -152,7 +153,7 @@ def _parse_number(parser: Parser) -> Expression:
 
 
 def _parse_structure(parser: Parser) -> object:
-    """Take an array or object of constants."""
+    """Parse a constant array, object or scalar."""
     if parser.accept("["):
         items: list[object] = []
         while not parser.accept("]"):

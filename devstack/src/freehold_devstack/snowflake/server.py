@@ -1,4 +1,4 @@
-"""The HTTP protocol of Snowflake's drivers: log-in, sessions, queries; the part that the Python connector 5 uses."""
+"""The subset of Snowflake's HTTP driver protocol that Python connector 5 uses: logins, sessions and queries."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
@@ -28,11 +28,11 @@ IN_PROGRESS = "333333"
 IN_PROGRESS_ASYNC = "333334"
 
 _LOGIN_PARAMETERS = ("AUTOCOMMIT", "CLIENT_SESSION_KEEP_ALIVE", "CLIENT_TELEMETRY_ENABLED", "TIMEZONE")
-"""Session parameters that the answer to a log-in tells the driver. Without telemetry = false it sends telemetry."""
+"""Session parameters returned in the login response. The driver sends telemetry unless it is disabled here."""
 
 _STATEMENT_TYPES = {"SELECT": 0x1000, "USE": 0x4300, "SHOW": 0x4400, "DESCRIBE": 0x4500, SEVERAL.verb: 0xA000}
 _ALTER_SESSION_TYPE, _DDL_TYPE = 0x4100, 0x6000
-"""What drivers know statements by: by their verbs, else as definitions."""
+"""Statement type IDs for ALTER SESSION and for all verbs that have no entry above."""
 
 _OK = {"data": None, "code": None, "message": None, "success": True}
 
@@ -50,11 +50,11 @@ def _refused(error: SqlError, data: Mapping[str, Any] | None = None) -> web.Resp
 
 
 class Server:
-    """The routes of the protocol.
+    """The routes of the driver protocol.
 
     Args:
-        answer_within: Seconds after which a statement that still runs is answered as in progress.
-        clock: Seconds since 1970.
+        answer_within: Seconds after which a running statement gets an "in progress" response.
+        clock: Returns seconds since the Unix epoch.
     """
 
     def __init__(
@@ -80,7 +80,7 @@ class Server:
             web.post("/telemetry/send", self._telemetry),
         ]
 
-    # --- sessions ------------------------------------------------------------------------------------------------
+    # --- Sessions ---
 
     async def _login(self, request: web.Request) -> web.Response:
         try:
@@ -90,7 +90,7 @@ class Server:
         login = Login.parse(payload.data, request.query, request.remote or "")
         account = self._account(login.account)
         if account is None:
-            # Wrong account names never reach the service: the front end has no such host.
+            # In Snowflake, the front end rejects an unknown account before the request reaches the service.
             raise web.HTTPForbidden
         name = account.identity.name
         await self._engine.faults.thawed(name)
@@ -115,7 +115,7 @@ class Server:
         return session
 
     async def _suffer(self, request: web.Request, subject: Subject) -> None:
-        """Let a fault happen to a log-in."""
+        """Apply a matching fault to a login, if there is one."""
         fault = self._engine.faults.take(subject, "error", "delay", "hang", "drop-before", "drop-after", "http")
         if fault is None:
             return
@@ -165,20 +165,20 @@ class Server:
         return _json(_OK)
 
     def _in_session(self, handler: _Handler) -> Callable[[web.Request], Awaitable[web.Response]]:
-        """The handler for requests that carry a good session token; others are refused."""
+        """Wrap a handler so that it requires a valid session token."""
 
         async def handle(request: web.Request) -> web.Response:
             try:
                 token = _token(request)
                 await self._engine.faults.thawed(self._sessions.session(token).account)
-                # It may have ended while its account was frozen.
+                # Look up the session again, because it may have ended while the account was frozen.
                 return await handler(request, self._sessions.session(token))
             except SqlError as error:
                 return _refused(error)
 
         return handle
 
-    # --- queries -------------------------------------------------------------------------------------------------
+    # --- Queries ---
 
     async def _query(self, request: web.Request, session: Session) -> web.Response:
         payload = await read(request, QueryPayload)
@@ -209,11 +209,11 @@ class Server:
         return response
 
     def _disturb(self, request: web.Request, session: Session, subject: Subject) -> None:
-        """Let the fault happen that is due to a request before its statement is looked at.
+        """Apply a matching fault that takes effect before the statement is submitted.
 
         Raises:
-            SqlError: The session's token has expired, or the session is lost.
-            HTTPException: The answer is another one, or none.
+            SqlError: The fault expired the token or ended the session.
+            HTTPException: The fault replaces the response or closes the connection.
         """
         fault = self._engine.faults.take(subject, "drop-before", "http", "expire-token", "lose-session")
         if fault is None:
@@ -229,7 +229,7 @@ class Server:
                 raise _instead(request, fault)
 
     async def _answer(self, query: Query) -> web.Response:
-        """The outcome, or that there is none yet."""
+        """Return the query's result or error, or an "in progress" response."""
         if query.task is not None and not query.done:
             await self._listen(query, query.task)
         if query.error is not None:
@@ -239,7 +239,7 @@ class Server:
         return _json({**_OK, "data": self._data(query)})
 
     async def _listen(self, query: Query, task: "asyncio.Task[None]") -> None:
-        """Wait for a query; while somebody does, it has not lost its client."""
+        """Wait for a query. It does not count as detached while a request is waiting."""
         query.listeners += 1
         try:
             await asyncio.wait({task}, timeout=self._answer_within)
@@ -248,7 +248,7 @@ class Server:
             query.session.active_at = self._clock()
 
     def _data(self, query: Query) -> dict[str, Any]:
-        assert query.result is not None  # noqa: S101 - the caller has looked
+        assert query.result is not None  # noqa: S101 - checked by the caller
         currents = _currents(self._engine.context(query.session))
         finals = {f"final{name[0].upper()}{name[1:]}": value for name, value in currents.items()}
         children = {
@@ -293,13 +293,13 @@ class Server:
 
 
 def _token(request: web.Request) -> str:
-    """The token of `Authorization: Snowflake Token="…"`."""
+    """Return the token from the `Authorization: Snowflake Token="..."` header."""
     scheme, _, token = request.headers.get("Authorization", "").partition("=")
     return token.strip('"') if scheme == "Snowflake Token" else ""
 
 
 def _currents(context: Context) -> dict[str, str | None]:
-    """What is current in a session, by the names of the protocol."""
+    """Return the names of the session's current objects, keyed by their protocol field names."""
     return {f"{kind.lower()}Name": context.current_name(kind) for kind in CURRENT}
 
 
@@ -331,7 +331,7 @@ def _in_progress(query: Query, code: str) -> web.Response:
 
 
 def _instead(request: web.Request, fault: Fault) -> Exception:
-    """What a request is answered instead: a status, or nothing."""
+    """Return the exception that replaces the response: an HTTP error status, or a closed connection."""
     if fault.action != "http":
         return _cut(request)
     headers = {} if fault.retry_after is None else {"Retry-After": str(fault.retry_after)}
@@ -339,7 +339,7 @@ def _instead(request: web.Request, fault: Fault) -> Exception:
 
 
 def _cut(request: web.Request) -> Exception:
-    """Cut the connection under a request; what the handler does with it no longer matters to anybody."""
+    """Abort the request's connection. The returned exception only ends the handler and never reaches the client."""
     if request.transport is not None:
         request.transport.abort()
     return web.HTTPServiceUnavailable()

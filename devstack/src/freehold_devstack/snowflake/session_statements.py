@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.parser import Literal, Name, Parser
 from freehold_devstack.snowflake.results import DONE, Result
 from freehold_devstack.snowflake.sessions import Secondary
 
-# --- USE -------------------------------------------------------------------------------------------------------------
+# --- USE ---
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class UseObject:
 
 
 def make_current(context: Context, obj: CatalogObject) -> None:
-    """Make an object the current one of its kind; a database brings its schema PUBLIC, a schema its database."""
+    """Make an object current. A database also selects its PUBLIC schema, and a schema selects its database."""
     session = context.session
     setattr(session, CURRENT[obj.kind], obj.id)
     if obj.kind == "DATABASE":
@@ -53,7 +53,7 @@ def make_current(context: Context, obj: CatalogObject) -> None:
 
 
 def _may_use(context: Context, role: CatalogObject) -> bool:
-    """Whether the session's user holds a role, and its credentials do not limit it to others."""
+    """Return whether the role is granted to the session's user and allowed by the session's credentials."""
     session = context.session
     held = session.user is None or role.id in context.catalog.inherited_roles(session.user)
     return held and (session.roles is None or role.id in session.roles)
@@ -122,12 +122,12 @@ def parse_use(parser: Parser, types: Types) -> Statement:
     return UseObject(types["DATABASE" if len(name) == 1 else "SCHEMA"], name)
 
 
-# --- parameters of the session and the account -----------------------------------------------------------------------
+# --- Session and account parameters ---
 
 
 @dataclass(frozen=True)
 class SetParameters:
-    """ALTER { SESSION | ACCOUNT } { SET … | UNSET … }; None stands for UNSET."""
+    """ALTER { SESSION | ACCOUNT } { SET ... | UNSET ... }. A value of None means UNSET."""
 
     target: str
     values: Mapping[str, Literal | None]
@@ -144,7 +144,7 @@ class SetParameters:
         if self.target == "ACCOUNT":
             self._check_rights(context)
         given = {name: literal for name, literal in self.values.items() if literal is not None}
-        # What an object's levels of logging take on the account is not asked of the session's own.
+        # The account privileges required to set logging levels on objects do not apply here.
         settings = {name: replace(PARAMETERS[name], requires=None) for name in given}
         read_values = scalars(read(context, settings, given))
         if self.target == "SESSION":
@@ -158,7 +158,7 @@ class SetParameters:
         return DONE
 
     def _check_rights(self, context: Context) -> None:
-        """The network policy is the one parameter of the account that security administrators may set."""
+        """Require ACCOUNTADMIN. SECURITYADMIN or ATTACH POLICY suffices to change only the network policy."""
         attaches = context.has_role("SECURITYADMIN") or context.authority.holds_on_account("ATTACH POLICY")
         if self.values.keys() != {NETWORK_POLICY} or not attaches:
             context.require_role("ACCOUNTADMIN")
@@ -169,7 +169,7 @@ class SetParameters:
 
 @dataclass(frozen=True)
 class SetResourceMonitor:
-    """ALTER ACCOUNT { SET RESOURCE_MONITOR = <monitor> | UNSET RESOURCE_MONITOR }; None stands for UNSET."""
+    """ALTER ACCOUNT { SET RESOURCE_MONITOR = <monitor> | UNSET RESOURCE_MONITOR }. None means UNSET."""
 
     monitor: str | None
 
@@ -191,7 +191,7 @@ class SetResourceMonitor:
 
 @dataclass(frozen=True)
 class AttachPolicy:
-    """ALTER ACCOUNT { SET <kind> <policy> [FORCE] | UNSET <kind> }; without a name it is UNSET."""
+    """ALTER ACCOUNT { SET <kind> <policy> [FORCE] | UNSET <kind> }. An empty name means UNSET."""
 
     kind: str
     policy: Name = ()
@@ -220,7 +220,7 @@ def parse_parameters(parser: Parser, target: str) -> Statement:
 
 
 def _parse_special(parser: Parser) -> Statement | None:
-    """Take what ALTER ACCOUNT sets or unsets in a statement of its own."""
+    """Parse the resource monitor and policy forms of ALTER ACCOUNT, or return None."""
     if parser.accept("SET", "RESOURCE_MONITOR", "="):
         return SetResourceMonitor(parser.identifier())
     if parser.accept("UNSET", "RESOURCE_MONITOR"):

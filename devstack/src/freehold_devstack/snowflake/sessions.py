@@ -1,4 +1,4 @@
-"""Sessions: whom a client logged in as, what is current for it, and the tokens that prove it."""
+"""Sessions and their tokens."""
 
 import itertools
 import secrets
@@ -12,22 +12,22 @@ from freehold_devstack.snowflake.catalog import Scalar
 from freehold_devstack.snowflake.errors import LoginError
 
 Secondary = Literal["ALL", "NONE"] | tuple[int, ...]
-"""Which secondary roles are active: all that the user holds (looked up anew by each statement), none, or these."""
+"""The active secondary roles: ALL (resolved for each statement), NONE, or specific role IDs."""
 
 
 @dataclass
 class Session:
-    """What a statement finds already set.
+    """The state of a session.
 
     Attributes:
-        user: Id of the user; None for a statement that was injected from outside any session.
-        role: Id of the primary role.
-        roles: Ids of the only roles that may be active, where the credentials name them; None without such a limit.
-        database, schema, warehouse: Ids of the current objects.
-        parameters: Only those parameters that are set on the session.
-        active_at: When its client was last heard, in seconds since 1970.
+        user: ID of the user, or None for an external statement that runs without one.
+        role: ID of the primary role.
+        roles: IDs of the only roles that the credentials allow, or None if they are unrestricted.
+        database, schema, warehouse: IDs of the current objects.
+        parameters: Only the parameters set on the session.
+        active_at: Time of the last client activity, in seconds since the Unix epoch.
         address: The client's IP address.
-        authenticator: The driver's word for the way in which it has logged in.
+        authenticator: The driver's name for the authentication method.
     """
 
     id: int
@@ -47,7 +47,7 @@ class Session:
 
 @dataclass
 class TokenPair:
-    """The tokens of one session, and when its session token ends, in seconds since 1970."""
+    """A session token and a master token. `expires_at` applies to the session token, in seconds since the epoch."""
 
     session: Session
     token: str
@@ -56,12 +56,12 @@ class TokenPair:
 
 
 class SessionStore:
-    """Issues, renews and checks tokens. Sessions do not outlive the process.
+    """Issues, renews and validates session tokens. Sessions are not persisted.
 
     Args:
-        clock: Seconds since 1970.
-        validity: Seconds that a session token lives.
-        master_validity: Seconds that a master token lives without a word from its client: the idle timeout.
+        clock: Returns seconds since the Unix epoch.
+        validity: Lifetime of a session token, in seconds.
+        master_validity: Idle timeout of a master token, in seconds.
     """
 
     _SHAPE = "ver:1-hint:"
@@ -79,7 +79,7 @@ class SessionStore:
         return next(self._ids)
 
     def open(self, session: Session) -> TokenPair:
-        """Issue the tokens of a session that has just logged in."""
+        """Issue new tokens for a session."""
         pair = TokenPair(session, self._token(session), self._clock() + self.validity, self._token(session))
         self._by_token[pair.token] = self._by_master[pair.master] = pair
         self._by_id.setdefault(session.id, []).append(pair)
@@ -88,10 +88,10 @@ class SessionStore:
         return pair
 
     def session(self, token: str) -> Session:
-        """The session that a token belongs to, which is thereby active.
+        """Return the session of a token, and record the activity.
 
         Raises:
-            LoginError: 390104 for what is no token of ours, 390111 when its session has ended, 390112 when it expired.
+            LoginError: 390104 for a malformed token, 390111 if the session has ended, 390112 if the token has expired.
         """
         pair = self._by_token.get(token)
         if pair is None:
@@ -105,18 +105,18 @@ class SessionStore:
         return pair.session
 
     def by_id(self, session_id: int) -> Session:
-        """A session by its id.
+        """Return the session with this ID.
 
         Raises:
-            KeyError: There is none, or it has ended.
+            KeyError: The session does not exist or has ended.
         """
         return self._by_id[session_id][-1].session
 
     def renew(self, master: str) -> TokenPair:
-        """Exchange a master token for new tokens of the same session; the old ones end at once.
+        """Exchange a master token for new tokens of the same session. The old tokens expire immediately.
 
         Raises:
-            LoginError: 390113 when the master token is unknown, 390114 when it expired.
+            LoginError: 390113 if the master token is unknown, 390114 if it has expired.
         """
         pair = self._by_master.get(master)
         if pair is None:
@@ -128,23 +128,23 @@ class SessionStore:
         return self.open(pair.session)
 
     def expire(self, session: Session) -> None:
-        """Let the token of a session expire before its time; it can still be renewed."""
+        """Expire a session's token early. It can still be renewed."""
         for pair in self._by_id.get(session.id, []):
             pair.token_ends = self._clock()
 
     def end(self, session: Session) -> None:
-        """End a session, if it hasn't ended: none of its tokens is of any use from now on."""
+        """End a session and invalidate all of its tokens. Do nothing if it has already ended."""
         for pair in self._by_id.pop(session.id, []):
             self._by_token.pop(pair.token)
             self._by_master.pop(pair.master, None)
 
     def _heard(self, session: Session) -> None:
-        """Note that the client is there; those that were heard last come last."""
+        """Record client activity, and keep the sessions ordered from least to most recently active."""
         session.active_at = self._clock()
         self._by_id.move_to_end(session.id)
 
     def _forget_idle(self) -> None:
-        """End the sessions whose master tokens have been of no use for as long as they lived."""
+        """End the sessions that have been idle for twice the idle timeout."""
         forgotten = self._clock() - 2 * self.master_validity
         while (session := next(iter(self._by_id.values()))[0].session).active_at < forgotten:
             self.end(session)

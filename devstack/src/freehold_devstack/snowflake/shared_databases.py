@@ -1,6 +1,7 @@
-"""Databases that are made from another account's share: read-only, and nothing without it.
+"""Read-only databases created from another account's share.
 
-https://docs.snowflake.com/en/sql-reference/sql/create-database, user-guide/data-share-consumers
+See https://docs.snowflake.com/en/sql-reference/sql/create-database and
+https://docs.snowflake.com/en/user-guide/data-share-consumers
 """
 
 from dataclasses import replace
@@ -15,15 +16,15 @@ from freehold_devstack.snowflake.parser import Parser, print_name
 LISTING = "LISTING"
 """The property that holds the global name of a listing."""
 _OLDER = 2
-"""Parts of the older name."""
+"""Number of parts in the legacy name LOCATOR.SHARE."""
 _WITHOUT_EFFECT = ("TRANSIENT", "DATA_RETENTION_TIME_IN_DAYS", "MAX_DATA_EXTENSION_TIME_IN_DAYS")
 
 
 def parse_share(parser: Parser) -> str:
-    """Take the name of a share: ORGANIZATION.ACCOUNT.SHARE, or the older LOCATOR.SHARE.
+    """Parse a share name of the form ORGANIZATION.ACCOUNT.SHARE.
 
     Raises:
-        SqlError: 000002 for the older one.
+        SqlError: 000002 for the legacy form LOCATOR.SHARE.
     """
     start = parser.token
     name = parser.name(parts=3)
@@ -35,10 +36,10 @@ def parse_share(parser: Parser) -> str:
 
 
 def from_listing(context: Context, draft: CatalogObject) -> CatalogObject:
-    """A new database with the share of its listing.
+    """Return the record of a new database, with the listing's share as its origin.
 
     Raises:
-        SqlError: 002003 for a listing that the seed doesn't give this account; else as `check_import`.
+        SqlError: 002003 if the seed does not give this account the listing, or an error of `check_import`.
     """
     listing = str(draft.properties[LISTING])
     share = dict(context.identity.listings).get(listing)
@@ -50,11 +51,11 @@ def from_listing(context: Context, draft: CatalogObject) -> CatalogObject:
 
 
 def check_import(context: Context, draft: CatalogObject, privilege: str = "IMPORT SHARE") -> None:
-    """Refuse a new database that can't be made from its share.
+    """Check that a new database can be created from its share.
 
     Raises:
-        SqlError: 003001 without the privilege, 002003 when there is no such share or it isn't offered to this account,
-            000002 for what means nothing here, 999999 when there already is a database of this share.
+        SqlError: 003001 without the privilege, 002003 if the share does not exist or is not shared with this account,
+            000002 for an inapplicable setting, 999999 if the share is already imported.
     """
     context.require(privilege, context.catalog.account, primary_only=True)
     share = str(draft.properties[ORIGIN])
@@ -69,19 +70,19 @@ def check_import(context: Context, draft: CatalogObject, privilege: str = "IMPOR
 
 
 def check_alterable(database: CatalogObject, given: frozenset[str]) -> None:
-    """Refuse to set anything but the comment."""
+    """Reject setting anything except the comment on an imported database."""
     if is_imported(database) and given - {"COMMENT"}:
         raise errors.unnumbered(f"Database '{database.name}' is imported from a share: only its comment can be set.")
 
 
 def check_writable(context: Context, database: CatalogObject) -> None:
-    """Refuse to change what is in such a database: nobody has the privileges."""
+    """Reject changes inside an imported database. No role has the privileges for them."""
     if is_imported(database):
         raise context.insufficient("CREATE SCHEMA", database)
 
 
 def origin(context: Context, database: CatalogObject) -> str:
-    """Where a database comes from, as SHOW prints it."""
+    """Return the `origin` column of SHOW DATABASES."""
     share = str(database.properties.get(ORIGIN) or "")
     return "<revoked>" if share and not _is_offered(context, share) else share
 

@@ -1,4 +1,4 @@
-"""SHOW of every object type, SHOW OBJECTS and SHOW PARAMETERS."""
+"""SHOW for all object types, SHOW OBJECTS and SHOW PARAMETERS."""
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -38,9 +38,9 @@ from freehold_devstack.snowflake.show_columns import (
 )
 
 _SCOPES = ("ACCOUNT", "DATABASE", "SCHEMA")
-"""What IN may name for what schemas hold."""
+"""Kinds that IN accepts for schema objects."""
 
-# --- one type --------------------------------------------------------------------------------------------------------
+# --- SHOW of one type ---
 
 
 @dataclass(frozen=True)
@@ -76,13 +76,13 @@ class ShowType:
         return replace(table, rows=[*self._built_in(), *table.rows])
 
     def _built_in(self) -> Sequence[tuple[Scalar, ...]]:
-        """The rows of what Snowflake provides."""
+        """Return the matching rows for Snowflake's built-in objects."""
         matcher = like("%" if self.filters.pattern is None else self.filters.pattern)
         return [row for row in self.object_type.show.built_in if not self.own and matcher.fullmatch(str(row[1]))]
 
     def _listed(self, context: Context, objects: Iterable[CatalogObject]) -> list[CatalogObject]:
         option = dict(self.object_type.show.options).get(self.filters.option or "")
-        # Only the primary role creates, so that asking for such a privilege leaves the secondary roles out.
+        # Only the primary role authorizes CREATE, so a filter on a CREATE privilege ignores secondary roles.
         alone = any(privilege.startswith("CREATE ") for privilege in self.filters.privileges)
         return [
             obj
@@ -93,11 +93,11 @@ class ShowType:
         ]
 
 
-# --- several types, and none -----------------------------------------------------------------------------------------
+# --- SHOW OBJECTS and unimplemented types ---
 
 
 def _figure(context: Context, obj: CatalogObject, what: str) -> Scalar:
-    """What a table holds, which changes without a statement; views hold nothing."""
+    """Return the simulated row or byte count of a table, or None for a view."""
     return figure(context, obj, what) if obj.kind == "TABLE" else None
 
 
@@ -124,7 +124,7 @@ _OBJECTS = Show(
 
 @dataclass(frozen=True)
 class ShowObjects:
-    """SHOW OBJECTS: the tables and views below a container."""
+    """SHOW OBJECTS, which lists the tables and views under a container."""
 
     filters: Filters
 
@@ -144,11 +144,11 @@ class ShowObjects:
 
 @dataclass(frozen=True)
 class _AbsentType:
-    """A type of what schemas hold in Snowflake: SHOW truly finds none as long as none can be made here.
+    """A schema object type that the emulator cannot create, so that SHOW correctly returns no rows.
 
     Attributes:
-        columns: Names of the columns after the first, all of which are texts.
-        filters: What its SHOW takes.
+        columns: Names of the string columns that follow created_on.
+        filters: The filters that its SHOW accepts.
     """
 
     plural: str
@@ -173,14 +173,14 @@ _FURTHER = [
         MODELS, NOTEBOOKS, PASSWORD POLICIES, PROJECTION POLICIES, SECRETS, SEMANTIC VIEWS, SERVICES, SESSION POLICIES
     """)
 ]
-"""Those of which it counts only that there are none: of their columns and filters what all of them have."""
+"""Types for which only the empty result matters. They have just the columns and filters that all of them share."""
 
 _ABSENT = Vocabulary({absent.plural: absent for absent in (_PIPES, *_FURTHER)})
 
 
 @dataclass(frozen=True)
 class ShowAbsent:
-    """SHOW of a type that can't be made here: no rows, in a container that is there."""
+    """SHOW of a type that the emulator cannot create. It checks that the container exists and returns no rows."""
 
     absent: _AbsentType
     filters: Filters
@@ -195,7 +195,7 @@ class ShowAbsent:
 
 
 def parse_show(parser: Parser, types: Types) -> Statement:
-    """Read a SHOW of a type, up to its end."""
+    """Parse the input after SHOW, for any object type."""
     if (parse := parser.accept_any(types.extra_shows)) is not None:
         return parse(parser)
     terse = parser.token
@@ -224,7 +224,7 @@ def _show_type(
     return ShowType(object_type, scopes, filters, terse, history, own)
 
 
-# --- parameters ------------------------------------------------------------------------------------------------------
+# --- SHOW PARAMETERS ---
 
 
 @dataclass(frozen=True)
@@ -245,7 +245,7 @@ class ShowParameters:
 
     def _rows(self, context: Context) -> list[tuple[Scalar, ...]]:
         if self.scope.kind == "TABLE" and self.scope.name:
-            # What isn't there is refused below, in the words of SHOW.
+            # A missing table is reported below, with the error that SHOW uses.
             with suppress(errors.SqlError):
                 relation = context.resolve_relation(self.scope.name, "SHOW", "TABLE")
                 if relation.kind == "VIEW":

@@ -1,4 +1,4 @@
-"""The columns of SHOW that most types have, and how the others are read from an object."""
+"""SHOW columns that most object types share, and helpers for defining others."""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime, tzinfo
@@ -10,19 +10,19 @@ from freehold_devstack.snowflake.results import Result, text, timestamp
 
 
 def tabulate(context: Context, columns: Iterable[ShowColumn], objects: Iterable[CatalogObject]) -> Result:
-    """One row an object; columns that the edition lacks are left out."""
+    """Return one row per object, omitting columns that the edition does not support."""
     shown = [column for column in columns if context.enabled(column.feature)]
     rows = [tuple(column.value(context, obj) for column in shown) for obj in objects]
     return Result(tuple(column.column for column in shown), rows)
 
 
 def describe_as_shown(columns: Sequence[ShowColumn]) -> Describer:
-    """DESCRIBE of a type that answers with the object's row of SHOW."""
+    """Return a DESCRIBE implementation that prints the object's SHOW row."""
     return lambda context, obj: tabulate(context, columns, [obj])
 
 
 def stored(name: str) -> Callable[[Context, CatalogObject], Scalar]:
-    """What a column shows of a property: texts, numbers and booleans as they are."""
+    """Return a column getter for a property. Values that are not scalars become NULL."""
 
     def value(_context: Context, obj: CatalogObject) -> Scalar:
         kept = obj.properties.get(name)
@@ -32,25 +32,25 @@ def stored(name: str) -> Callable[[Context, CatalogObject], Scalar]:
 
 
 def printed_time(milliseconds: int, zone: tzinfo | None = None) -> str:
-    """A moment as text: of a zone with its offset, else of UTC without one."""
+    """Format a timestamp in the given zone with its offset, or in UTC without an offset."""
     local = datetime.fromtimestamp(milliseconds / 1000, zone or UTC)
     return f"{local:%Y-%m-%d %H:%M:%S}.{milliseconds % 1000:03d}" + (f" {local:%z}" if zone else "")
 
 
 def _part(level: int) -> Callable[[Context, CatalogObject], Scalar]:
-    """A part of the fully-qualified name, the database first."""
+    """Return a column getter for one part of the fully qualified name. Level 0 is the database."""
     return lambda context, obj: context.catalog.path(obj)[level]
 
 
 def _owner_role_type(context: Context, obj: CatalogObject) -> Scalar:
-    """The owner's kind, but nothing for what was dropped, and empty for what the system owns."""
+    """Return the owner's kind: None for a dropped object, and empty for a system object."""
     if obj.dropped_on is not None:
         return None
     return "" if obj.owner is None else context.catalog[obj.owner].kind.replace(" ", "_")
 
 
 def figure(context: Context, table: CatalogObject, what: str) -> int:
-    """How many "rows" or "bytes" a table holds: none in its first minute, then whatever is loaded and deleted."""
+    """Return a table's simulated "rows" or "bytes": 0 in its first minute, then a number that varies."""
     is_new = context.now - table.created_on < MILLISECONDS_PER_MINUTE
     return 0 if is_new else context.fluctuation(table, what, 1_000_000)
 

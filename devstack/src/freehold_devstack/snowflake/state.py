@@ -1,7 +1,7 @@
-"""What outlives the process: a file with one line a statement, its journal entry and the records that it changed.
+"""The state file: one JSON line per statement, with its journal entry and the records that it changed.
 
-A line is complete or it does not count, so a statement and its journal entry survive together or not at all. Lines are
-handed to the operating system at once: they survive the end of the process, not that of the machine.
+An incomplete line is ignored, so a statement's changes and its journal entry are saved atomically. Lines are flushed
+but not synced. They survive a process crash, but not a machine crash.
 """
 
 from collections.abc import Callable, Iterable
@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.journal import Entry, entry_facts, read_entry
 
 @dataclass(frozen=True)
 class Line:
-    """One line of the file: what a statement has left of the records that it changed."""
+    """One line of the state file, with the final state of the records that a statement changed."""
 
     account: str
     entry: Entry | None
@@ -27,7 +27,7 @@ class Line:
 
     @classmethod
     def of(cls, account: str, entry: Entry | None, changes: Iterable[Change]) -> "Line":
-        """The line of a statement's net changes."""
+        """Build the line for a statement's net changes."""
         line = cls(account, entry)
         for change in changes:
             match change.before, change.after:
@@ -61,7 +61,7 @@ class Line:
         return orjson.dumps(body, option=orjson.OPT_APPEND_NEWLINE)
 
     def apply(self, catalog: Catalog) -> None:
-        """Do to a catalog what the statement did."""
+        """Apply the recorded changes to a catalog."""
         for record in self.objects:
             known = catalog.get(record.id)
             if known is None:
@@ -75,7 +75,7 @@ class Line:
 
 
 def _tuples(value: Any) -> Any:
-    """What JSON says, with tuples for its lists, as the catalog's records have them."""
+    """Recursively convert JSON lists to tuples, which the catalog's records use."""
     if isinstance(value, list):
         return tuple(map(_tuples, value))
     if isinstance(value, dict):
@@ -84,7 +84,7 @@ def _tuples(value: Any) -> Any:
 
 
 class StateFile:
-    """The file, open for appending."""
+    """The state file, open for replay and appending."""
 
     def __init__(self, path: Path) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -93,10 +93,10 @@ class StateFile:
         self._file = path.open("r+b")
 
     def replay(self, apply: Callable[[Line], None]) -> None:
-        """Give every complete line to a function and forget what a crash left of the last.
+        """Call `apply` for each complete line, and truncate an incomplete last line left by a crash.
 
         Raises:
-            ValueError: There is a complete line that no endpoint has written.
+            ValueError: A complete line is not valid emulator state.
         """
         self._file.seek(0)
         end = 0

@@ -1,4 +1,4 @@
-"""From a statement's text to its effect."""
+"""Splitting, parsing and executing SQL text."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -28,11 +28,11 @@ _NOT_BUILT = frozenset(
         SET, TRUNCATE, UNSET, UPDATE, WITH
     """)
 )
-"""Statements that Snowflake has and the endpoint does not."""
+"""Verbs of Snowflake statements that the emulator does not implement."""
 
 
 def split(sql: str) -> list[list[Token]]:
-    """The tokens of each statement in a request, every list ended by END; empty statements don't count."""
+    """Return the tokens of each non-empty statement in a request. Each list ends with END."""
     statements: list[list[Token]] = [[]]
     blocks = Blocks()
     tokens = tokenize(sql)
@@ -50,7 +50,7 @@ def split(sql: str) -> list[list[Token]]:
 
 @dataclass(frozen=True)
 class Piece:
-    """One statement of a request, and where its text begins there."""
+    """The text of one statement and its location in the request."""
 
     text: str
     line: int
@@ -58,18 +58,20 @@ class Piece:
 
 
 MAX_TEXT = 1024**2
-"""Characters. https://docs.snowflake.com/en/user-guide/query-size-limits only recommends not to send more."""
+"""Maximum request length in characters.
+
+Snowflake only recommends this limit: https://docs.snowflake.com/en/user-guide/query-size-limits
+"""
 
 
 def divide(sql: str, count: int) -> list[Piece]:
-    """The statements of a request.
+    """Split a request into its statements. An empty request is not an error here.
 
     Args:
-        count: MULTI_STATEMENT_COUNT: how many there must be; 0 for any number.
+        count: The required number of statements (MULTI_STATEMENT_COUNT), or 0 for any number.
 
     Raises:
-        SqlError: 000008 for another number, 999999 for a text that is too long. A request without any is left as it
-            is.
+        SqlError: 000008 for a different number of statements, 999999 if the text is too long.
     """
     if len(sql) > MAX_TEXT:
         raise errors.too_long(MAX_TEXT)
@@ -83,10 +85,10 @@ def divide(sql: str, count: int) -> list[Piece]:
 
 
 def parse(sql: str, types: Types, *, fold_quoted: bool = False) -> Statement:
-    """Parse a request that must hold one statement.
+    """Parse a request that must hold exactly one statement.
 
     Raises:
-        SqlError: 000900 for none, 000008 for several, 001003 for what is no statement, 000002 for what is not built.
+        SqlError: 000900 for no statement, 000008 for several, 001003 for a syntax error, 000002 for unsupported syntax.
     """
     statements = split(sql)
     if not statements:
@@ -150,15 +152,15 @@ def _parse_statement(parser: Parser, types: Types) -> Statement:
 
 
 def parse_in(context: Context, sql: str) -> Statement:
-    """As `parse`, by the settings of a session."""
+    """Like `parse`, using the session's parameters."""
     fold_quoted = bool(context.session_parameter("QUOTED_IDENTIFIERS_IGNORE_CASE").value)
     return parse(sql, context.types, fold_quoted=fold_quoted)
 
 
 def execute(sql: str, context: Context) -> Result:
-    """Run one statement; the caller holds the catalog's transaction.
+    """Parse and run one statement. The caller holds a catalog transaction.
 
     Raises:
-        SqlError: The refusal.
+        SqlError: The statement failed.
     """
     return parse_in(context, sql).execute(context)

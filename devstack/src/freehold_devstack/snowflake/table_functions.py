@@ -1,4 +1,4 @@
-"""SELECT from the table functions of INFORMATION_SCHEMA, with the filters and the order that reading them takes.
+"""SELECT from INFORMATION_SCHEMA table functions, with basic filtering and ordering.
 
 `SELECT { * | <column> [[AS] <alias>] [, …] } FROM TABLE([[<database>.]INFORMATION_SCHEMA.]<function>(<arguments>))
 [WHERE <column> { = '<text>' | IS [NOT] NULL } [AND …]] [ORDER BY <column> [ASC | DESC] [, …]]`
@@ -18,19 +18,19 @@ from freehold_devstack.snowflake.tokens import Token, TokenKind
 
 INFORMATION_SCHEMA = "INFORMATION_SCHEMA"
 _SHARED = "SNOWFLAKE"
-"""The database that every account has."""
+"""The shared database that exists in every account."""
 
-# --- the statement ---------------------------------------------------------------------------------------------------
+# --- Execution ---
 
 
 @dataclass(frozen=True)
 class Item:
-    """A column as the statement names it.
+    """A column reference in the statement.
 
     Attributes:
-        column: None for all columns.
-        called: What the result calls it.
-        token: Where it stands.
+        column: The column name, or None for `*`.
+        alias: The name of the result column.
+        token: The first token, for error locations.
     """
 
     column: str | None
@@ -40,7 +40,7 @@ class Item:
 
 @dataclass(frozen=True)
 class Condition:
-    """What a row must fulfil: a value that is equal, or is NULL or not."""
+    """A WHERE condition: equality with `value`, or IS [NOT] NULL if `value` is None."""
 
     item: Item
     value: str | None
@@ -52,7 +52,7 @@ class Condition:
 
 @dataclass(frozen=True)
 class SelectFromFunction:
-    """SELECT … FROM TABLE(<function>(…)) [WHERE …] [ORDER BY …]; an argument that is None is CURRENT_ACCOUNT()."""
+    """SELECT ... FROM TABLE(<function>(...)) [WHERE ...] [ORDER BY ...]. A None argument is CURRENT_ACCOUNT()."""
 
     items: Sequence[Item]
     function: Name
@@ -85,7 +85,7 @@ class SelectFromFunction:
         return Result(columns, [tuple(row[index] for index, _ in picked) for row in rows])
 
     def _check_place(self, context: Context) -> None:
-        """The function is in the information schema of a database that is written before it, or of the current one."""
+        """Check that the function's name resolves to an INFORMATION_SCHEMA, explicitly or through the session."""
         if len(self.function) == 1:
             current = context.current("SCHEMA")
             if current is None or current.name != INFORMATION_SCHEMA:
@@ -106,15 +106,15 @@ def _index(function: TableFunction, item: Item) -> int:
     return function.columns.index(item.column)
 
 
-# --- parsing ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_select_from_function(parser: Parser) -> Statement:
-    """Read what follows SELECT.
+    """Parse the input after SELECT.
 
     Raises:
-        SqlError: 001003; 002143 for an unknown function; 002018 for an argument that is no text in quotes; 999999 for
-            arguments that the function doesn't take.
+        SqlError: 001003 for a syntax error, 002143 for an unknown function, 002018 for an argument that is not a string
+            literal, 999999 for arguments that match no signature.
     """
     items = parser.list_of(lambda: _parse_item(parser))
     parser.expect("FROM", "TABLE", "(")

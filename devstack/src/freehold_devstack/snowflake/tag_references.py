@@ -1,7 +1,6 @@
-"""Which tags an object or a column has: TAG_REFERENCES, TAG_REFERENCES_ALL_COLUMNS, SYSTEM$GET_TAG and its neighbours.
+"""Functions that query tags: TAG_REFERENCES[_ALL_COLUMNS], SYSTEM$GET_TAG and SYSTEM$GET_TAG_ALLOWED_VALUES.
 
-https://docs.snowflake.com/en/sql-reference/functions/tag_references, tag_references_all_columns, system_get_tag,
-system_get_tag_allowed_values
+https://docs.snowflake.com/en/sql-reference/functions/tag_references and related pages.
 """
 
 import json
@@ -30,25 +29,26 @@ _TABLE, _COLUMN, _ACCOUNT = "TABLE", "COLUMN", "ACCOUNT"
 
 @dataclass(frozen=True)
 class Tagged:
-    """What has tags: an object, or a column of it."""
+    """An object or column whose tags are queried."""
 
     obj: CatalogObject
     domain: str
     column: Column | None = None
 
     def associations(self, context: Context) -> list[Association]:
-        """As `tags.associations`."""
+        """Return the direct and inherited tags. See `tags.associations`."""
         return associations(context, self.obj, None if self.column is None else self.column.tags)
 
 
-# --- what is asked for -----------------------------------------------------------------------------------------------
+# --- Name resolution ---
 
 
 def _find(context: Context, name: str, domain: str) -> Tagged:
-    """What a name and a domain stand for.
+    """Resolve a name in a domain.
 
     Raises:
-        SqlError: 391801 for a domain without tags, 002003 for what is missing or invisible, 000904 for a column.
+        SqlError: 391801 for a domain that does not support tags, 002003 for an object that is missing or not visible,
+            000904 for an unknown column.
     """
     word = domain.upper()
     if word == _ACCOUNT:
@@ -76,7 +76,7 @@ def _target(context: Context, name: str, object_type: ObjectType) -> Target:
 
 
 def _types(context: Context, domain: str) -> list[ObjectType]:
-    """The types of a domain other than that of tables and views."""
+    """Return the taggable object types in a domain, excluding tables and views."""
     of_domain = (each for kind, each in context.types.items() if domain_of(context, kind) == domain)
     found = [each for each in of_domain if each.taggable and not each.relation]
     if not found:
@@ -90,17 +90,17 @@ def _account(context: Context, name: str) -> CatalogObject:
     return context.catalog.account
 
 
-# --- table functions -------------------------------------------------------------------------------------------------
+# --- Table functions ---
 
 
 def of_object(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
-    """The rows of TAG_REFERENCES."""
+    """Return the rows of TAG_REFERENCES."""
     tagged = _find(context, arguments["OBJECT_NAME"], arguments["OBJECT_DOMAIN"])
     return _rows(context, tagged)
 
 
 def of_all_columns(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
-    """The rows of TAG_REFERENCES_ALL_COLUMNS."""
+    """Return the rows of TAG_REFERENCES_ALL_COLUMNS."""
     domain = arguments["OBJECT_DOMAIN"].upper()
     if domain != _TABLE:
         raise errors.tags_unsupported(domain)
@@ -122,24 +122,24 @@ def _rows(context: Context, tagged: Tagged) -> list[tuple[str | None, ...]]:
     ]  # fmt: skip
 
 
-# --- system functions ------------------------------------------------------------------------------------------------
+# --- System functions ---
 
 
 def get_tag(context: Context, tag: str, name: str, domain: str) -> str | None:
-    """SYSTEM$GET_TAG: the value of a tag that an object or a column has or inherits; None without one."""
+    """Evaluate SYSTEM$GET_TAG. Return the tag's direct or inherited value, or None if it is not set."""
     wanted = _tag(context, tag)
     tagged = _find(context, name, domain)
     return next((found.value for found in tagged.associations(context) if found.tag == wanted), None)
 
 
 def get_allowed(context: Context, tag: str) -> str | None:
-    """SYSTEM$GET_TAG_ALLOWED_VALUES: the values that a tag may have; None for any."""
+    """Evaluate SYSTEM$GET_TAG_ALLOWED_VALUES. Return a JSON array, or None if any value is allowed."""
     values = allowed_values(_tag(context, tag))
     return None if values is None else json.dumps(values, ensure_ascii=False, separators=(",", ":"))
 
 
 def _tag(context: Context, name: str) -> CatalogObject:
-    """The tag, for whoever may use its schema."""
+    """Resolve a tag. Any role that can use the tag's schema can resolve it."""
     path = name_in(name, parts=3)
     tag_type = context.types["TAG"]
     container = context.container(tag_type, path, "SELECT")
@@ -149,13 +149,13 @@ def _tag(context: Context, name: str) -> CatalogObject:
     return tag
 
 
-# --- as SELECT calls them --------------------------------------------------------------------------------------------
+# --- Function definitions ---
 
 _TEXT = data_type("VARCHAR")
 
 
 def _called(name: str, call: Callable[..., str | None], arguments: int) -> Function:
-    """A system function whose arguments are all texts."""
+    """Define a system function whose arguments must all be strings."""
 
     def checked(context: Context, given: tuple[Cell, ...]) -> Cell:
         texts = [each for each in given if isinstance(each, str)]

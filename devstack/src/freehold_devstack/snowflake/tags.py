@@ -1,4 +1,4 @@
-"""Tags on objects: what CREATE … WITH TAG and ALTER … SET | UNSET TAG do, and which tags an object has or inherits."""
+"""Object tagging: CREATE ... WITH TAG, ALTER ... SET TAG and UNSET TAG, and tag inheritance."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -12,12 +12,15 @@ from freehold_devstack.snowflake.parser import Name, Parser, print_name
 from freehold_devstack.snowflake.results import DONE, Result
 
 MAX_TAGS = 50
-"""Tags on one object, or on all columns of one: https://docs.snowflake.com/en/user-guide/object-tagging/introduction"""
+"""Maximum number of tags on one object, and separately on all of its columns together.
+
+https://docs.snowflake.com/en/user-guide/object-tagging/introduction
+"""
 MAX_VALUE = 256
-"""Characters of a tag's value."""
+"""Maximum length of a tag value, in characters."""
 
 ALLOWED_VALUES, TAG_POLICIES = "ALLOWED_VALUES", "MASKING POLICIES"
-"""The properties of a tag that hold its allowed values, or None for any, and the ids of its masking policies."""
+"""Tag properties that hold the allowed values (None allows any) and the IDs of the tag's masking policies."""
 
 APPLY_MASKING_POLICY = "APPLY MASKING POLICY"
 
@@ -25,7 +28,7 @@ TagValues = Sequence[tuple[Name, str]]
 
 
 def parse_tags(parser: Parser) -> TagValues:
-    """Take `tag = 'value' [, …]`."""
+    """Parse `tag = 'value' [, ...]`."""
     tags: dict[Name, str] = {}
     while not tags or parser.accept_next_of_list():
         name = parser.name(parts=3)
@@ -36,21 +39,22 @@ def parse_tags(parser: Parser) -> TagValues:
     return tuple(tags.items())
 
 
-# --- setting ---------------------------------------------------------------------------------------------------------
+# --- Setting tags ---
 
 
 def tagged(
     context: Context, owner: CatalogObject, old: Mapping[str, str], tags: TagValues, others: Iterable[str] = ()
 ) -> dict[str, str]:
-    """The tags of an object, or of a column, with these set.
+    """Return the tag values of an object or column with these tags set.
 
     Args:
-        owner: The object whose OWNERSHIP it takes, unless the role may apply any tag.
-        old: Values by tag id.
-        others: Ids of further tags that count against the same limit: those of the other columns.
+        owner: The object on which OWNERSHIP is required, unless the role has APPLY TAG on the account.
+        old: The current values, by tag ID.
+        others: IDs of the tags on the other columns, which count toward the same limit.
 
     Raises:
-        SqlError: 002003 or 003001 for a tag, 999999 for a value that it doesn't allow and for too many tags.
+        SqlError: 002003 for a missing tag, 003001 for a missing privilege, 999999 for an invalid value or too many
+            tags.
     """
     new = dict(old)
     for name, value in tags:
@@ -65,29 +69,29 @@ def tagged(
 
 
 def untagged(context: Context, owner: CatalogObject, old: Mapping[str, str], names: Iterable[Name]) -> dict[str, str]:
-    """As `tagged`, without these; one that is not set may be taken away."""
+    """Like `add_tag_values`, but remove these tags. Removing a tag that is not set is not an error."""
     gone = {str(_applicable(context, owner, name).id) for name in names}
     return {tag: value for tag, value in old.items() if tag not in gone}
 
 
 def set_tags(context: Context, obj: CatalogObject, tags: TagValues) -> CatalogObject:
-    """The record with these tags set."""
+    """Return a copy of the record with these tags set."""
     return replace(obj, tags=tagged(context, obj, obj.tags, tags))
 
 
 def unset_tags(context: Context, obj: CatalogObject, names: Iterable[Name]) -> CatalogObject:
-    """The record without these tags."""
+    """Return a copy of the record without these tags."""
     return replace(obj, tags=untagged(context, obj, obj.tags, names))
 
 
 def check_value(value: str, tag: str) -> None:
-    """Refuse with 999999 a text that is too long for a value of the tag of this name."""
+    """Raise 999999 if a tag value is too long."""
     if len(value) > MAX_VALUE:
         raise errors.unnumbered(f"A value of tag '{tag}' can have at most {MAX_VALUE} characters.")
 
 
 def _applicable(context: Context, owner: CatalogObject, name: Name) -> CatalogObject:
-    """The tag, if the session may apply it to what belongs to this owner."""
+    """Resolve a tag, and check that the session can apply it to `owner` or its columns."""
     tag = context.resolve_reference("TAG", name, "ALTER")
     if not context.authority.holds_on_account("APPLY TAG"):
         context.require("APPLY", tag)
@@ -97,30 +101,30 @@ def _applicable(context: Context, owner: CatalogObject, name: Name) -> CatalogOb
     return tag
 
 
-# --- what a tag says -------------------------------------------------------------------------------------------------
+# --- Tag properties ---
 
 
 def allowed_values(tag: CatalogObject) -> tuple[str, ...] | None:
-    """The values that a tag may have, in order; None for any."""
+    """Return a tag's allowed values in order, or None if any value is allowed."""
     values = tag.properties[ALLOWED_VALUES]
     return None if values is None else texts(values)
 
 
 def policies_of_tag(tag: CatalogObject) -> tuple[int, ...]:
-    """The masking policies that are set on a tag, by id."""
+    """Return the IDs of the masking policies set on a tag."""
     return tuple(map(int, texts(tag.properties.get(TAG_POLICIES))))
 
 
-# --- what an object has ----------------------------------------------------------------------------------------------
+# --- Tag inheritance ---
 
 
 @dataclass(frozen=True)
 class Association:
-    """A tag that an object or a column has.
+    """A tag and its value on an object or column.
 
     Attributes:
-        level: The domain of what it is set on.
-        inherited: Whether that is something above the object or the column.
+        level: The domain of the object or column on which the tag is set.
+        inherited: Whether the tag is set on an ancestor.
     """
 
     tag: CatalogObject
@@ -130,7 +134,7 @@ class Association:
 
 
 def domain_of(context: Context, kind: str) -> str:
-    """What tags call a kind of objects."""
+    """Return the tag domain of an object kind."""
     object_type = context.types.get(kind)
     if object_type is not None and object_type.relation:
         return "TABLE"
@@ -138,10 +142,10 @@ def domain_of(context: Context, kind: str) -> str:
 
 
 def associations(context: Context, obj: CatalogObject, column: Mapping[str, str] | None = None) -> list[Association]:
-    """The tags of an object by name: its own, and what it inherits of what contains it.
+    """Return the direct and inherited tags of an object, sorted by tag name.
 
     Args:
-        column: For a column of the object, the tags that are set on the column itself.
+        column: To get a column's tags instead, the tag values set directly on that column.
     """
     found: dict[int, Association] = {}
     for depth, (level, tags) in enumerate(_levels(context, obj, column)):
@@ -160,11 +164,11 @@ def _levels(
 
 
 def _live(context: Context, tags: Iterable[str]) -> list[CatalogObject]:
-    """The tags of these ids that are there; an object remembers those that were dropped, which may come back."""
+    """Return the live tags among these IDs. Objects keep the IDs of dropped tags, because UNDROP can restore them."""
     return [tag for tag in (context.catalog[int(each)] for each in tags) if context.catalog.is_live(tag)]
 
 
-# --- the account's own -----------------------------------------------------------------------------------------------
+# --- Account tags ---
 
 
 @dataclass(frozen=True)
@@ -190,7 +194,7 @@ class TagAccount:
 
 
 def parse_account_tags(parser: Parser) -> Statement:
-    """Read what follows ALTER ACCOUNT."""
+    """Parse the input after ALTER ACCOUNT."""
     account = None if parser.at("SET", "TAG") or parser.at("UNSET", "TAG") else parser.identifier()
     if parser.choose("SET", "UNSET") == "SET":
         parser.expect("TAG")

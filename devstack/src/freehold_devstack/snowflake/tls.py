@@ -1,4 +1,4 @@
-"""The endpoint's certificate: a test authority and a leaf below it, kept in a folder."""
+"""The emulator's TLS certificate and the test CA that issues it, stored in a directory."""
 
 import ssl
 from collections.abc import Iterable
@@ -10,7 +10,7 @@ from freehold_devstack.pki import Authority, Pair
 
 @dataclass(frozen=True)
 class Certificate:
-    """PEM files: the authority that clients trust, the leaf, and its key."""
+    """Paths of the PEM files: the CA certificate, the server certificate and its key."""
 
     ca: Path
     cert: Path
@@ -23,7 +23,7 @@ class Certificate:
 
 
 def issue(folder: Path, names: Iterable[str]) -> Certificate:
-    """Issue a leaf for these host names and addresses, by the folder's authority, which is made if it isn't there."""
+    """Issue a server certificate for these host names and addresses. Create the directory's CA if it is missing."""
     folder.mkdir(parents=True, exist_ok=True)
     known = Pair.read(folder, "ca") if (folder / "ca.key").exists() else None
     authority = Authority(known)

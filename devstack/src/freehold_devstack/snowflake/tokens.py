@@ -1,4 +1,4 @@
-"""Snowflake's lexical grammar: text in, tokens with their positions out."""
+"""Tokenizer for Snowflake SQL."""
 
 import enum
 import re
@@ -8,7 +8,7 @@ from freehold_devstack.snowflake import errors
 
 
 class TokenKind(enum.Enum):
-    """What a token is."""
+    """The lexical category of a token."""
 
     WORD = "word"
     QUOTED = "quoted identifier"
@@ -23,11 +23,11 @@ class Token(NamedTuple):
     """One token.
 
     Attributes:
-        text: As written.
-        value: What it means: a string without its escapes, a quoted identifier without its quotes, a word in capitals.
-        line, position: Of its first character; lines count from 1, positions from 0, as Snowflake reports them.
-        start: Offset of its first character in the statement.
-        keyword: What grammar compares: of words and operators the value, else nothing.
+        text: The source text.
+        value: An unescaped string, an identifier without its quotes, or an uppercase word.
+        line, position: Location of the first character. As in Snowflake, lines start at 1 and positions at 0.
+        start: Offset of the first character in the source.
+        keyword: The value of a word or operator, for matching by the parser. Empty for other tokens.
     """
 
     kind: TokenKind
@@ -70,10 +70,10 @@ _NAMED_ESCAPES = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
 
 
 def tokenize(sql: str) -> list[Token]:
-    """Split a text into tokens, the last of which is END.
+    """Split SQL into tokens. The last token is END.
 
     Raises:
-        SqlError: 001003 for a character that starts no token and for a string, identifier or comment without an end.
+        SqlError: 001003 for an invalid character, or an unterminated string, identifier or comment.
     """
     tokens: list[Token] = []
     offset, line, line_start = 0, 1, 0
@@ -114,7 +114,7 @@ def _value(group: str, text: str) -> str:
 
 
 def _paired(text: str) -> str:
-    """A text in which two escapes that are halves of one character make that character."""
+    """Combine escaped UTF-16 surrogate pairs into single characters."""
     try:
         return text.encode("utf-16", "surrogatepass").decode("utf-16") if _HALF.search(text) else text
     except UnicodeDecodeError:
@@ -129,5 +129,5 @@ def _unescape(match: re.Match[str]) -> str:
         return chr(int(hexadecimal or unicode, 16))
     if other is None:
         return "'"
-    # An escape that Snowflake doesn't know loses its backslash without a word.
+    # Snowflake silently drops the backslash of an unknown escape sequence.
     return _NAMED_ESCAPES.get(other, other)

@@ -1,7 +1,7 @@
-"""Types of objects in schemas that Snowflake has and that can't be made here yet: what can be granted on them.
+"""Schema object types that the emulator cannot create, and their grantable privileges.
 
-Nothing of these types exists, so that GRANT ... ON ALL is about no object; what is granted on those to come is kept and
-shown. https://docs.snowflake.com/en/sql-reference/sql/grant-privilege
+No such objects exist, so GRANT ... ON ALL has no effect. Future grants are stored and shown. See
+https://docs.snowflake.com/en/sql-reference/sql/grant-privilege
 """
 
 from dataclasses import dataclass
@@ -11,12 +11,11 @@ from freehold_devstack.snowflake.parser import phrases
 
 @dataclass(frozen=True)
 class UnbuiltType:
-    """A type of object.
+    """An object type that the emulator supports only in grants.
 
     Attributes:
-        kind, plural: Its words in SQL.
-        grantable: What can be granted on one besides OWNERSHIP.
-        granted_as: What SHOW GRANTS calls it; the kind with underscores by default.
+        grantable: Privileges that can be granted on an object, besides OWNERSHIP.
+        granted_as: The kind in SHOW GRANTS. Defaults to the kind with underscores.
     """
 
     kind: str
@@ -29,7 +28,7 @@ class UnbuiltType:
 
     @property
     def securable(self) -> str:
-        """What SHOW GRANTS calls it."""
+        """The type's name in SHOW GRANTS."""
         return self.granted_as or self.kind.replace(" ", "_")
 
 
@@ -77,4 +76,4 @@ UNBUILT = {
     for kinds, privileges in _GRANTABLE.items()
     for kind in phrases(kinds)
 }
-"""The types by their words."""
+"""The unimplemented types, by kind."""

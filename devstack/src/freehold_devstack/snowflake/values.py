@@ -1,4 +1,4 @@
-"""The types of properties and parameters: which literals they take and what Snowflake stores for them."""
+"""Value types of properties and parameters: the literals they accept and the values that Snowflake stores."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -15,17 +15,17 @@ _WHOLE = re.compile(r"-?\d{1,38}")
 
 
 class InvalidValueError(Exception):
-    """The literal is out of range, or none of the words that there are."""
+    """The literal is out of range or not one of the allowed values."""
 
     def refusal(self, name: str, literal: Literal) -> SqlError:
-        """What the server answers where a property was given this literal."""
+        """Return the SQL error for assigning this literal to the property."""
         whole = literal.kind is TokenKind.NUMBER and _WHOLE.fullmatch(literal.value)
         shown = f"{int(literal.value):,}" if whole else literal.value or literal.text
         return errors.invalid_property_value(shown, name)
 
 
 class InvalidFormError(InvalidValueError):
-    """The literal is of another type, which is told before the object is looked at."""
+    """The literal has the wrong type. This is reported before the object is resolved."""
 
     def refusal(self, name: str, literal: Literal) -> SqlError:
         written = ", ".join(item.text for item in literal.items) or literal.text
@@ -33,32 +33,32 @@ class InvalidFormError(InvalidValueError):
 
 
 class NoListError(InvalidFormError):
-    """The literal is a single value where a list is due."""
+    """The literal is not a list, but a list is required."""
 
     def refusal(self, name: str, literal: Literal) -> SqlError:
         return errors.invalid_property_type(literal.text, name)
 
 
 class ValueType(Protocol):
-    """One type of value."""
+    """The type of a property or parameter value."""
 
     @property
     def sql_name(self) -> str:
-        """The column `type` of SHOW PARAMETERS."""
+        """The `type` column of SHOW PARAMETERS."""
 
     def read(self, literal: Literal) -> Value:
-        """The value to store.
+        """Return the value to store for a literal.
 
         Raises:
-            InvalidValueError: The type does not take this literal.
+            InvalidValueError: The type does not accept the literal.
         """
 
 
 def read_value(name: str, type_: ValueType, literal: Literal) -> Value:
-    """The value of a property.
+    """Convert a literal to the value of a property.
 
     Raises:
-        SqlError: 001008 or 999999 for a literal of another type, 001422 for any other that the type does not take.
+        SqlError: 001008 or 999999 for a literal of the wrong type, 001422 for any other invalid literal.
     """
     try:
         return type_.read(literal)
@@ -67,7 +67,7 @@ def read_value(name: str, type_: ValueType, literal: Literal) -> Value:
 
 
 def check_form(name: str, type_: ValueType, literal: Literal) -> None:
-    """Refuse a literal of another type, as `read_value` does."""
+    """Raise the error of `read_value` for a literal of the wrong type, but ignore other invalid values."""
     try:
         type_.read(literal)
     except InvalidFormError as error:
@@ -77,17 +77,17 @@ def check_form(name: str, type_: ValueType, literal: Literal) -> None:
 
 
 class ScalarType(ValueType, Protocol):
-    """A type whose values are no lists and no groups, as parameters have it."""
+    """A value type without lists or groups, as used by parameters."""
 
     def read(self, literal: Literal) -> Scalar:
-        """As `ValueType.read`."""
+        """Return the scalar to store for a literal. See `ValueType.read`."""
 
 
 def whole_number(literal: Literal) -> int:
-    """The whole number that a literal is; one with more digits than any number has is none.
+    """Return the value of an integer literal with at most 38 digits.
 
     Raises:
-        InvalidFormError: It is something else.
+        LiteralTypeError: The literal is not such an integer.
     """
     if literal.kind is not TokenKind.NUMBER or not _WHOLE.fullmatch(literal.value):
         raise InvalidFormError
@@ -96,12 +96,12 @@ def whole_number(literal: Literal) -> int:
 
 @dataclass(frozen=True)
 class Integer:
-    """A whole number between two bounds, both included."""
+    """An integer within inclusive bounds."""
 
     low: int = 0
     high: int = 2**63 - 1
     null: bool = False
-    """Whether the keyword NULL is taken too."""
+    """Whether the keyword NULL is also accepted."""
     sql_name: str = "NUMBER"
 
     def read(self, literal: Literal) -> Scalar:
@@ -115,7 +115,7 @@ class Integer:
 
 @dataclass(frozen=True)
 class Boolean:
-    """TRUE or FALSE, as bare words."""
+    """The unquoted keyword TRUE or FALSE."""
 
     sql_name: str = "BOOLEAN"
 
@@ -145,10 +145,10 @@ class Text:
 
 @dataclass(frozen=True)
 class Choice:
-    """One of several words, bare or as a string, in any case.
+    """One of a set of words, unquoted or as a string, ignoring case.
 
     Attributes:
-        spellings: Accepted spelling in capitals to what is stored and printed.
+        spellings: Maps each accepted uppercase spelling to the stored value.
     """
 
     spellings: Mapping[str, str]
@@ -164,19 +164,19 @@ class Choice:
 
 
 def choice(*words: str) -> Choice:
-    """A choice of words that are stored as they are written here."""
+    """Return a `Choice` that stores each word exactly as it is given here."""
     return Choice({word.upper(): word for word in words})
 
 
 @dataclass(frozen=True)
 class Reference:
-    """The name of an account-level object, as an identifier or as a string that holds one.
+    """The name of an account-level object, as an identifier or a string.
 
     Attributes:
-        kind: Object type that the name must resolve to; an empty one stands for a name that nobody looks up.
-        built_in: Names that Snowflake provides.
-        privilege: What it takes on the object; None for nothing but to see it.
-        null: Whether the keyword NULL is taken too.
+        kind: The object type that the name must resolve to. If empty, the name is not resolved.
+        built_in: Names of objects that Snowflake provides.
+        privilege: Required privilege on the object. None requires only visibility.
+        null: Whether the keyword NULL is also accepted.
     """
 
     kind: str
@@ -196,7 +196,7 @@ class Reference:
 
 @dataclass(frozen=True)
 class Names:
-    """The name of a schema's object, as an identifier or as a string that holds one: its parts as far as written."""
+    """The name of a schema object, as an identifier or a string. It is stored as the parts that were written."""
 
     sql_name: str = "STRING"
 
@@ -210,11 +210,11 @@ class Names:
 
 @dataclass(frozen=True)
 class ListOf:
-    """Values in brackets.
+    """A list of values in parentheses.
 
     Attributes:
-        low, high: How many there have to and may be.
-        single: Whether one value without brackets stands for a list of one.
+        low, high: The minimum and maximum number of items.
+        single: Whether a single value without parentheses is accepted as a list.
     """
 
     item: ValueType
@@ -239,21 +239,17 @@ class ListOf:
 
 @dataclass(frozen=True)
 class Group:
-    """Assignments in brackets: `(NAME = value …)`.
-
-    Attributes:
-        required: Those that must be there.
-    """
+    """Assignments in parentheses: `(NAME = value ...)`."""
 
     fields: Mapping[str, ValueType]
     required: frozenset[str] = frozenset()
     sql_name: str = "STRING"
 
     def read(self, literal: Literal) -> Value:
-        """As `ValueType.read`.
+        """Return the values by name. See `ValueType.read`.
 
         Raises:
-            SqlError: 001420 for an unknown name, 002029 for what is missing, as `read_value` for a value.
+            SqlError: 001420 for an unknown name, 002029 for a missing required name, or an error of `read_value`.
         """
         given = dict(literal.group or ())
         if literal.kind is not TokenKind.OPERATOR or literal.items:
@@ -274,7 +270,7 @@ def _warehouse_sizes() -> dict[str, str]:
 
 
 SIZES = _warehouse_sizes()
-"""Accepted spellings of a warehouse's size to the one that SHOW prints; 2XLARGE and the like are none of them."""
+"""Maps accepted warehouse size spellings to the form that SHOW prints. Spellings such as 2XLARGE are invalid."""
 
 SIZE_ORDER = tuple(dict.fromkeys(SIZES.values()))
-"""The printed sizes from small to large."""
+"""The printed warehouse sizes, in ascending order."""

@@ -1,4 +1,4 @@
-"""The `freehold` command line: what people ask of manifests, and of the claims of a cluster."""
+"""Entry point of the `freehold` CLI."""
 
 from __future__ import annotations
 
@@ -23,6 +23,6 @@ app.add_typer(claims.app)
 
 
 def main() -> None:
-    """Entry point."""
-    gc.freeze()  # the garbage collector would otherwise scan all imported objects, also at exit
+    """Run the CLI."""
+    gc.freeze()  # Keep the garbage collector from scanning imported objects, including at exit.
     app()

@@ -1,4 +1,4 @@
-"""`freehold claims`: who owns what, why a resource is refused, and giving free what nobody can."""
+"""`freehold claims`: list, inspect and release claims, and explain why a resource is denied."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ _HASH = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 
 
 class Proof(StrEnum):
-    """How an object came to be its holder's."""
+    """Values of --evidence: how the holder came to own the object."""
 
     CREATED = "created"
     ADOPTED = "adopted"
@@ -155,7 +155,7 @@ def release(
         raise console.fail("that is another name: nothing is released")
 
     async def deletion(kube: Kube) -> None:
-        # As it was read: whoever has taken it in the meantime, or written into it, keeps it.
+        # The delete is conditional on the version we read, so a claim that was taken over or updated survives.
         await ClaimStore(kube).delete(entry.claim)
 
     try:
@@ -173,12 +173,12 @@ def _kind(word: str) -> Kind:
 
 
 def _which(text: str, account: str | None, namespace_class: str | None) -> str | Sought:
-    """The name of a claim, or what its object is found by."""
+    """Parse the CLAIM argument into a claim name or an object query."""
     return text if _HASH.fullmatch(text) else seek(text, account, namespace_class)
 
 
 def _entry(wanted: str | Sought, context: str | None) -> Entry:
-    """The one claim that is meant, judged on live reads."""
+    """Find the one matching claim and check its liveness with live reads."""
 
     async def question(kube: Kube) -> Entry:
         store = ClaimStore(kube)
@@ -229,7 +229,7 @@ def _subject(kind: str, place: str) -> Subject:
 
 
 def _facts(entry: Entry) -> list[tuple[str, str]]:
-    """All that a claim says, for people."""
+    """Return the details of a claim as (label, value) pairs."""
     spec = entry.claim.spec
     identity, evidence, mark = spec.identity, spec.evidence, spec.mark
     facts = [
@@ -253,7 +253,7 @@ def _facts(entry: Entry) -> list[tuple[str, str]]:
 
 
 def _bound(entry: Entry) -> str:
-    """Why a claim isn't released."""
+    """Format the reason that a claim cannot be released without --force."""
     holder = entry.claim.spec.holder
     if entry.liveness is Liveness.LIVE:
         return (
@@ -268,7 +268,7 @@ def _bound(entry: Entry) -> str:
 
 
 def _losses(entry: Entry) -> Iterator[str]:
-    """What is lost with a claim."""
+    """Yield warnings about the consequences of releasing a claim."""
     spec = entry.claim.spec
     if entry.liveness is not Liveness.FREE:
         yield f"{spec.holder} loses the object, and has to adopt it to have it back"

@@ -1,4 +1,4 @@
-"""The cluster that a command asks: how it is reached, and what to do when it gives no answer."""
+"""Cluster access for CLI commands, with error messages that suggest a remedy."""
 
 from __future__ import annotations
 
@@ -41,16 +41,15 @@ def ask(
     passing: type[ApiError] | tuple[()] = (),
     code: int = console.USAGE,
 ) -> T:
-    """Ask the cluster.
+    """Connect to the cluster, run `operation` and return its result.
 
     Args:
-        question: what is asked.
-        context: of the kubeconfig; None for its current one.
-        passing: an error that is raised as it is.
-        code: exit code where there is no answer.
+        context: kubeconfig context. None means the current context.
+        reraise: Error type that is passed on to the caller instead of being printed.
+        exit_code: Exit code on failure.
 
     Raises:
-        Exit: there is no answer, and the person has been told why.
+        Exit: The operation failed. The error has already been printed.
     """
 
     async def session() -> T:
@@ -73,15 +72,17 @@ def ask(
 
 
 class Snapshot:
-    """Resources as of one moment or another of a command: each type is listed once a namespace, instead of one GET a
-    resource. Good enough to show, never to decide."""
+    """Serves GETs from one LIST per resource type and namespace.
+
+    The lists are taken at different times. Use the results for display only, never for decisions.
+    """
 
     def __init__(self, kube: Kube) -> None:
         self._kube = kube
         self._lists: dict[tuple[GroupResource, str], asyncio.Task[dict[str, Object]]] = {}
 
     async def get(self, path: GroupResource, namespace: str, name: str) -> Object | None:
-        """As `freehold.resolve.Get` says."""
+        """Return a resource, or None if it does not exist. Implements `Get`."""
         key = path, namespace
         if key not in self._lists:
             self._lists[key] = asyncio.create_task(self._list(*key))

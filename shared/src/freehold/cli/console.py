@@ -1,4 +1,4 @@
-"""What the command line prints: answers to standard output, everything else to standard error."""
+"""CLI output. Results go to standard output and everything else to standard error."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ out = Console(highlight=False, soft_wrap=True)
 err = Console(highlight=False, soft_wrap=True, stderr=True)
 
 FAILED, USAGE = 1, 2
-"""Exit codes: the answer is no; there is no answer, for it was asked wrongly or the cluster gives none."""
+"""Exit codes: 1 for a negative result, 2 for a usage error or a failed request to the cluster."""
 
 LONG = 1000
-"""Rows from which a table is printed without colours, which take about a millisecond a row."""
+"""Longer tables are printed without color, which costs about a millisecond per row."""
 
 _STYLES = {
     **dict.fromkeys(("live", "ok"), "green"),
@@ -31,7 +31,7 @@ _STYLES = {
 
 
 class Format(StrEnum):
-    """How an answer is printed."""
+    """Output format."""
 
     TABLE = "table"
     JSON = "json"
@@ -41,7 +41,7 @@ Output = Annotated[Format, typer.Option("--output", "-o", help="For people, or f
 
 
 def table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
-    """Print rows below headings: on a terminal folded into its width, elsewhere each in one line however long."""
+    """Print a table. Cells wrap to fit a terminal. Otherwise each row is printed on one line."""
     cells = [[printable(cell) for cell in row] for row in rows]
     if not out.is_terminal or len(cells) > LONG:
         widths = [max(map(len, column)) for column in zip_longest(headings, *cells, fillvalue="")]
@@ -58,33 +58,33 @@ def table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
 
 
 def facts(pairs: Sequence[tuple[str, str]]) -> None:
-    """Print names and values, one pair a line."""
+    """Print one name and value per line."""
     width = max(len(name) for name, _ in pairs)
     for name, value in pairs:
         out.print(Text.assemble((name.ljust(width), "bold"), "   ", (printable(value), _STYLES.get(value, ""))))
 
 
 def json(document: Any) -> None:
-    """Print JSON."""
+    """Print a document as indented JSON."""
     typer.echo(orjson.dumps(document, option=orjson.OPT_INDENT_2))
 
 
 def error(message: str) -> None:
-    """Tell in one line what is wrong, and what to do about it."""
+    """Print a one-line error to standard error."""
     err.print(Text.assemble(("error: ", "red"), printable(" ".join(message.split()))))
 
 
 def warning(message: str) -> None:
-    """Tell in one line what to know beside."""
+    """Print a one-line warning to standard error."""
     err.print(Text.assemble(("warning: ", "yellow"), printable(" ".join(message.split()))))
 
 
 def fail(message: str, code: int = FAILED) -> typer.Exit:
-    """Tell what is wrong; to be raised."""
+    """Print an error and return an Exit for the caller to raise."""
     error(message)
     return typer.Exit(code)
 
 
 def printable(text: str) -> str:
-    """A text without what a terminal would obey: names of objects may hold any character."""
+    """Escape unprintable characters. Object names can contain terminal control sequences."""
     return "".join(each if each.isprintable() else repr(each)[1:-1] for each in text)

@@ -1,6 +1,3 @@
-"""Why a resource is refused, or would be: what admission and the controllers look at, by the same functions on live
-reads. Nothing is written."""
-
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator, Mapping
@@ -29,7 +26,7 @@ from freehold.resolve import Resolved, Unresolved, resolve
 
 
 class Verdict(StrEnum):
-    """What one look came to."""
+    """Result of a single admission check."""
 
     OK = "ok"
     REFUSED = "refused"
@@ -39,12 +36,7 @@ class Verdict(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One thing that was looked at.
-
-    Attributes:
-        verdict: what it came to.
-        why: for people: what is there, and what to do about it.
-    """
+    """The result of one admission check, with a message that describes the problem and the remedy."""
 
     verdict: Verdict
     why: str
@@ -52,14 +44,11 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """A resource that is asked about.
+    """The resource to explain.
 
     Attributes:
-        kind: its kind.
-        namespace: its namespace.
-        name: its name.
-        spec: as somebody would apply it; None for the one that is stored.
-        annotations: likewise.
+        spec: Spec from a manifest. None means the spec of the stored resource.
+        annotations: Annotations from the manifest.
     """
 
     kind: Kind
@@ -74,19 +63,14 @@ class Subject:
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """All that was found about a resource.
-
-    Attributes:
-        subject: the resource.
-        findings: in the order in which admission looks.
-    """
+    """All findings for a resource, in the order in which admission checks them."""
 
     subject: Subject
     findings: tuple[Finding, ...]
 
     @property
     def accepted(self) -> bool:
-        """Whether everything could be looked at and nothing is in the way."""
+        """True if every check could run and none of them denies the resource."""
         return all(each.verdict in (Verdict.OK, Verdict.NOTE) for each in self.findings)
 
     def document(self) -> dict[str, Any]:
@@ -102,20 +86,16 @@ class Explanation:
 
 
 async def explanation(store: ClaimStore, subject: Subject) -> Explanation:
-    """Look at a resource as admission would.
-
-    Args:
-        store: claims, and live reads.
-        subject: the resource.
+    """Explain why admission would accept or deny a resource. Uses live reads and writes nothing.
 
     Raises:
-        ApiError: there is no answer.
+        ApiError: An API request failed.
     """
     return await explained(store, subject, await store.get(subject.kind.resource.path, subject.namespace, subject.name))
 
 
 async def explained(store: ClaimStore, subject: Subject, stored: Object | None) -> Explanation:
-    """The same for a resource that may be stored already, as it is there."""
+    """Like `explain_resource`, but take the stored resource (None if it does not exist) instead of reading it."""
     return Explanation(subject, tuple([each async for each in _findings(store, subject, stored)]))
 
 
@@ -132,7 +112,7 @@ async def _findings(store: ClaimStore, subject: Subject, stored: Object | None) 
         faulty = faults(kind, spec)
         wrong = (*_recreated(subject, spec, stored), *faulty)
         if not faulty:
-            # Found wrong by trying, as admission does: a name that no statement can hold.
+            # As in admission, build the CREATE statement to detect names that cannot be written in SQL.
             planning.check_create(kind, spec)
     except (InvalidName, ValidationError) as error:
         for reason in reasons(error):
@@ -160,7 +140,7 @@ def _recreated(subject: Subject, spec: SnowflakeSpec, stored: Object | None) -> 
 async def _ownership(
     store: ClaimStore, subject: Subject, stored: Object | None, spec: SnowflakeSpec, resolved: Resolved
 ) -> AsyncIterator[Finding]:
-    """What its ProviderConfig and the claims say."""
+    """Check the allowlists of the ProviderConfig, then the claims."""
     yield await _allowed(store, subject, spec, resolved)
     provider, identities = resolved.provider, resolved.identities
     if spec.management_policies.observe_only:
@@ -187,10 +167,10 @@ async def _ownership(
 
 
 async def held_by(store: ClaimStore, holder: Holder) -> list[Claim]:
-    """The claims of a resource.
+    """Return the claims that a resource holds.
 
     Raises:
-        ApiError: there is no answer.
+        ApiError: An API request failed.
     """
     return [each for each in await store.of_holder(holder) if each.spec.holder.same(holder)]
 
@@ -204,13 +184,13 @@ async def _allowed(store: ClaimStore, subject: Subject, spec: SnowflakeSpec, res
     if denied is None:
         return Finding(Verdict.OK, f"ProviderConfig {provider.namespace}/{provider.name} allows it")
     if denied.reason == "PrivilegedRoleNotAllowed":
-        # What the installation allows is an option of its processes, which nobody can read here.
+        # Allowed privileged roles are a flag of the Freehold processes, which cannot be read from here.
         return Finding(Verdict.UNKNOWN, f"unless the installation is told to allow it: {denied.message}")
     return Finding(Verdict.REFUSED, denied.message)
 
 
 async def _claimed(store: ClaimStore, asked: Claim) -> Finding:
-    """Who would get one claim."""
+    """Report who would hold a claim, based on a dry run."""
     outcome = await acquire(store, asked, dry_run=True)
     claimed = outcome.claim.spec.identity
     it, holder = f"{claimed.fqn} in account {claimed.account.name}", outcome.claim.spec.holder
@@ -239,7 +219,7 @@ def _owned(claim: Claim, asker: Holder, now: datetime) -> str:
     yet = (
         f"; its owner has it for less than {GRACE.seconds} s, and whether it stays with that shows then" if new else ""
     )
-    # Whoever reads claims may know whose they are.
+    # A user who can read claims can see their holders anyway.
     return conflicts.owned(claim, asker, Detail.FULL) + yet
 
 

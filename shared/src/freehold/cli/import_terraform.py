@@ -1,4 +1,9 @@
-"""`freehold import-terraform`: manifests that adopt what Terraform manages."""
+"""`freehold import-terraform`: generate manifests that adopt the objects in a Terraform state.
+
+The input is the output of `terraform show -json` (https://developer.hashicorp.com/terraform/internals/json-format) for
+the snowflakedb/snowflake provider. Attributes are matched to the fields of a kind by name. Omitting an attribute is
+safe, because an unset field is unmanaged.
+"""
 
 from __future__ import annotations
 

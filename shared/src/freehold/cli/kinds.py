@@ -1,4 +1,4 @@
-"""`freehold kinds`, and the words that people have for kinds."""
+"""`freehold kinds`, and lookup of a kind by the names that kubectl accepts."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def kinds() -> None:
 
 
 def kind_of(word: str) -> Kind | None:
-    """The kind that a person means as kubectl would: by kind, plural or short name, in any case."""
+    """Find a kind by name, plural or short name, ignoring case like kubectl. Return None if there is no match."""
     for kind in KINDS.values():
         names = (kind.name, kind.resource.path.plural, *kind.resource.short_names)
         if word.lower() in (name.lower() for name in names):

@@ -1,4 +1,4 @@
-"""Manifests of our kinds in files, as people keep them."""
+"""Load and validate Freehold manifests from YAML files."""
 
 from __future__ import annotations
 
@@ -20,15 +20,11 @@ from freehold.kinds.resources import UTILITIES
 
 
 class ManifestError(ValueError):
-    """A file that can't be read, or holds something else than manifests."""
+    """A file is unreadable or does not contain manifests."""
 
 
 class FaultyManifest(ValueError):
-    """A manifest that no statement can be made of.
-
-    Attributes:
-        faults: what is wrong, one sentence each.
-    """
+    """A manifest failed validation. `errors` has one message per problem."""
 
     def __init__(self, faults: Sequence[str]) -> None:
         super().__init__("; ".join(faults))
@@ -36,21 +32,20 @@ class FaultyManifest(ValueError):
 
 
 def load(files: Iterable[Path], *further: Resource) -> list[dict[str, Any]]:
-    """The manifests of the kinds that have objects in files and folders; `-` is standard input.
+    """Load the manifests of Snowflake object kinds from files and directories. `-` is standard input.
 
     Args:
-        files: these.
-        further: other resources whose manifests are wanted as well.
+        extra_resources: Additional resource types to load.
 
     Raises:
-        ManifestError: one can't be read.
+        ManifestError: A file cannot be read.
     """
     wanted = {each.kind: each.path.group for each in (*(kind.resource for kind in KINDS.values()), *further)}
     return [each for file in files for each in _manifests(file, wanted)]
 
 
 def _manifests(file: Path, wanted: Mapping[str, str]) -> Iterator[dict[str, Any]]:
-    """Those of a file, of kinds that are given with their groups: others have kinds of the same names."""
+    """Yield the manifests whose kind and API group are in `groups`. Other projects use the same kind names."""
     if file.is_dir():
         for each in sorted(file.glob("*.y*ml")):
             yield from _manifests(each, wanted)
@@ -70,7 +65,7 @@ def _manifests(file: Path, wanted: Mapping[str, str]) -> Iterator[dict[str, Any]
 
 def _documents(file: Path) -> list[Any]:
     try:
-        # From a stream, so that YAML's errors name the file.
+        # Parse from a stream so that YAML errors include the file name.
         with nullcontext(sys.stdin) if str(file) == "-" else file.open() as stream:
             return list(yaml.safe_load_all(stream))
     except OSError as error:
@@ -82,7 +77,7 @@ def _documents(file: Path) -> list[Any]:
 
 
 def namespace_of(manifest: Mapping[str, Any]) -> str:
-    """Its namespace; `default` where it names none, and empty where its kind lies in none."""
+    """Return the namespace of a manifest: `default` if unset, or empty for a cluster-scoped kind."""
     utility = UTILITIES.get(manifest["kind"])
     if utility and not utility.resource.path.namespaced:
         return ""
@@ -90,13 +85,13 @@ def namespace_of(manifest: Mapping[str, Any]) -> str:
 
 
 def faults(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
-    """What admission would refuse for the spec's own sake, one sentence each."""
+    """Return the errors for which admission would deny the spec, regardless of other resources."""
     unsupported = (f"spec.{field} isn't supported: {reason}" for field, reason in refused(spec))
     return (*unsupported, *validation.faults(kind, spec))
 
 
 def reasons(error: ValueError | LookupError) -> Iterator[str]:
-    """What is wrong with a manifest, one line a field."""
+    """Yield one message per invalid field."""
     if isinstance(error, FaultyManifest):
         yield from error.faults
         return

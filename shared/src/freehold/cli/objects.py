@@ -1,5 +1,3 @@
-"""Objects as people name them: `db.schema."Table"`, narrowed by account and class where several have one name."""
-
 from __future__ import annotations
 
 import re
@@ -31,12 +29,12 @@ Class = Annotated[
 
 @dataclass(frozen=True, slots=True)
 class Sought:
-    """What is looked for among claims.
+    """Criteria for finding claims by the name of their object.
 
     Attributes:
-        name: the object, or the slot. A name without argument types stands for all overloads too.
-        account: its key or name, in any case; None for all.
-        namespace_class: None for all.
+        name: Object name or binding. A name without argument types matches all overloads.
+        account: Account key or name, case-insensitive. None matches all accounts.
+        namespace_class: None matches all classes.
     """
 
     name: Name | Slot
@@ -44,11 +42,11 @@ class Sought:
     namespace_class: str | None = None
 
     def is_(self, claimed: ClaimedIdentity) -> bool:
-        """Whether a claimed object is the one that is looked for."""
+        """Return True if the claimed object matches the query."""
         return self._narrows_to(claimed) and self._names(claimed.fqn, str(self.name))
 
     def is_nearly(self, claimed: ClaimedIdentity) -> bool:
-        """Whether a claimed object has the name but for upper and lower case."""
+        """Return True if the claimed object matches the query when the case of the name is ignored."""
         return self._narrows_to(claimed) and self._names(claimed.fqn.casefold(), str(self.name).casefold())
 
     def _narrows_to(self, claimed: ClaimedIdentity) -> bool:
@@ -60,16 +58,16 @@ class Sought:
 
 
 def seek(text: str, account: str | None, namespace_class: str | None) -> Sought:
-    """What a person looks for.
+    """Build a query from command-line arguments.
 
     Args:
-        text: a dotted name, whose bare parts are folded to upper case as Snowflake does, with the argument types of a
-            function or without; or a grant or other slot as claims print it.
-        account: its key or name.
-        namespace_class: the class, or a kind of it, in any case.
+        text: A dotted name with optional argument types, or a binding such as a grant, as shown in claims. Unquoted
+            parts are converted to uppercase, as in Snowflake.
+        account: Account key or name.
+        namespace_class: A class, or a kind in that class. Case-insensitive.
 
     Raises:
-        Exit: the text is none of these, and the person has been told.
+        Exit: `text` is invalid. The error has already been printed.
     """
     kind = kind_of(namespace_class) if namespace_class else None
     wanted = kind.object_class if kind else namespace_class and namespace_class.upper()
@@ -81,7 +79,7 @@ def seek(text: str, account: str | None, namespace_class: str | None) -> Sought:
 
 
 def in_account(claimed: ClaimedIdentity, account: str | None) -> bool:
-    """Whether an object is in an account, given by key or name; also with a dash, as Snowflake's clients spell it."""
+    """Return True if the object is in the account with this key or name. The client form ORG-ACCOUNT also matches."""
     wanted = account and account.replace("-", ".").casefold()
     return not wanted or wanted in (claimed.account.key.casefold(), claimed.account.name.casefold())
 

@@ -1,5 +1,3 @@
-"""The register of claims, as people look through it: reading, narrowing, showing."""
-
 from __future__ import annotations
 
 import asyncio
@@ -15,25 +13,20 @@ from freehold.claims import Claim, ClaimSpec
 from freehold.cli import console
 
 TOGETHER = 50
-"""Claims that are judged at a time."""
+"""Number of claims whose liveness is checked concurrently."""
 
 _UNITS = (("d", timedelta(days=1)), ("h", timedelta(hours=1)), ("m", timedelta(minutes=1)))
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A claim, and whether it still binds.
-
-    Attributes:
-        claim: the claim.
-        liveness: by the live rule; None where nobody asked.
-    """
+    """A claim and its liveness, which is None if it was not checked."""
 
     claim: Claim
     liveness: Liveness | None = None
 
     def document(self) -> dict[str, Any]:
-        """For programs: the claim's own spec, with its name, its creation and its liveness."""
+        """Return the spec of the claim with its name, creation time and liveness, for JSON output."""
         claim = self.claim
         facts = {
             "name": claim.name,
@@ -44,7 +37,7 @@ class Entry:
 
 
 async def search(store: ClaimStore, wanted: Callable[[ClaimSpec], bool]) -> list[Claim]:
-    """The claims that are wanted, by owner and name."""
+    """Return the claims that match a predicate, sorted by holder and FQN."""
     found: list[Claim] = []
     read = 0
     with console.err.status("reading claims") as status:
@@ -56,7 +49,7 @@ async def search(store: ClaimStore, wanted: Callable[[ClaimSpec], bool]) -> list
 
 
 async def judged(store: ClaimStore, claims: Sequence[Claim]) -> list[Entry]:
-    """Claims with their liveness, in the same order."""
+    """Check the liveness of each claim, preserving their order."""
     entries: list[Entry] = []
     with console.err.status("looking at holders") as status:
         for start in range(0, len(claims), TOGETHER):
@@ -67,12 +60,11 @@ async def judged(store: ClaimStore, claims: Sequence[Claim]) -> list[Entry]:
 
 
 def show_entries(entries: Sequence[Entry], now: datetime, output: console.Format) -> None:
-    """Print claims.
+    """Print claims as a table or as JSON.
 
     Args:
-        entries: all of them judged, or none.
-        now: the API server's time.
-        output: how.
+        entries: Either all of them have a liveness or none does.
+        now: Current time of the API server.
     """
     if output is console.Format.JSON:
         console.json([entry.document() for entry in entries])
@@ -97,5 +89,5 @@ def _row(entry: Entry, now: datetime) -> tuple[str, ...]:
 
 
 def _age(past: timedelta) -> str:
-    """How long ago, in the largest unit that fits, as kubectl's AGE."""
+    """Format an age in the largest unit that fits, like kubectl's AGE column."""
     return next((f"{past // each}{unit}" for unit, each in _UNITS if past >= each), f"{int(past.total_seconds())}s")

@@ -1,4 +1,4 @@
-"""`freehold role-script`: the Snowflake statements that make the role which Freehold works as."""
+"""`freehold role-script`: print the SQL that creates Freehold's Snowflake role."""
 
 from __future__ import annotations
 

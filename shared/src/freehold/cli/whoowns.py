@@ -1,4 +1,4 @@
-"""`freehold whoowns`: whose resource owns an object in Snowflake."""
+"""`freehold whoowns`: find the resource that owns a Snowflake object, given a name like `db.schema."Table"`."""
 
 from __future__ import annotations
 

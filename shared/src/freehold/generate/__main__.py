@@ -1,4 +1,4 @@
-"""`python -m freehold.generate [--check]`: write everything that derives from declarations in code."""
+"""Generate all files that derive from declarations in code. With `--check`, only report stale files."""
 
 from __future__ import annotations
 
@@ -20,21 +20,21 @@ _VALUES_HEADER = "# Generated from shared/src/freehold/generate/values.py by `ma
 _CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
 
 _OWN = (Path("crds"), Path("docs/reference/kinds"))
-"""Folders in which nothing is written by hand."""
+"""Directories that contain only generated files."""
 
 
 class _WithoutAliases(yaml.SafeDumper):
-    """Writes repeated values in full: the chart passes the text on, and not every tool resolves YAML aliases."""
+    """YAML dumper that repeats values instead of using aliases, which not every consumer of the chart resolves."""
 
     def ignore_aliases(self, _data: object) -> bool:
         return True
 
 
 def outputs(samples: Path) -> dict[Path, str]:
-    """Every generated file, by its path in the repository, with its content.
+    """Return the content of every generated file by repository path.
 
     Args:
-        samples: folder with one manifest a kind, `<kind>.yaml`.
+        samples: Directory with one `<kind>.yaml` manifest per kind.
     """
     files: dict[Path, str] = {}
     for each in RESOURCES:
@@ -65,7 +65,7 @@ def generate(
     *,
     check: Annotated[bool, typer.Option(help="Write nothing; fail when a file is stale.")] = False,
 ) -> None:
-    """Write CRDs, field reference, the table of kinds, permissions and the pages about errors and metrics."""
+    """Generate the CRDs, reference pages, chart values, permissions, dashboards and the README's table of kinds."""
     wanted = {root / path: text for path, text in outputs(root / "docs/samples").items()}
     wanted[root / "README.md"] = reference.overview((root / "README.md").read_text())
     surplus = {path for folder in _OWN for path in (root / folder).glob("*") if path not in wanted}

@@ -1,4 +1,4 @@
-"""What follows from the chart's values as `values.py` declares them: values.yaml, its schema, and the reference."""
+"""Render values.yaml, values.schema.json and the values reference from the chart value models."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ _TABLE = "\n| value | default | means |\n| --- | --- | --- |\n"
 
 
 class Value(NamedTuple):
-    """One key of the values.
+    """One key in the chart values.
 
     Attributes:
-        path: the keys that lead to it, and its own.
-        default: as JSON has it.
-        description: what it means, in one line.
-        group: whether it holds further values.
+        path: Keys from the root down to and including this key.
+        default: Default in JSON-compatible form.
+        description: Single-line description.
+        group: True if the key contains nested values.
     """
 
     path: tuple[str, ...]
@@ -41,7 +41,7 @@ class Value(NamedTuple):
 
 
 def walk(group: Model, above: tuple[str, ...] = ()) -> Iterator[Value]:
-    """All values below a group, whose path is `above`; each group comes before what it holds."""
+    """Yield all values in a group recursively, each group before its children. `prefix` is the group's path."""
     for name, field in type(group).model_fields.items():
         path, default = (*above, field.alias or name), getattr(group, name)
         description = " ".join(description_of(type(group), name).split()) + _choices(field.annotation)
@@ -73,7 +73,7 @@ def defaults(values: Model) -> str:
 
 
 class _ForHelm(GenerateJsonSchema):
-    """Helm checks the values after it has filled in the defaults, and has removed what was set to null."""
+    """Schema generator for Helm, which validates values after it applies defaults and removes null keys."""
 
     def default_schema(self, schema: core_schema.WithDefaultSchema) -> JsonSchemaValue:
         return self.generate_inner(schema["schema"])
@@ -82,21 +82,21 @@ class _ForHelm(GenerateJsonSchema):
         return False
 
     def model_schema(self, schema: core_schema.ModelSchema) -> JsonSchemaValue:
-        # To a template a list or map that is missing is an empty one; a missing switch would silently be off.
+        # Templates treat a missing list or map as empty, but a missing boolean would silently turn a feature off.
         fields = schema["cls"].model_fields.values()
         required = [each.alias for each in fields if each.is_required() or isinstance(each.default, Model | str | int)]
         return super().model_schema(schema) | {"required": required}
 
 
 def schema(values: type[Model]) -> str:
-    """Return a chart's values.schema.json, in the draft that every release of helm reads."""
+    """Return a chart's values.schema.json in draft 7, which every Helm release supports."""
     found = values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_ForHelm)
     found["definitions"] = found.pop("$defs", {})
     return json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", **found}, indent=2) + "\n"
 
 
 def page() -> str:
-    """The reference, in Markdown: a table of the single values, then one for each group."""
+    """Return the values reference in Markdown: one table for top-level values and one per group."""
     parts = [_PREFACE, _TABLE]
     for value in walk(Values()):
         name = ".".join(value.path)

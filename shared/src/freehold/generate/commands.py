@@ -1,4 +1,8 @@
-"""The reference of the command line, from the commands' own help."""
+"""Generate the reference pages for the CLI, Snowflake errors, metrics and condition reasons.
+
+Metrics are collected by importing each process in a fresh interpreter. For that purpose, running this module with a
+module name imports it and prints the registered metrics as JSON.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from freehold.cli import app
 
 
 def commands() -> dict[str, Any]:
-    """Every command that can be run, by the words that invoke it."""
+    """Return every runnable command by its full command line."""
     return dict(_leaves("freehold", get_command(app)))
 
 
@@ -26,7 +30,7 @@ def _leaves(words: str, command: Any) -> Iterator[tuple[str, Any]]:
 
 
 def page() -> str:
-    """The page, in Markdown."""
+    """Return the CLI reference in Markdown, built from the help of each command."""
     lines = ["# Command line", "", "For installation and examples, see [Using the command line](../guides/cli.md).", ""]
     for words, command in commands().items():
         lines += [f"## {words}", "", cleandoc(command.help), ""]

@@ -1,5 +1,3 @@
-"""The values that each of the chart's four Deployments has."""
-
 from __future__ import annotations
 
 from typing import Annotated, Any, Literal
@@ -10,13 +8,13 @@ from freehold.kinds.model import Model
 
 Strings = dict[str, str]
 Native = dict[str, Any]
-"""A structure of Kubernetes' own, which the API server checks."""
+"""A native Kubernetes structure, which the API server validates."""
 
 Resources = dict[Literal["requests", "limits"], dict[str, str | float]]
 
 
 def resources(cpu: str, memory: str, memory_limit: str) -> Resources:
-    """What a container asks for. Its CPU has no limit: a process that is throttled renews its Lease late."""
+    """Return container requests and limits. There is no CPU limit, because throttling delays Lease renewal."""
     return {"requests": {"cpu": cpu, "memory": memory}, "limits": {"memory": memory_limit}}
 
 

@@ -1,4 +1,4 @@
-"""CustomResourceDefinitions from the declarations: structural schema, CEL rules, printer columns, names."""
+"""Generate CustomResourceDefinitions: structural schema, CEL rules, printer columns and names."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ from freehold.kinds.spec_fields import properties
 from freehold.recreation import FORCE_NEW_ANNOTATION
 
 _DROPPED = frozenset({"title", "additionalProperties", "$defs", "discriminator"})
-"""Keywords of JSON schema that a structural schema has no place for. Unknown fields are refused by the API server."""
+"""JSON Schema keywords that are omitted from a structural schema. The API server rejects unknown fields itself."""
 
 _ANEW = f"the annotation {FORCE_NEW_ANNOTATION}: the object is dropped and created again."
 _CHANGED = {Change.IDENTITY: "Can't be changed.", Change.RECREATE: f"A change needs {_ANEW}"}
-"""What people are told of the change of a field that no statement makes."""
+"""Sentences appended to the description of a field that cannot be altered in place."""
 _SOMETIMES = f"Some changes need {_ANEW}"
 
 NOT_SUPPORTED = "Not supported"
-"""How the description of a field begins that this release refuses."""
+"""Prefix of the description of a field that this release rejects."""
 
 
 def definition(resource: Resource) -> dict[str, Any]:
-    """The CustomResourceDefinition of a resource, as plain data."""
+    """Return the CustomResourceDefinition of a resource as a dict."""
     path = resource.path
     top: dict[str, Any] = {
         "apiVersion": {"type": "string"},
@@ -75,15 +75,14 @@ def definition(resource: Resource) -> dict[str, Any]:
 
 
 def _spec(resource: Resource) -> dict[str, Any]:
-    """The schema of the spec with its rules: those declared, and those that follow from the fields."""
+    """Return the spec schema with its declared rules and the rules derived from its fields."""
     spec = schema(resource.spec)
     _enforce(spec, [*resource.rules, *_rules(resource.spec, spec)])
     return spec
 
 
 def _rules(model: type[Model], schema_: dict[str, Any]) -> Iterator[Rule]:
-    """The rules that follow from the fields of a model. Its schema is completed by what holds of single fields, and of
-    models inside."""
+    """Yield the model-level rules derived from the fields, and add field-level and nested rules to `node_schema`."""
     for attribute, info in model.model_fields.items():
         if inner := model_in(info.annotation):
             node = schema_["properties"][info.alias or attribute]
@@ -110,7 +109,6 @@ def _rules(model: type[Model], schema_: dict[str, Any]) -> Iterator[Rule]:
 
 
 def _enforce(node: dict[str, Any], rules: Iterable[Rule]) -> None:
-    """Add rules to a node of a schema."""
     if added := [rule.validation for rule in rules]:
         node["x-kubernetes-validations"] = [*node.get("x-kubernetes-validations", ()), *added]
 
@@ -119,13 +117,13 @@ _REMEDY = "it is part of what the object is; make another resource, and delete t
 
 
 def schema(model: type[Model]) -> dict[str, Any]:
-    """The structural schema of a model."""
+    """Return the structural schema of a model."""
     generated = model.model_json_schema(by_alias=True)
     return _structural(generated, generated.get("$defs", {}))
 
 
 def _structural(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> dict[str, Any]:
-    """One node of a JSON schema, with references resolved and null taken out: absence is Kubernetes' null."""
+    """Convert one JSON Schema node. References are inlined and null is removed, since Kubernetes omits such fields."""
     if "$ref" in node:
         target = definitions[node["$ref"].rsplit("/", 1)[1]]
         node = {**target, **{key: value for key, value in node.items() if key != "$ref"}}

@@ -1,6 +1,7 @@
-"""Grafana's dashboards: each panel is a query with a title, and the JSON around it is made here.
+"""Build the Grafana dashboards from panel titles and PromQL queries.
 
-What every replica counts alike, such as resources, is put together by `max`; what each has a part of, by `sum`.
+Metrics that every replica reports identically, such as resource counts, are aggregated with `max`. Metrics of which
+each replica has a part are aggregated with `sum`.
 """
 
 from __future__ import annotations
@@ -13,22 +14,21 @@ from dataclasses import dataclass
 from freehold.lifecycle.reasons import AWAITED
 
 WANTED = AWAITED | {"ClusterHibernated"}
-"""Reasons for not being ready that are no failure."""
+"""Reasons for Ready=False that are not failures."""
 
 _GRID = 24
-"""Columns of a dashboard."""
+"""Width of the Grafana grid."""
 _SOURCE = {"type": "prometheus", "uid": "${datasource}"}
 
 
 @dataclass(frozen=True, slots=True)
 class Panel:
-    """A graph where its query has series `by` labels, else one number.
+    """A dashboard panel: a time series if the query aggregates `by` labels, and otherwise a single stat.
 
     Attributes:
-        title: what it shows.
-        query: in PromQL.
-        unit: as Grafana calls it.
-        alarming: of a number, whether any but zero is bad.
+        query: PromQL expression.
+        unit: Grafana unit ID.
+        alarming: Show a stat in red when it is not zero.
     """
 
     title: str
@@ -38,7 +38,7 @@ class Panel:
 
 
 def _of(metric: str, *matchers: str) -> str:
-    """The series of the release that is chosen."""
+    """Return a PromQL selector limited to the selected release's namespace."""
     return metric + "{" + ", ".join(('namespace="$namespace"', *matchers)) + "}"
 
 
@@ -63,7 +63,7 @@ def _resources(*matchers: str) -> str:
 
 
 def _total(query: str) -> str:
-    # Zero only while somebody counts: without any series nothing is known.
+    # Fall back to zero only while a controller reports metrics. Otherwise the value is unknown.
     return f"sum({query}) or 0 * count({_of('freehold_queue_age_seconds')})"
 
 
@@ -135,7 +135,7 @@ DASHBOARDS: Mapping[str, Rows] = {
 
 
 def dashboard(name: str) -> str:
-    """One of `DASHBOARDS` in Grafana's JSON model."""
+    """Return the Grafana JSON model of a dashboard in `DASHBOARDS`."""
     panels: list[dict[str, object]] = []
     top = 0
     for row in DASHBOARDS[name]:

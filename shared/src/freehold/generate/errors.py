@@ -1,5 +1,3 @@
-"""The page about Snowflake's errors: what they mean, what Freehold does and what people can do."""
-
 from __future__ import annotations
 
 from collections.abc import Iterator
@@ -17,7 +15,7 @@ and its own clients. Numbers with an asterisk are known only from third parties.
 
 
 def page() -> str:
-    """The page, in Markdown."""
+    """Return the Snowflake error reference in Markdown."""
     return "\n".join([_PREFACE, *(line for kind in ErrorClass for line in _section(kind))])
 
 
@@ -32,14 +30,14 @@ def _section(kind: ErrorClass) -> Iterator[str]:
     if rows := TABLE.get(kind):
         yield "| Number or text | What is the matter | What helps |"
         yield "| --- | --- | --- |"
-        # Texts last.
+        # Errors that are matched by message sort last.
         for row in sorted(rows, key=lambda row: row.numbers or (10**6,)):
             yield f"| {_sign(row)} | {row.about} | {row.advice} |"
         yield ""
 
 
 def _sign(row: Row) -> str:
-    """What an answer is known by."""
+    """Format the error numbers or message patterns that identify an error."""
     if row.pattern:
         texts = row.pattern.replace(".*", "…").replace("\\", "").split("|")
         return " or ".join(f"“{text}”" for text in texts)

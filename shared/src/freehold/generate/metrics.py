@@ -1,8 +1,3 @@
-"""The page about metrics: what each process registers when it is loaded, asked of a fresh interpreter each.
-
-`python -m freehold.generate.metrics MODULE` prints what is registered once a module is imported, as JSON.
-"""
-
 from __future__ import annotations
 
 import importlib
@@ -29,7 +24,7 @@ series are removed with it. No label contains the name of another resource, SQL,
 """
 
 _PREFIX = "freehold-"
-"""What the commands of all processes begin with."""
+"""Prefix of the console scripts that start Freehold processes."""
 
 
 class Declared(NamedTuple):
@@ -49,12 +44,12 @@ class Declared(NamedTuple):
 
 
 def declared() -> Iterator[Declared]:
-    """The metrics of our own that have been registered in this process."""
+    """Yield the Freehold metrics that are registered in this process."""
     for collector in REGISTRY.collectors:
         if isinstance(collector, LiveGauge):
             labels = tuple(collector.labels)
         elif isinstance(collector, MetricWrapperBase):
-            labels = tuple(collector._labelnames)  # noqa: SLF001  # the library tells them nowhere else
+            labels = tuple(collector._labelnames)  # noqa: SLF001  # no public accessor
         else:
             continue
         for family in collector.describe():
@@ -63,7 +58,7 @@ def declared() -> Iterator[Declared]:
 
 
 def page() -> str:
-    """The page, in Markdown."""
+    """Return the metrics reference in Markdown."""
     processes = sorted(each for each in entry_points(group="console_scripts") if each.name.startswith(_PREFIX))
     found: dict[Declared, list[str]] = {}
     with ThreadPoolExecutor() as threads:

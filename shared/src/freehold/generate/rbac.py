@@ -1,7 +1,6 @@
-"""Permissions that follow from the kinds: what processes and people may do with our resources, and what admission asks
-about.
+"""Derive RBAC rules and the webhook's resource list from the declared kinds.
 
-The chart reads them from one file and adds what has nothing to do with kinds: Secrets, Leases, Events, Namespaces.
+The chart reads the result from one file and adds the rules for Secrets, Leases, Events and Namespaces.
 """
 
 from __future__ import annotations
@@ -29,14 +28,14 @@ MAKE = (*READ, "create", "patch", "delete")
 EDIT = ("create", "update", "patch", "delete", "deletecollection")
 
 WEBHOOK_ON_CLAIMS = ("get", "create", "update", "delete")
-"""The webhook finds a claim by its name alone, and deletes only what the same request has created."""
+"""The webhook reads Claims only by name and deletes only those that the same request created."""
 
 CONTROLLERS_ON_CLAIMS = (*READ, "create", "update", "delete")
 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A rule of a Role: verbs on resources of one API group, where names are given on objects of these names alone."""
+    """An RBAC rule for one API group, optionally limited to the objects in `names`."""
 
     group: str
     resources: tuple[str, ...]
@@ -49,7 +48,7 @@ class Rule:
 
 
 def webhook(declared: Sequence[Declared], provider_config: Resource) -> tuple[Rule, ...]:
-    """What the webhook may do: read all that people declare, watch what others refer to, and claim."""
+    """Return the webhook's rules: get all declared resources, watch parents and ProviderConfigs, and manage Claims."""
     kinds = [each for each in declared if isinstance(each, Kind)]
     return (
         *_rules(_paths(declared, provider_config), GET),
@@ -59,12 +58,13 @@ def webhook(declared: Sequence[Declared], provider_config: Resource) -> tuple[Ru
 
 
 def controller(domain: Domain, declared: Sequence[Declared], provider_config: Resource) -> tuple[Rule, ...]:
-    """What a domain's controller may do: read what people declare, as far as it has to do with it, write its own
-    (finalizers, status), and keep claims.
+    """Return the rules of a domain's controller.
 
-    ProviderConfigs are verified by the account domain; the others count their DROPs in the status, and an admission
-    policy keeps them from the rest of it. The definition of a kind is read before a DROP, since nothing is dropped
-    while that is on its way out, and watched while it isn't there, so that its return is noticed.
+    It reads the kinds that it depends on, patches the finalizers and status of its own kinds, and manages Claims.
+
+    The account controller verifies ProviderConfigs. The other controllers count their DROPs in the ProviderConfig
+    status, and an admission policy denies them the rest of it. A CRD is read before each DROP, because nothing is
+    dropped while the CRD is being deleted. It is watched while it is missing, to detect its return.
     """
     own = [each.resource.path for each in declared if each.domain is domain]
     counted = [provider_config.path] if domain.reads(Domain.ACCOUNT) else []
@@ -76,7 +76,7 @@ def controller(domain: Domain, declared: Sequence[Declared], provider_config: Re
         *_rules(read, READ),
         *_rules(own, PATCH),
         *_rules({*own, *counted}, PATCH, subresource="status"),
-        # An owner reference that holds up its owner's end takes this where an API server guards those.
+        # Required for blockOwnerDeletion if the API server enforces owner reference permissions.
         *_rules([each.resource.path for each in _making(declared, domain)], ("update",), subresource="finalizers"),
         Rule("apiextensions.k8s.io", ("customresourcedefinitions",), READ, definitions),
         *_rules([CLAIM.path], CONTROLLERS_ON_CLAIMS),
@@ -84,7 +84,7 @@ def controller(domain: Domain, declared: Sequence[Declared], provider_config: Re
 
 
 def made(domain: Domain, declared: Sequence[Declared]) -> tuple[Rule, ...]:
-    """What a domain's controller may do with the objects of others that it makes."""
+    """Return the rules of a domain's controller for the child objects that it creates."""
     return _rules({path for each in _making(declared, domain) for path in each.makes}, MAKE)
 
 
@@ -93,12 +93,14 @@ def _making(declared: Iterable[Declared], domain: Domain) -> list[Utility]:
 
 
 def people(declared: Sequence[Declared], provider_config: Resource) -> dict[str, tuple[Rule, ...]]:
-    """What people may do, by the role: `view`, `edit` and `admin` in their namespaces, as well as one role for each
-    privileged utility, which these leave out; the others in the whole cluster. As with Kubernetes' own kinds, an
-    admin does no more with resources than an editor: the admin of a namespace is a tenant, too.
+    """Return the rules of the user-facing roles, by role name.
 
-    Nobody gets `*/status`, which tells drift from a user's change, nor writes claims, which decide what is dropped;
-    `claims-admin` releases them.
+    `view`, `edit` and `admin` are for use in a namespace. They cannot edit privileged custom kinds, each of which has
+    its own role. As for built-in kinds, `admin` equals `edit`, because a namespace admin is also a tenant. The Claim
+    roles are cluster-wide.
+
+    No role grants `*/status`, which distinguishes drift from a spec change, or lets users write Claims, which decide
+    what is dropped. `claims-admin` can only release them.
     """
     privileged = [each for each in declared if isinstance(each, Utility) and each.privileged]
     common = [each for each in declared if each not in privileged]
@@ -115,14 +117,10 @@ def people(declared: Sequence[Declared], provider_config: Resource) -> dict[str,
 
 
 def permissions(declarations: Iterable[Declared], provider_config: Resource) -> str:
-    """The file that the chart reads, as YAML.
+    """Return the YAML file that the chart reads.
 
-    `admission` lists the resources that the webhook is asked about; every other key is a process, or a role of people,
+    `admission` lists the resources that the webhook validates. Every other key names a process or a user-facing role
     and lists the rules of its ClusterRole.
-
-    Args:
-        declarations: every kind and utility.
-        provider_config: the ProviderConfig resource.
     """
     declared = sorted(declarations, key=lambda each: each.name)
     domains = sorted({Domain.ACCOUNT, *(each.domain for each in declared)}, key=lambda domain: domain.value)

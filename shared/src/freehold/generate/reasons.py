@@ -1,5 +1,3 @@
-"""The reference of condition reasons, from the text under each member of `Reason`."""
-
 from __future__ import annotations
 
 import ast
@@ -18,10 +16,10 @@ _ACT, _RETRIED, _WAITING, _NORMAL = "Action required", "Retried automatically", 
 
 
 def page() -> str:
-    """The page, in Markdown.
+    """Return the reference of condition reasons in Markdown, built from the docstrings of the `Reason` members.
 
     Raises:
-        KeyError: a reason has no text under it.
+        KeyError: A reason has no docstring.
     """
     texts = _texts()
     tables: dict[str, list[str]] = {title: [] for title in (_ACT, _RETRIED, _WAITING, _NORMAL)}
@@ -41,7 +39,7 @@ def _section(reason: Reason) -> str:
 
 
 def _texts() -> dict[object, str]:
-    # Python does not keep the docstrings of attributes.
+    # Parse the source, because Python does not keep attribute docstrings.
     [declaration] = ast.parse(inspect.getsource(Reason)).body
     texts: dict[object, str] = {}
     for pair in pairwise(ast.iter_child_nodes(declaration)):

@@ -1,4 +1,7 @@
-"""The field reference: one Markdown page a kind, from the same declarations as everything else."""
+"""Generate the field reference: one Markdown page per kind, derived from the kind declarations.
+
+The pages of PostgreSQL kinds also show the CloudNativePG object and field that each spec field maps to.
+"""
 
 from __future__ import annotations
 
@@ -26,11 +29,10 @@ _GROUPS = ("Account objects", "Database objects", "Grants and attachments", "Pos
 
 
 def page(resource: Resource, sample: str | None) -> str:
-    """The page of a resource.
+    """Return the reference page of a resource.
 
     Args:
-        resource: the resource.
-        sample: a manifest of it in YAML; None for resources that nobody applies.
+        sample: Example manifest in YAML, or None for a resource that users do not create.
     """
     version = definition(resource)["spec"]["versions"][0]
     spec = version["schema"]["openAPIV3Schema"]["properties"]["spec"]
@@ -56,7 +58,7 @@ def page(resource: Resource, sample: str | None) -> str:
 
 
 def index(resources: tuple[Resource, ...]) -> str:
-    """The page that lists the others."""
+    """Return the index page that lists all kinds."""
     rows = [
         f"| [{each.kind}]({each.kind.lower()}.md) | `{each.path.group}` | {', '.join(each.short_names)} | "
         f"{' '.join(cleandoc(each.spec.__doc__ or '').split())} |"
@@ -68,7 +70,7 @@ def index(resources: tuple[Resource, ...]) -> str:
 
 
 def overview(readme: str) -> str:
-    """The front page with its table of kinds written anew, which stands between two marks."""
+    """Return the README with the table of kinds regenerated between its two markers."""
     rows = [
         _line((title, ", ".join(f"[{name}](docs/reference/kinds/{name.lower()}.md)" for name in names)))
         for title in _GROUPS
@@ -102,14 +104,14 @@ def _when_deleted(kind: Kind) -> str:
 
 
 def _further(resource: Resource) -> tuple[str, ...]:
-    """Headings of what is told of fields beside."""
+    """Return the headings of the additional Snowflake or CloudNativePG columns."""
     if resource.kind in KINDS:
         return ("SQL", "Observed in", "When changed", "When removed")
     return ("In CloudNativePG",) if resource.kind in DESTINATIONS else ()
 
 
 def _rows(resource: Resource, spec: dict[str, Any]) -> Iterator[Sequence[str]]:
-    """Own fields first, then those that all Snowflake kinds share; below an object its own fields."""
+    """Yield the table rows: kind-specific fields, then common Snowflake fields. Nested fields follow their parent."""
     kind = KINDS.get(resource.kind)
     facts = dict(_declared(kind.fields)) if kind else {}
     shared = set(schema(SnowflakeSpec)["properties"]) if kind else set()
@@ -123,7 +125,7 @@ def _rows(resource: Resource, spec: dict[str, Any]) -> Iterator[Sequence[str]]:
 
 
 def _declared(fields: Iterable[SpecField]) -> Iterator[tuple[str, Property]]:
-    """The facts of fields by their paths; a reference has those of the name that it stands for."""
+    """Yield each supported field's name and property. A reference uses the property of the field it resolves to."""
     by_attribute = {each.attribute: each for each in fields}
     for each in by_attribute.values():
         if not refusal(each):
@@ -135,7 +137,7 @@ def _destination(kind: str, path: str) -> str:
 
 
 def _cells(path: str, node: dict[str, Any], *, required: bool) -> Iterator[tuple[str, Sequence[str]]]:
-    """Paths of a field and of those in it, each with what is told of it: name, type, default and meaning."""
+    """Yield the path and the name, type, default and description cells of a field and its nested fields."""
     meaning = node.get("description", "")
     default = node.get("default")
     shown = "" if default in (None, {}) else f"`{default if isinstance(default, str) else json.dumps(default)}`"
@@ -149,7 +151,7 @@ def _cells(path: str, node: dict[str, Any], *, required: bool) -> Iterator[tuple
 
 
 def _escaped(text: str) -> str:
-    """A text for a cell: a bar would end that, and a <placeholder> outside of code would vanish as an HTML tag."""
+    """Escape a table cell. A pipe would end the cell, and a <placeholder> outside code would be parsed as HTML."""
     return re.sub(r"(`[^`]*`)|<", lambda found: found[1] or "&lt;", text).replace("|", "\\|")
 
 
@@ -192,7 +194,7 @@ def _in_snowflake(facts: Property) -> tuple[str, str, str, str]:
 
 
 _BY_CHANGE = {Change.REDEFINE: "CREATE OR ALTER", Change.RECREATE: f"needs `{FORCE_NEW_ANNOTATION}`"}
-"""What it takes to change fields that no ALTER changes."""
+"""Table text for fields that ALTER cannot change, by change type."""
 
 
 def _reset(facts: Property) -> str:

@@ -1,4 +1,4 @@
-"""The values of the chart, each with its type, default and meaning. `chart.py` writes what follows from them."""
+"""Models of the Helm chart's values, with their types, defaults and descriptions. `chart.py` renders them."""
 
 from __future__ import annotations
 

@@ -1,5 +1,3 @@
-"""Arguments of functions and procedures: how a spec declares them, how CREATE writes them and how they are printed."""
-
 from __future__ import annotations
 
 import re
@@ -34,8 +32,8 @@ class Printed:
     """Arguments as Snowflake prints them.
 
     Attributes:
-        signature: names and types, `(X VARCHAR, I NUMBER)`.
-        optional: which of them have a default.
+        signature: Names and types, such as `(X VARCHAR, I NUMBER)`.
+        optional: For each argument, whether it has a default.
     """
 
     signature: str
@@ -46,7 +44,7 @@ class Printed:
 
 
 class Arguments(Codec):
-    """A list of arguments. Whether one has a default is shown, which one isn't."""
+    """Codec for an argument list. Snowflake reports whether an argument has a default, but not its value."""
 
     def canonical(self, value: Sequence[Argument]) -> tuple[tuple[str, str, str | None], ...]:
         return tuple((each.name, datatypes.read(each.type).signature, each.default_value) for each in value)
@@ -57,7 +55,7 @@ class Arguments(Codec):
     def matches(self, desired: Any, observed: Any) -> bool:
         if not isinstance(observed, Printed) or observed.optional != tuple(each is not None for *_, each in desired):
             return False
-        # A name may hold any mark itself, so that the whole is compared.
+        # Names can contain any punctuation, so match the whole signature instead of splitting it.
         pattern = ", ".join(f"(?:{re.escape(name)}|{re.escape(quote(name))}) +(.+?)" for name, *_ in desired)
         found = re.fullmatch(rf"\(\s*{pattern}\s*\)", observed.signature)
         return found is not None and [type_ for _, type_, _ in desired] == [
@@ -66,7 +64,7 @@ class Arguments(Codec):
 
 
 def observed(observation: Observation) -> object:
-    """The arguments in DESCRIBE, with what SHOW says of their defaults; None where there are none."""
+    """Observe the signature from DESCRIBE and the optional flags from SHOW. Return None if there are no arguments."""
     signature, optional = described("signature")(observation), overloads.optional(observation.row)
     if signature is UNKNOWN or optional is None:
         return UNKNOWN
@@ -74,7 +72,7 @@ def observed(observation: Observation) -> object:
 
 
 def declared(arguments: Sequence[Argument]) -> Sql:
-    """The arguments in the parentheses of CREATE."""
+    """Build the argument list for CREATE, without parentheses."""
     return sql.join(map(_declared, arguments), ", ")
 
 
@@ -86,7 +84,7 @@ def _declared(argument: Argument) -> Sql:
 
 
 def faults(arguments: Sequence[Argument]) -> Iterator[str]:
-    """What is wrong with them, for people."""
+    """Yield validation errors for duplicate names and for required arguments after optional arguments."""
     folded = [each.name.upper() for each in arguments]
     optional = False
     for at, each in enumerate(arguments):

@@ -1,6 +1,6 @@
-"""Amazon Resource Names of what Snowflake works with, as patterns.
+"""Regular expressions for the Amazon Resource Names (ARNs) that Snowflake accepts.
 
-Source: "Amazon Resource Names (ARNs)" in the AWS General Reference. Partitions are aws, aws-cn, aws-us-gov and others.
+Source: "Amazon Resource Names (ARNs)" in the AWS General Reference. Partitions include aws, aws-cn and aws-us-gov.
 """
 
 _PARTITION = r"^arn:aws(-[a-z]+)*"

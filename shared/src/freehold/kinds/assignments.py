@@ -1,5 +1,3 @@
-"""What assignments of roles have in common, whichever sort of role it is: how they are read, given and taken."""
-
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -17,7 +15,7 @@ from freehold.observation import Row
 from freehold.sql import Sql
 
 _ROLES = frozenset({"ROLE", "DATABASE ROLE"})
-"""Holders that may pass on what they hold."""
+"""Grantee types that can hold the grant option."""
 
 
 def _switch_grant_option(target: Target, desired: bool | None, observed: object) -> Sequence[Sql]:
@@ -29,32 +27,35 @@ def _switch_grant_option(target: Target, desired: bool | None, observed: object)
 
 
 def grant_option() -> Any:
-    """The field that says whether what is granted may be passed on."""
+    """Declare the withGrantOption field."""
     return custom(
         alter=_switch_grant_option, observe=column("grant_option"), source="show.grant_option", codec=Boolean()
     )
 
 
 def grant(slot: Slot, spec: Any) -> Sql:
-    """The statement that gives exactly this, with the option where the spec wants it."""
+    """Build the GRANT statement for a binding, with the grant option if the spec sets it."""
     option = sql.words(" WITH GRANT OPTION" if spec.with_grant_option else "")
     return sql.sql("GRANT {it}{option}", it=sql.named(slot), option=option)
 
 
 def revoke(slot: Slot, force: bool) -> Sql:
-    """The statement that takes exactly this back. RESTRICT is Snowflake's default: what was passed on keeps it."""
+    """Build the REVOKE statement for a binding. Without `force`, dependent grants block it (RESTRICT is the default)."""
     cascade = sql.words(" CASCADE" if force else "")
     return sql.sql("REVOKE {it}{cascade}", it=sql.named(slots.taken_from(slot)), cascade=cascade)
 
 
 def shown_type(shown: object) -> str:
-    """A type of object or grantee as statements have it: SHOW GRANTS prints it with underscores."""
+    """Convert an object or grantee type from SHOW GRANTS, which uses underscores, to its SQL form."""
     return str(shown).replace("_", " ")
 
 
 def _show(slot: Slot) -> Listing:
-    """What a role holds says as well whether it may pass that on. Of the others, one role's list of holders is the one
-    that few queries tell for many of them."""
+    """Return the query that lists a role assignment.
+
+    For a role grantee, only SHOW GRANTS TO reports the grant option. For other grantees, one SHOW GRANTS OF covers many
+    assignments.
+    """
     given = slots.assigned(slot)
     if given.holder_type in _ROLES:
         query = _grants(f"TO {given.holder_type}", sql.named(given.holder))
@@ -72,7 +73,7 @@ def _fills(slot: Slot, row: Row) -> bool:
     if given.holder_type in _ROLES:
         is_role = row["privilege"] == "USAGE" and shown_type(row["granted_on"]) == given.role_type
         return is_role and row["name"] in printed(*given.role.parts)
-    # Users may be printed as USER$NAME, and shares behind their account.
+    # Snowflake may print a user as USER$NAME and prefix a share with its account.
     shown = str(row["grantee_name"])
     behind = {"USER": shown.removeprefix("USER$"), "SHARE": shown.partition(".")[2]}.get(given.holder_type)
     same = not {shown, behind}.isdisjoint(printed(*given.holder.parts))
@@ -84,4 +85,4 @@ def _revoke(slot: Slot, force: bool) -> Sql:
 
 
 FILLING = Filling(show=_show, fills=_fills, fill=grant, empty=_revoke, granted=True)
-"""How assignments are read, given and taken."""
+"""Statements that list, grant and revoke role assignments."""

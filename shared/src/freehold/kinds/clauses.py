@@ -1,5 +1,3 @@
-"""Fields that are clauses of CREATE and have no ALTER: a function's body, the query of a view."""
-
 from __future__ import annotations
 
 from collections.abc import Callable
@@ -31,25 +29,16 @@ def clause(
     required: bool = False,
     **constraints: Any,
 ) -> Any:
-    """A clause of CREATE that CREATE OR ALTER changes, or nothing but another object does. Of the latter one that was
-    removed stays as it is.
+    """Declare a CREATE clause that ALTER cannot change, such as a function body or a view query.
+
+    Removing a field that requires recreation leaves the object unchanged. See `Property` for the other arguments.
 
     Args:
-        words: Snowflake's keywords.
-        write: the clause where it isn't `KEYWORDS = value`; None for a value that needs none.
-        change: what another value means: REDEFINE or RECREATE.
-        observe: reads the live value; None where nothing tells it.
-        source: the same for people.
-        codec: how values are written, read and compared; None to take it from the annotation.
-        unset: what the object is without the clause.
-        place: where it stands.
-        details: names of the kind's further queries that it is observed by.
-        check: as `Property` has it.
-        derived: likewise.
-        secret: whether its values are shown to nobody.
-        alias: name in the manifest where it isn't the camel-case form of the attribute.
-        required: whether every manifest has it.
-        constraints: pydantic's `max_length` ...
+        render: Renders the clause if it is not `KEYWORD = value`. Returns None if the value needs no clause.
+        change: `Change.CREATE_OR_ALTER` or `Change.RECREATE`.
+        codec: Inferred from the annotation by default.
+        alias: Manifest name, if it is not the camelCase form of the attribute.
+        constraints: Pydantic constraints, such as `max_length`.
     """
     facts = Property(
         sql=words,

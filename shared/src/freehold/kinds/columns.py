@@ -1,4 +1,8 @@
-"""Columns of a table: how a spec declares them, how DESCRIBE prints them, and how CREATE writes them."""
+"""Table columns: spec model, DESCRIBE parsing, CREATE definitions and comparison of defaults.
+
+Snowflake rewrites default expressions and prints sequence names unquoted. Two defaults are known to differ only if both
+are literals or sequences.
+"""
 
 from __future__ import annotations
 
@@ -23,21 +27,21 @@ from freehold.observation import UNKNOWN, Observation, Row, Unknown
 from freehold.sql import Sql
 
 DETAIL = "columns"
-"""Name of the query below among the details of a kind."""
+"""Key of the column query among a kind's detail queries."""
 
 MASKING, PROJECTION = "MASKING POLICY", "PROJECTION POLICY"
 
 
 def describe(target: Target) -> Sql:
-    """The columns of a table, in their order."""
+    """Build the query that lists a table's columns in order."""
     return sql.sql("DESCRIBE TABLE {name} TYPE = COLUMNS", name=target.name)
 
 
 def column_type(text: str) -> DataType:
-    """Read the type of a column.
+    """Parse a column type.
 
     Raises:
-        InvalidDataType: it is none, or more than a type.
+        InvalidDataType: The string is not a type, or contains more than a type, such as a collation.
     """
     if datatypes.parse(text).collation is not None:
         raise InvalidDataType(f"the collation has a field of its own, collate: {text!r}")
@@ -45,7 +49,7 @@ def column_type(text: str) -> DataType:
 
 
 class Identity(Model):
-    """Numbers that Snowflake counts up by itself."""
+    """Settings of an auto-incrementing column."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -110,14 +114,14 @@ class Column(Model):
 
     @property
     def source(self) -> str | None:
-        """What DESCRIBE prints as its default, in the spec's own spelling."""
+        """The identity, sequence or expression that DESCRIBE would report as the default, in the spec's spelling."""
         if self.identity:
             return str(self.identity)
         return f"{qualified(split(self.sequence))}.NEXTVAL" if self.sequence else self.default
 
     @property
     def masking(self) -> Policy | None:
-        """Its masking policy with the further columns that this is given."""
+        """The masking policy, with its USING columns other than this column."""
         use = self.masking_policy
         return policies.named(use, (each for each in use.using or () if each != self.name)) if use else None
 
@@ -128,19 +132,18 @@ class Column(Model):
 
 @dataclass(frozen=True, slots=True)
 class Live:
-    """A column that is there.
+    """An observed column.
 
     Attributes:
-        name: its stored name.
-        type: its type with the collation.
-        nullable: whether it takes NULL.
-        key: whether it belongs to the primary key.
-        default: its default, IDENTITY included.
-        expression: what a virtual column is computed by.
-        comment: empty when there is none.
-        masking: its masking policy, with the further columns that this is given; UNKNOWN when that wasn't read.
-        projection: likewise its projection policy.
-        printed: whether the texts are Snowflake's spelling, and not that of a spec.
+        name: Exact name.
+        type: Data type, including the collation.
+        key: True if the column is part of the primary key.
+        default: Default expression or IDENTITY clause.
+        expression: Expression of a virtual column.
+        comment: Empty if there is no comment.
+        masking: Masking policy with its additional USING columns. UNKNOWN if it was not queried.
+        projection: Projection policy. UNKNOWN if it was not queried.
+        printed: True if the strings come from Snowflake, false if they come from a spec.
     """
 
     name: str
@@ -156,10 +159,10 @@ class Live:
 
 
 class Columns(Codec):
-    """The columns of a table."""
+    """Codec for the columns of a table."""
 
     def canonical(self, value: Sequence[Column]) -> tuple[Live, ...]:
-        """The columns that a spec would have made."""
+        """Return the columns that creating a table from the spec would produce."""
         return tuple(
             Live(
                 each.name,
@@ -178,15 +181,15 @@ class Columns(Codec):
 
 
 class GivenUp(Columns):
-    """Names of columns that may go."""
+    """Codec for droppedColumns."""
 
     def canonical(self, _value: Sequence[object]) -> tuple[Live, ...]:
-        """Nothing: a spec that gives columns up doesn't say that they are there."""
+        """Return no columns, because listing a column as dropped does not imply that it exists."""
         return ()
 
 
 def observed(observation: Observation) -> object:
-    """The columns in DESCRIBE, with the policies on them where these were asked for."""
+    """Observe the columns from DESCRIBE, with their policies if these were queried."""
     details = observation.details or {}
     rows = details.get(DETAIL)
     return UNKNOWN if rows is None else tuple(_live(row, details.get(policies.DETAIL)) for row in rows)
@@ -215,12 +218,12 @@ def _text(value: object) -> str | None:
 
 
 def definition(column: Column) -> Sql:
-    """A column in CREATE TABLE and ADD COLUMN."""
+    """Build a column definition for CREATE TABLE or ADD COLUMN."""
     return sql.join((sql.identifier(column.name), sql.words(column_type(column.type).ddl), *_attributes(column)))
 
 
 def definitions(columns: Sequence[Column]) -> Sql:
-    """The columns in the parentheses of CREATE TABLE."""
+    """Build the column list for CREATE TABLE, without parentheses."""
     return sql.join(map(definition, columns), ", ")
 
 
@@ -236,7 +239,7 @@ def _attributes(column: Column) -> Iterator[Sql]:
     elif column.source is not None:
         yield sql.sql("DEFAULT {source}", source=bodies.written(column.source))
     for words, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
-        # A reference that isn't resolved yet has no name.
+        # An unresolved reference has no name yet.
         if policy is not None and policy.parts:
             yield policy_clause(words, column.name, policy)
     if column.comment:
@@ -244,12 +247,11 @@ def _attributes(column: Column) -> Iterator[Sql]:
 
 
 def policy_clause(words: str, name: str, policy: Policy) -> Sql:
-    """`MASKING POLICY <policy> [USING (<column>, ...)]`; the column itself comes first.
+    """Build `MASKING POLICY <policy> [USING (<column>, ...)]` or a similar clause for a column.
 
     Args:
-        words: the policy's type.
-        name: the column.
-        policy: with the further columns that it is given.
+        name: Column name, which comes first in USING.
+        policy: Policy with only its additional columns.
     """
     return policies.clause(words, Policy(policy.parts, (name, *policy.columns) if policy.columns else ()), "USING")
 
@@ -258,7 +260,7 @@ _IDENTITY = re.compile(r"IDENTITY START (-?[0-9]+) INCREMENT (-?[0-9]+)(?: (ORDE
 
 
 def identity_in(default: str | None) -> Identity | None:
-    """The IDENTITY that a default is."""
+    """Parse an IDENTITY clause from a column default. Return None for any other default."""
     match = _IDENTITY.fullmatch(default or "")
     if match is None:
         return None

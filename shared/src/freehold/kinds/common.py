@@ -1,4 +1,4 @@
-"""What every Snowflake kind has in common: provider, policies, references, status and conditions."""
+"""Types shared by all kinds: names, references, conditions and status."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from freehold.kinds.fields import immutable
 from freehold.kinds.model import Model
 
 Name = Annotated[str, StringConstraints(min_length=1, max_length=MAX_LENGTH, pattern=r"^[^\x00]+$")]
-"""A stored name: case kept, never folded, one part; dots, blanks and quotes are ordinary characters."""
+"""One part of a name in Snowflake. Case-sensitive. Dots, spaces and quotes are ordinary characters."""
 
 ObjectName = Annotated[str, StringConstraints(min_length=1, max_length=253)]
 """Name of a Kubernetes object."""
@@ -23,7 +23,7 @@ ObjectName = Annotated[str, StringConstraints(min_length=1, max_length=253)]
 
 @dataclass(frozen=True)
 class OneOf:
-    """What `Literal` says, of words that stand in a table: `Annotated[str, OneOf(WORDS)]`."""
+    """Equivalent of `Literal` for values that are listed in a constant: `Annotated[str, OneOf(VALUES)]`."""
 
     words: tuple[str, ...]
 
@@ -41,7 +41,7 @@ class Reference(Model):
 
 
 class ProviderReference(Model):
-    """The ProviderConfig to work with."""
+    """Reference to a ProviderConfig."""
 
     name: ObjectName = "default"
     """Name of the ProviderConfig."""
@@ -50,7 +50,7 @@ class ProviderReference(Model):
 
 
 class ManagementPolicies(Model):
-    """How far Freehold goes with the object."""
+    """Policies that control how Freehold manages the object."""
 
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
     """What to do when the object exists already and isn't ours: take it over, or leave it alone and say so."""
@@ -64,7 +64,7 @@ class ManagementPolicies(Model):
 
 
 class SnowflakeSpec(Model):
-    """Fields that every Snowflake kind has."""
+    """Spec fields shared by all Snowflake kinds."""
 
     provider_ref: ProviderReference = ProviderReference()
     """The account and credentials to work with."""
@@ -99,12 +99,13 @@ class Condition(Model):
 
 
 UNOBSERVED = -1
-"""status.observedGeneration of an object that no controller has looked at yet. Without it, whoever goes by kstatus
-takes an object that has no conditions for one that is ready."""
+"""Default status.observedGeneration, before the first reconcile. Without it, kstatus would consider an object with no
+conditions ready.
+"""
 
 
 class Status(Model):
-    """Fields that every status has."""
+    """Status fields shared by all kinds."""
 
     observed_generation: int | None = None
     """Generation of the spec that the conditions speak of."""
@@ -115,7 +116,7 @@ class Status(Model):
 
 
 _WHOLE: Final[JsonDict] = {"x-kubernetes-map-type": "atomic"}
-"""Of maps that are applied as a whole. A server-side apply that takes the last key out of another map stores null."""
+"""Marks a map as atomic. For other maps, a server-side apply that removes the last key stores null."""
 
 
 class SnowflakeStatus(Status):
@@ -143,7 +144,7 @@ class SnowflakeStatus(Status):
 
 
 class ReferenceWithKind(Reference):
-    """Another resource, where it may be of several kinds."""
+    """Reference to a resource that can be of several kinds."""
 
     kind: str
     """Its kind."""

@@ -1,5 +1,3 @@
-"""Fields that one function compares with the whole spec, and that says which actions mend what it finds."""
-
 from __future__ import annotations
 
 from collections.abc import Callable
@@ -24,18 +22,10 @@ def compared(
     check: Callable[[Any], object] | None = None,
     **constraints: Any,
 ) -> Any:
-    """A field that depends on others, or is mended item by item without each being followed by itself.
+    """Declare a field with its own diff function, which receives the whole spec.
 
-    Args:
-        differ: compares it.
-        codec: makes the canonical values of both sides.
-        observe: reads the live value.
-        source: the same for people.
-        clause: its part of CREATE.
-        place: where that stands.
-        details: queries that it is read from.
-        check: as `Property` has it.
-        constraints: pydantic's.
+    Use it for a field that depends on other fields, or whose items are updated individually but not tracked
+    individually. See `Property` for the arguments. `constraints` are passed to Pydantic.
     """
     facts = Property(
         codec=codec,

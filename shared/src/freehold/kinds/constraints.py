@@ -1,4 +1,4 @@
-"""Constraints that are made together with a table: how a spec declares them, and what keys SHOW finds."""
+"""Constraints that are created with a table: spec model, SHOW KEYS parsing and comparison."""
 
 from __future__ import annotations
 
@@ -28,19 +28,19 @@ _WORDS = {PRIMARY: "PRIMARY KEY", UNIQUE: "UNIQUE", FOREIGN: "FOREIGN KEY"}
 _MOST_COLUMNS = 100
 
 QUERIES = {"primary_keys": "PRIMARY KEYS", "unique_keys": "UNIQUE KEYS", "imported_keys": "IMPORTED KEYS"}
-"""Names of the queries among the details of a kind, and the words of SHOW."""
+"""The SHOW object type of each detail query, by query key."""
 
 
 def show(words: str, target: Target) -> Sql:
-    """The keys of a table."""
+    """Build the query for one type of keys in a table."""
     return sql.sql("SHOW {words} IN TABLE {name}", words=sql.words(words), name=target.name)
 
 
 def repeated(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:
-    """What a key names twice, which Snowflake refuses.
+    """Yield a validation error for each column that a key lists twice, which Snowflake rejects.
 
     Args:
-        columns: of keys, by their place in the spec.
+        columns: Column lists by field path in the spec.
     """
     for place, names in columns.items():
         yield from (
@@ -97,15 +97,14 @@ class Constraint(Model):
 
 @dataclass(frozen=True, slots=True)
 class Key:
-    """A constraint for comparison.
+    """The canonical form of a constraint.
 
     Attributes:
-        name: its name.
-        type: as in a spec.
-        columns: of a key, in its order.
-        table: stored name parts of the table that a foreign key refers to; none while a reference isn't resolved.
-        referenced: columns there.
-        check: words of a condition; Snowflake's SHOW doesn't tell it.
+        type: Type as written in a spec.
+        columns: Key columns, in order.
+        table: Exact name parts of the referenced table. Empty while the reference is unresolved.
+        referenced: Referenced columns.
+        check: Tokens of the CHECK condition, which SHOW does not report.
     """
 
     name: str
@@ -121,7 +120,7 @@ class Key:
         return f"{self.type} ({what}){target}"
 
     def same(self, other: Key) -> bool:
-        """Whether two are alike; a table that isn't known yet may be any."""
+        """Return whether two constraints are equal. An unresolved table matches any table."""
         tables = self.table == other.table or not self.table or not other.table
         return tables and (self.type, self.columns, self.referenced, self.check) == (
             other.type,
@@ -133,11 +132,10 @@ class Key:
 
 @dataclass(frozen=True, slots=True)
 class Keys:
-    """All that are told of a table.
+    """The known constraints of a table.
 
     Attributes:
-        by_name: each by its name.
-        checks: whether conditions are among them, as in a spec.
+        includes_checks: True if CHECK constraints are included, as in a spec. SHOW omits them.
     """
 
     by_name: Mapping[str, Key]
@@ -145,7 +143,7 @@ class Keys:
 
 
 class Constraints(Codec):
-    """The constraints of a table."""
+    """Codec for the constraints of a table."""
 
     def canonical(self, value: Sequence[Constraint]) -> Keys:
         return Keys({each.name: key(each) for each in value}, checks=True)
@@ -155,7 +153,7 @@ class Constraints(Codec):
 
 
 def key(constraint: Constraint) -> Key:
-    """What a spec declares."""
+    """Convert a constraint in a spec to its canonical form."""
     target = constraint.foreign_key
     return Key(
         constraint.name,
@@ -168,7 +166,7 @@ def key(constraint: Constraint) -> Key:
 
 
 def observed(observation: Observation) -> object:
-    """The keys that SHOW found."""
+    """Observe the primary, unique and foreign keys."""
     details = observation.details or {}
     if not QUERIES.keys() <= details.keys():
         return UNKNOWN
@@ -200,12 +198,11 @@ def _by_name(rows: Iterable[Row], column: str) -> dict[str, list[Row]]:
 
 
 def deviations(spec: Any, have: Keys, tracked: Collection[str]) -> Iterator[Deviation]:
-    """Constraints that aren't as declared. Others are no concern of the table's: they may be declared elsewhere.
+    """Yield the constraints that differ from the spec. Those never applied are ignored, as other resources may own
+    them.
 
     Args:
-        spec: what is wanted, with the columns.
-        have: what is there.
-        tracked: names under which fields and constraints were ever sent.
+        tracked: Names of the fields and constraints that were ever applied.
     """
     renamed = {each.previous_name: each.name for each in spec.columns if each.previous_name}
     own = (spec.database_name, spec.schema_name, spec.name)
@@ -222,7 +219,7 @@ def deviations(spec: Any, have: Keys, tracked: Collection[str]) -> Iterator[Devi
 
 
 def _renamed(live: Key, renamed: Mapping[str, str], own: tuple[str | None, ...]) -> Key:
-    """A key after the columns of its own table were renamed, which a foreign key may refer to as well."""
+    """Apply the table's column renames to a key, including the referenced columns of a self-referencing foreign key."""
     columns, referenced = (
         tuple(renamed.get(each, each) for each in those) for those in (live.columns, live.referenced)
     )
@@ -235,8 +232,8 @@ def _fixed(name: str, desired: str | None, observed: str | None) -> Deviation:
 
 
 def definitions(constraints: Sequence[Constraint]) -> Sql | None:
-    """The constraints in the parentheses of CREATE TABLE."""
-    # A foreign key to a reference that isn't resolved yet has no table to name.
+    """Build the constraint list for CREATE TABLE, or return None if there is nothing to include."""
+    # Skip foreign keys whose table reference is still unresolved.
     known = [each for each in constraints if each.type != FOREIGN or key(each).table]
     return sql.join(map(_definition, known), ", ") if known else None
 

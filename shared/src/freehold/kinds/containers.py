@@ -1,4 +1,4 @@
-"""What databases and schemas have in common: the parameters that objects inside inherit."""
+"""Parameters, rules and drop blockers shared by databases and schemas."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LogLevel = Literal["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]
 
 
 class ContainerSpec(SnowflakeSpec):
-    """Parameters of a database or schema. A parameter that isn't set is inherited and left alone."""
+    """Parameters of a database or schema. An unset parameter is inherited and not managed."""
 
     data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90)
     """Days that Time Travel reaches back: up to 90; up to 1 on Standard edition and for transient objects."""
@@ -88,7 +88,7 @@ CONTAINER_RULES: tuple[Rule, ...] = (exclusive("externalVolume", "externalVolume
 
 
 def telemetry_advice(spec: ContainerSpec) -> tuple[str, ...]:
-    """What to know about levels that do nothing by themselves."""
+    """Warn that logLevel and traceLevel have no effect without an event table."""
     if spec.log_level in (None, "OFF") and spec.trace_level in (None, "OFF"):
         return ()
     return ("logLevel and traceLevel take effect only in an account or database with an event table",)
@@ -101,7 +101,7 @@ _INSIDE = (
     "ROW ACCESS POLICIES", "AGGREGATION POLICIES", "PROJECTION POLICIES", "AUTHENTICATION POLICIES",
     "PASSWORD POLICIES", "SESSION POLICIES",
 )  # fmt: skip
-"""What a schema may hold, in the words of SHOW; tables and views of most sorts are OBJECTS."""
+"""Object types that a schema can contain, as written in SHOW. OBJECTS covers most table and view types."""
 
 
 CONTAINER_PRIVILEGES = {
@@ -109,11 +109,11 @@ CONTAINER_PRIVILEGES = {
     "MODIFY METRIC LEVEL": "metricLevel",
     "MODIFY TRACE LEVEL": "traceLevel",
 }
-"""Privileges on the account that parameters of databases and schemas take, and those of what lies in them."""
+"""Account privileges required to set these parameters on a database, a schema or an object in a schema."""
 
 
 def content_of(container: Literal["DATABASE", "SCHEMA"]) -> tuple[Content, ...]:
-    """What a DROP of the container would take along. INFORMATION_SCHEMA is nobody's content."""
+    """Return the queries for objects that dropping the container would remove. INFORMATION_SCHEMA is ignored."""
     return tuple(
         Content(partial(_show, plural, container), counts=lambda row: row.get("schema_name") != "INFORMATION_SCHEMA")
         for plural in _INSIDE

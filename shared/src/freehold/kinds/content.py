@@ -1,4 +1,4 @@
-"""What a DROP of an object would take along."""
+"""Optional capabilities that a kind can declare."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ from freehold.sql import Sql
 
 
 def _qualified_name(row: Row) -> str:
-    """The name in a row of SHOW for people, with its schema where it has one."""
+    """Return the display name of a SHOW row, qualified with its schema if it has one."""
     return qualified(str(row[column]) for column in ("schema_name", "name") if row.get(column))
 
 
 @dataclass(frozen=True)
 class Content:
-    """What a DROP of an object would take along or spoil, and what keeps it from being sent.
+    """A check for objects that a DROP would destroy or break.
 
     Attributes:
-        query: finds it.
-        counts: whether a row is something that somebody may miss.
-        name: what a row is called, for people.
-        remedy: why it matters and what to do about it first, for people.
-        refused: whether Snowflake itself refuses the DROP meanwhile; it is then asked for only to tell what that is.
-        told_to_all: whether the query tells everything, whatever the role may see.
-        forced: whether the user may have it all dropped by `freehold.dev/force-destroy`.
+        query: Lists the candidates.
+        is_blocking: Returns True if a row must block the DROP.
+        name: Returns the display name of a row.
+        remedy: Message that explains the risk and what to do before the DROP.
+        enforced_by_snowflake: Snowflake itself rejects the DROP. The query then runs only to explain that error.
+        complete: The query returns every row, regardless of the role's privileges.
+        forceable: The `freehold.dev/force-destroy` annotation overrides the check.
     """
 
     query: Callable[[Target], Sql]

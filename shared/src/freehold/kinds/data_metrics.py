@@ -1,8 +1,3 @@
-"""Data metric functions on a view, and when they run.
-
-Source: "ALTER VIEW" and "DATA_METRIC_FUNCTION_REFERENCES" in Snowflake's SQL reference.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -27,7 +22,7 @@ _MINUTES = (5, 15, 30, 60, 720, 1440)
 
 
 def _show_schedule(target: Target) -> Sql:
-    # The word is TABLE for views, too.
+    # The keyword is TABLE for views too.
     return sql.sql("SHOW PARAMETERS LIKE 'DATA_METRIC_SCHEDULE' IN TABLE {name}", name=target.name)
 
 
@@ -36,7 +31,7 @@ def _references(target: Target) -> Sql:
 
 
 DETAILS = {_SCHEDULE: _show_schedule, _FUNCTIONS: _references}
-"""The further queries of a kind with these fields."""
+"""Detail queries that the data metric fields require."""
 
 
 def _check_schedule(text: str) -> None:
@@ -57,7 +52,7 @@ def _reschedule(target: Target, desired: str | None, _observed: object) -> Seque
 
 
 def schedule() -> Any:
-    """The field of when the functions run. Declare it before them: it must be set first."""
+    """Declare the dataMetricSchedule field. It must precede dataMetricFunctions, because the schedule is set first."""
     return custom(
         alter=_reschedule,
         observe=_own_schedule,
@@ -82,7 +77,7 @@ class DataMetric(Model):
 
 
 def _call(function: Sequence[str], columns: Sequence[str]) -> Sql:
-    """`"DB"."S"."F" ON ("A", "B")`, which tells one from another."""
+    """Build `"DB"."S"."F" ON ("A", "B")`, which identifies a data metric on a view."""
     listed = sql.join(map(sql.identifier, columns), ", ")
     return sql.sql("{function} ON ({columns})", function=sql.identifier(*function), columns=listed)
 
@@ -97,7 +92,7 @@ def _shown(row: Row) -> Sql:
 
 
 class _Metrics(Codec):
-    """Whether each is suspended, by its call. Each is remembered by itself, since others may add theirs."""
+    """Codec for the suspended flag of each data metric. Metrics are tracked separately, because others can add more."""
 
     def canonical(self, value: Sequence[DataMetric]) -> dict[Sql, bool | None]:
         return {_declared(each): each.suspend for each in value}
@@ -129,7 +124,7 @@ def _differ(spec: Any, have: Mapping[Sql, bool | None], tracked: Collection[str]
 
 
 def functions() -> Any:
-    """The field `dataMetricFunctions`."""
+    """Declare the dataMetricFunctions field."""
     facts = Property(
         codec=_Metrics(),
         observe=lambda observation: (observation.details or {}).get(_FUNCTIONS, UNKNOWN),

@@ -1,9 +1,3 @@
-"""Defaults of columns: when the one that Snowflake prints is the one that a spec declares.
-
-Snowflake rewrites expressions, and prints the name of a sequence without quotes. Only of literals is it certain that
-two are different.
-"""
-
 from __future__ import annotations
 
 import re
@@ -18,11 +12,11 @@ _TRUTH = {"TRUE": True, "FALSE": False}
 
 
 def same(desired: str, observed: str | None) -> bool | None:
-    """Whether two defaults are the same; None where they may be.
+    """Return whether two column defaults are equal, or None if that cannot be determined.
 
     Args:
-        desired: the expression in a spec.
-        observed: what DESCRIBE prints; None where there is no default.
+        desired: Expression in the spec.
+        observed: Default that DESCRIBE prints, or None if there is none.
     """
     if observed is None:
         return desired.strip().upper() == "NULL"
@@ -35,13 +29,15 @@ def same(desired: str, observed: str | None) -> bool | None:
 
 
 def is_sequence(default: str | None) -> bool:
-    """Whether a default is the next value of a sequence."""
+    """Return whether a default is the NEXTVAL of a sequence."""
     return default is not None and default.upper().endswith(".NEXTVAL")
 
 
 def _same_sequence(desired: str, observed: str) -> bool:
-    """Without quotes the parts of a printed name can't be told apart, so the whole text counts; a spec may leave out
-    database and schema."""
+    """Compare sequence names as unquoted text, because a printed name cannot be split reliably.
+
+    The spec may omit the database and schema.
+    """
     try:
         wanted = ".".join(split(desired))
     except ValueError:
@@ -50,12 +46,12 @@ def _same_sequence(desired: str, observed: str) -> bool:
 
 
 def _canonical(text: str) -> str:
-    """An expression in which CURRENT_TIMESTAMP and CURRENT_TIMESTAMP() are the same."""
+    """Normalize an expression so that CURRENT_TIMESTAMP and CURRENT_TIMESTAMP() are equal."""
     return " ".join(bodies.canonical(text)).replace(" ( )", "")
 
 
 def _literal(text: str) -> object:
-    """The value of a literal; None for other expressions."""
+    """Return the value of a literal, or None for any other expression."""
     if _NUMBER.fullmatch(text):
         return Decimal(text)
     return text if _STRING.fullmatch(text) else _TRUTH.get(text.upper())

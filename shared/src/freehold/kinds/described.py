@@ -1,20 +1,17 @@
-"""DESCRIBE where it answers with one row a property: functions, procedures, stages."""
-
 from __future__ import annotations
 
 from freehold.kinds.property import Observe
 from freehold.observation import UNKNOWN, Observation
 
 DETAIL = "describe"
-"""Name of DESCRIBE among the details of a kind."""
+"""Name of the DESCRIBE detail query."""
 
 
 def described(name: str, *, missing: object = UNKNOWN) -> Observe:
-    """A property. NULL is what others than the owner see of what is theirs alone to know, and tells nothing.
+    """Return a reader for a property in the DESCRIBE result of a function, procedure or stage.
 
-    Args:
-        name: the property.
-        missing: its value where there is no such row.
+    NULL reads as UNKNOWN, because Snowflake hides some values from roles other than the owner. The reader uses
+    `missing` if there is no such row.
     """
 
     def read(observation: Observation) -> object:

@@ -1,8 +1,9 @@
-"""How a table's columns get from what they are to what a spec declares, without losing data that nobody gave up.
+"""Compare declared and observed columns, and derive changes that never lose data without confirmation.
 
-What can be added, widened, renamed or noted on a column is altered. What no ALTER makes of a column takes another
-column, or another table, and is said. Rules: "ALTER TABLE" and "ALTER TABLE ... ALTER COLUMN" in Snowflake's SQL
-reference.
+Columns are added, widened, renamed and commented with ALTER. Other changes require a new column or table and are
+reported. Column pairs and policy comparison are also used for views.
+
+Source: "ALTER TABLE" and "ALTER TABLE ... ALTER COLUMN" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ ADD, DROP, RENAME = "ADD COLUMN", "DROP COLUMN", "RENAME COLUMN"
 
 
 class Evolving(Protocol):
-    """A spec of columns that may change."""
+    """A spec with table columns."""
 
     columns: list[Column]
     dropped_columns: list[str] | None
@@ -30,17 +31,15 @@ class Evolving(Protocol):
 
 
 def deviations(spec: Evolving, have: Sequence[Live], tracked: Collection[str]) -> Iterator[Deviation]:
-    """What isn't as it should be in the columns of a table, in an order in which it can be mended.
+    """Yield the differences in a table's columns, in an order in which they can be applied.
 
     Args:
-        spec: what is wanted.
-        have: the columns that are there.
-        tracked: names under which fields, columns and their attributes were ever sent.
+        tracked: Names of the fields, columns and column attributes that were ever applied.
     """
     names = {each.name for each in have}
     renamed = {old: each for each in spec.columns if (old := renamed_from(each, names)) is not None}
     yield from (_renamed(column, old) for old, column in renamed.items())
-    # In the order of the table, which a new name doesn't change.
+    # Keep the table's column order, which a rename does not change.
     now = (replace(each, name=renamed[each.name].name) if each.name in renamed else each for each in have)
     live = {each.name: each for each in now}
     pairs = [
@@ -58,7 +57,7 @@ def deviations(spec: Evolving, have: Sequence[Live], tracked: Collection[str]) -
 
 
 def dropped(spec: Evolving, have: Sequence[Live], _tracked: Collection[str]) -> Iterator[Deviation]:
-    """The columns that the spec has given up by name and that are still there."""
+    """Yield a drop for each column in droppedColumns that still exists."""
     kept = {name for each in spec.columns for name in (each.name, each.previous_name)}
     there = {each.name: each for each in have}
     for name in spec.dropped_columns or ():
@@ -76,7 +75,7 @@ def dropped(spec: Evolving, have: Sequence[Live], _tracked: Collection[str]) -> 
 
 
 def renamed_from(column: Column, live: Collection[str]) -> str | None:
-    """The name of the column that is to become this one; None where there is nothing to rename."""
+    """Return the name of the existing column to rename to `column`, or None if there is nothing to rename."""
     old = column.previous_name
     return old if old is not None and old in live and column.name not in live else None
 
@@ -97,7 +96,7 @@ def _added(column: Column) -> Deviation:
 
 
 def _order(spec: Evolving, live: Collection[str]) -> Iterator[Deviation]:
-    """Of interest while the manifest is changed; later on, nobody can help it."""
+    """Report a column order that differs from the table's. This is only useful while the manifest is being changed."""
     declared = [each.name for each in spec.columns]
     stored = [name for name in live if name in declared] + [name for name in declared if name not in live]
     if declared != stored:
@@ -106,7 +105,7 @@ def _order(spec: Evolving, live: Collection[str]) -> Iterator[Deviation]:
 
 
 def _surplus(spec: Evolving, live: Mapping[str, Live], tracked: Collection[str]) -> Iterator[Deviation]:
-    """The columns that no spec asks for. With schema evolution, loads add some, and there is nothing to say."""
+    """Report undeclared columns, unless schema evolution allows loads to add them."""
     known = {each.name for each in spec.columns}.union(spec.dropped_columns or ())
     for name, column in live.items():
         if name in known or spec.enable_schema_evolution:
@@ -161,7 +160,7 @@ def _comment(pair: Pair[Column]) -> Iterator[Deviation]:
 
 
 def _default(pair: Pair[Column]) -> Iterator[Deviation]:
-    """Of defaults, no ALTER changes but one sequence into another."""
+    """Compare defaults. ALTER can only replace one sequence with another."""
     desired, observed = pair.column.source, pair.live.default
     if desired is None or pair.column.identity is not None:
         return
@@ -212,7 +211,7 @@ def _collation(pair: Pair[Column]) -> Iterator[Deviation]:
 
 
 def _nullable(pair: Pair[Column]) -> Iterator[Deviation]:
-    """Last, since it may fail: rows may hold NULL. Columns of the primary key never take NULL, asked or not."""
+    """Compare nullability. This runs last because SET NOT NULL can fail. Primary key columns are always NOT NULL."""
     desired, observed = pair.column.nullable, pair.live.nullable
     if desired is None:
         if not pair.sent("nullable"):

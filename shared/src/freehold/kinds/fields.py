@@ -1,11 +1,11 @@
-"""What a declaration says of a field: its SQL keyword, where it is observed, how it is reset, what a change means.
+"""Field constructors for spec models.
 
-A spec model is an ordinary pydantic model; a field's default is one of the functions below:
+A spec is a Pydantic model whose field defaults come from the functions in this module:
 
     auto_suspend: int | None = prop("AUTO_SUSPEND", show="auto_suspend", reset=set_to(600), ge=0)
-    \"\"\"Idle seconds before the warehouse stops. 0 means never.\"\"\"
 
-The facts end up in a `Property`, found by `spec_fields.properties`; CRD, documentation, SQL and drift derive from them.
+Each function attaches a `Property` that records the field's SQL keyword and how it is observed, reset and changed. The
+CRD, the documentation, SQL statements and drift detection are all derived from it.
 """
 
 from __future__ import annotations
@@ -67,30 +67,19 @@ def prop(
     required: bool = False,
     **constraints: Any,
 ) -> Any:
-    """A property written as `KEYWORD = value` and read from a column of SHOW.
+    """Declare a property that is written as `KEYWORD = value` and read from a SHOW column.
+
+    See `Property` for the other arguments.
 
     Args:
-        keyword: Snowflake's name of the property.
-        joint: as `Property` has it.
-        show: the column of SHOW that holds it; None for what is sent on a change only.
-        missing: its value where the account has no such column.
-        observe: reads the column where more than its name matters.
-        source: where that reads, for people, if not in SHOW.
-        codec: how values are written, read and compared; None to take it from the annotation.
-        reset: how it goes back when removed.
-        create: may stand in CREATE.
-        create_only: acts at creation and is ignored afterwards.
-        own_statement: is altered by a statement of its own.
-        clause: its clause in CREATE where that isn't `KEYWORD = value`.
-        recreate_when: (old, new) values between which no ALTER leads.
-        place: where its clause stands in CREATE.
-        details: names of the kind's further queries that it is observed by.
-        check: as `Property` has it.
-        secret: whether its values are shown to nobody.
-        on_change, done_on, shared: as `Property` has them.
-        alias: name in the manifest where it isn't the camel-case form of the attribute.
-        required: whether every manifest has it.
-        constraints: pydantic's `ge`, `le`, `max_length` ...
+        keyword: Name of the property in Snowflake.
+        show: SHOW column that holds the value. Without it and `observe`, the value is sent only when the spec changes.
+        missing: Value to use if the account has no such column.
+        observe: Custom reader, for values that need more than a column lookup.
+        source: Origin of the observed value, for the field reference. Ignored if `show` is set.
+        codec: Inferred from the annotation by default.
+        alias: Manifest name, if it is not the camelCase form of the attribute.
+        constraints: Pydantic constraints, such as `ge`, `le` or `max_length`.
     """
     facts = Property(
         sql=keyword,
@@ -127,18 +116,9 @@ def parameter(
     alias: str | None = None,
     **constraints: Any,
 ) -> Any:
-    """An object parameter: inherited unless set on the object, read by SHOW PARAMETERS, reset by UNSET.
+    """Declare an object parameter, which is inherited unless set, read by SHOW PARAMETERS and reset by UNSET.
 
-    Args:
-        key: Snowflake's name of the parameter.
-        codec: how values are written, read and compared; None to take it from the annotation.
-        create: may stand in CREATE.
-        or_alter: may stand in CREATE OR ALTER; None where that is as in CREATE.
-        own_statement: is altered by a statement of its own.
-        place: where it stands in CREATE.
-        check: as `Property` has it.
-        alias: name in the manifest where it isn't the camel-case form of the attribute.
-        constraints: pydantic's `ge`, `le` ...
+    `key` is the parameter's name in Snowflake. See `prop` and `Property` for the other arguments.
     """
     facts = Property(
         sql=key,
@@ -155,13 +135,9 @@ def parameter(
 
 
 def keyword(word: str, *, place: Place, observe: Observe | None = None, source: str = "show.options") -> Any:
-    """A word that CREATE has or hasn't and that no ALTER can change.
+    """Declare a flag that adds a keyword to CREATE and that ALTER cannot change.
 
-    Args:
-        word: the word.
-        place: where it stands.
-        observe: reads whether it was given; by default from the `options` column.
-        source: the same for people.
+    By default the flag is observed in the `options` column of SHOW.
     """
     facts = Property(
         sql=word,
@@ -195,7 +171,7 @@ def custom(
     required: bool = False,
     **constraints: Any,
 ) -> Any:
-    """A field with statements of its own. Without `clause` it isn't part of CREATE and is altered right after."""
+    """Declare a field with its own ALTER statements. Without `clause`, it is set right after CREATE."""
     facts = Property(
         codec=codec or Codec(),
         observe=observe,
@@ -229,20 +205,14 @@ def items(
     unset: Any = None,
     **constraints: Any,
 ) -> Any:
-    """A list that is compared item by item; with a clause, its items stand in the parentheses of CREATE.
+    """Declare a list that is compared item by item. With `clause`, the items go inside the parentheses of CREATE.
+
+    See `Property` for the other arguments.
 
     Args:
-        model: of the items, which have a `name`; or str where they are names.
-        differ: compares the list.
-        codec: makes the canonical values of both sides.
-        observe: reads the live value.
-        source: the same for people.
-        details: queries that it is read from.
-        clause: its part of CREATE.
-        redefinition: its part of CREATE OR ALTER where that says less.
-        change: what a change of any item means at least.
-        unset: as `Property` has it.
-        constraints: pydantic's.
+        model: Item model, which must have a `name` field, or `str` for a list of names.
+        change: The minimum operation that a change to any item requires.
+        constraints: Pydantic constraints.
     """
     facts = Property(
         codec=codec,
@@ -271,15 +241,14 @@ def attribute(
     shared: bool = False,
     **constraints: Any,
 ) -> Any:
-    """An attribute of an item. One that can be reset is remembered, item by item, once it was sent.
+    """Declare an attribute of a list item. A resettable attribute is tracked per item once it has been applied.
+
+    See `Property` for the other arguments.
 
     Args:
-        reset: whether it goes back when removed; how is the `differ` of the list's to say.
-        change: what another value means.
-        codec: how its values are compared.
-        details: further queries that are needed while an item sets it.
-        check, shared: as `Property` has them.
-        constraints: pydantic's.
+        reset: Whether the attribute is reset when removed. The list's diff function decides how.
+        details: Detail queries that are needed while any item sets the attribute.
+        constraints: Pydantic constraints.
     """
     facts = Property(
         reset=reset,
@@ -294,32 +263,26 @@ def attribute(
 
 
 def own_name() -> Any:
-    """The object's stored name, which every object has: another value is another object."""
+    """Declare the object's name in Snowflake, which is required and immutable."""
     return Field(json_schema_extra=Property(change=Change.IDENTITY))
 
 
 def immutable(*, required: bool = False, **constraints: Any) -> Any:
-    """A field that belongs to what the object is, such as the name of its database: another value, another object.
-
-    Args:
-        required: whether every manifest has it.
-        constraints: pydantic's.
-    """
+    """Declare a field that is part of the object's identity, such as its database name."""
     return _field(Property(change=Change.IDENTITY), required=required, **constraints)
 
 
 def qualified_name(split: Callable[[str], tuple[str, ...]] = split_in_database) -> Any:
-    """The dotted name of what belongs to what the object is and lies elsewhere, as people write it: `DB.ROLE`,
-    `"my db".ROLE`.
+    """Declare an identity field that holds a qualified name in SQL syntax, such as `DB.ROLE` or `"my db".ROLE`.
 
     Args:
-        split: reads it: `split_in_database`, or `split_in_schema` for what lies in a schema.
+        split: Parser for the name: `split_in_database`, or `split_in_schema` for a schema object.
     """
     return _field(Property(change=Change.IDENTITY, check=split), min_length=1, max_length=1024)
 
 
 def checked(check: Callable[[Any], object], **constraints: Any) -> Any:
-    """A text with a grammar, told by `check`, that is no property of its own, such as the data type of an argument."""
+    """Declare a string that `check` validates and that is not a property itself, such as an argument's data type."""
     return Field(json_schema_extra=Property(check=check), **constraints)
 
 
@@ -334,16 +297,15 @@ def ref(
     beside: bool = False,
     **constraints: Any,
 ) -> Any:
-    """A reference to another resource, or a list of them, in place of what the field `instead_of` names.
+    """Declare a reference to another resource, or a list of references, as an alternative to a plain name.
+
+    See `Property` for the other arguments.
 
     Args:
-        kind: the kind that it points at.
-        instead_of: attribute of the raw name.
-        parent: whether it names the container of the object, and so is part of the object's identity.
-        qualified: whether the raw field takes the fully-qualified name, for an object that lies elsewhere.
-        within: attributes that take the names of what contains it instead, outermost first.
-        by_name, beside: as `Property` has them.
-        constraints: pydantic's.
+        kind: Kind of the referenced resource.
+        resolves_to: Attribute that receives the resolved name.
+        parent: The reference names the object's container and is therefore part of its identity.
+        constraints: Pydantic constraints.
     """
     change = Change.IDENTITY if parent else Change.ALTER
     facts = Property(
@@ -359,22 +321,22 @@ def ref(
 
 
 def action(*, alias: str | None = None) -> Any:
-    """A switch that acts once, at creation, by a statement that the kind declares beside it."""
+    """Declare a flag that takes effect once, at creation, through a statement that the kind provides."""
     return _field(Property(create_only=True, create=False), alias=alias)
 
 
 def unsupported(why: str, **constraints: Any) -> Any:
-    """A field that is declared so that manifests can be moved, and refused with a reason in this release."""
+    """Declare a field that exists for manifest compatibility and that this release rejects with `reason`."""
     return _field(Property(unsupported=why), **constraints)
 
 
 def comment(*, reset: Reset = UNSET, own_statement: bool = False) -> Any:
-    """The COMMENT that nearly every object has."""
+    """Declare the COMMENT property."""
     return prop(
         "COMMENT", show="comment", codec=Comment(), reset=reset, own_statement=own_statement, max_length=1_000_000
     )
 
 
 def tags() -> Any:
-    """Tag values, which a kind of their own sets."""
+    """Declare the unsupported `tags` field. Tag values are managed by TagAssociation."""
     return unsupported("declare a TagAssociation for each tag value, so that each has one owner")

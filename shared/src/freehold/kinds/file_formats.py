@@ -1,6 +1,6 @@
-"""Options of file formats, which file formats have as properties and stages in the brackets of FILE_FORMAT.
+"""File format options, used as properties of a file format and inside a stage's FILE_FORMAT clause.
 
-Source: "CREATE FILE FORMAT" in Snowflake's SQL reference.
+Source: "CREATE FILE FORMAT" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -36,11 +36,11 @@ _PRINTED = re.compile(r"\\(?:u(?P<unicode>(?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})|(?P<
 _SIGNS = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "f": "\f"}
 
 LONGEST_DELIMITER = 20
-"""Characters of a delimiter."""
+"""Maximum length of a delimiter, in characters."""
 
 
 def characters(text: str) -> str:
-    """The characters that a text spells: as they are, by an escape sequence, or by hex or octal values."""
+    """Decode the escape sequences and hex or octal values in an option value."""
     return _ESCAPED.sub(_character, text)
 
 
@@ -56,16 +56,16 @@ def _sign(found: re.Match[str]) -> str:
 
 
 def unprinted(text: str) -> str:
-    """The text that a DESCRIBE prints with escape sequences for quotes, backslashes and control characters."""
+    """Decode the escapes that DESCRIBE prints for quotes, backslashes and control characters."""
     return _PRINTED.sub(_sign, text)
 
 
 @dataclass(frozen=True)
 class Characters(Codec):
-    """A text of certain characters, in any of their spellings, or a word that stands for what is none.
+    """Codec for a string that may contain escapes, or for a keyword such as NONE or AUTO.
 
     Attributes:
-        word: which SQL has as a keyword: as a text it would be what it spells.
+        keyword: Value that is rendered unquoted. Snowflake would read it literally if it were quoted.
     """
 
     word: str
@@ -84,14 +84,14 @@ class Characters(Codec):
 
 
 class _Encoding(Word):
-    """A character set, with or without dashes."""
+    """Codec for a character set name. Hyphens are ignored."""
 
     def canonical(self, value: Any) -> Any:
         return super().canonical(str(value).replace("-", ""))
 
 
 class _Nulls(Codec):
-    """Texts in an order: SHOW prints a list of them, DESCRIBE a text in which they can't be told apart for certain."""
+    """Codec for the ordered NULL_IF strings. SHOW prints a list, but DESCRIBE prints an ambiguous joined string."""
 
     def render(self, value: Sequence[str]) -> Sql:
         return sql.sql("({all})", all=sql.join(map(sql.literal_in_line, value), ", "))
@@ -108,10 +108,10 @@ class _Nulls(Codec):
 
 @dataclass(frozen=True)
 class Option(Property):
-    """An option of a file format.
+    """The property of a file format option.
 
     Attributes:
-        types: of the formats that have it.
+        types: File format types that support the option.
     """
 
     types: tuple[str, ...] = ()
@@ -123,7 +123,7 @@ def _parsed(text: str) -> Any:
 
 
 def _shown(keyword: str) -> Observe:
-    """An option in the column format_options, which has those of the format's type."""
+    """Return an observer for an option in the format_options column, which has only the options of the format's type."""
 
     def read(observation: Observation) -> object:
         text = observation.row.get("format_options")
@@ -167,7 +167,7 @@ def _option(
 
 
 def _once(text: str) -> None:
-    """What spells a text that spells another one, Snowflake may read as either."""
+    """Reject a value that decodes to another escape sequence, because Snowflake could read it either way."""
     spelled = characters(text)
     if characters(spelled) != spelled:
         raise ValueError(f"it spells {spelled!r}, which is an escape sequence itself: write the characters as they are")
@@ -194,7 +194,7 @@ _NONE, _AUTO = Characters("NONE"), Characters("AUTO")
 
 
 class FormatOptions(Model):
-    """A type of files, with its options."""
+    """A file format type and its options."""
 
     type: Literal["CSV", "JSON", "AVRO", "ORC", "PARQUET", "XML"] = prop(
         "TYPE", show="type", codec=Word(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
@@ -305,13 +305,13 @@ class FormatOptions(Model):
 
 
 def options_of(model: type[Model]) -> tuple[SpecField, ...]:
-    """The options that a model has as fields, TYPE apart."""
+    """Return the fields of a model that are file format options. TYPE is not included."""
     return tuple(each for each in properties(model) if isinstance(each.facts, Option))
 
 
 def _rules() -> Iterator[Rule]:
     for each in options_of(FormatOptions):
-        types = each.facts.types  # type: ignore[attr-defined]  # as it was filtered
+        types = each.facts.types  # type: ignore[attr-defined]  # always an Option here
         if set(types) != set(_ALL.split()):
             has = " and ".join((", ".join(types[:-1]), types[-1])) if types[1:] else types[0]
             yield Rule(
@@ -342,11 +342,11 @@ def _rules() -> Iterator[Rule]:
 
 
 FORMAT_RULES = tuple(_rules())
-"""What goes together."""
+"""Validation rules for combinations of options."""
 
 
 def faults(options: FormatOptions) -> tuple[str, ...]:
-    """What CEL can't tell: delimiters that contain one another."""
+    """Return a validation error if one delimiter contains the other, which CEL cannot check."""
     field, record = (
         _NONE.canonical(each) for each in (options.field_delimiter or ",", options.record_delimiter or "\n")
     )

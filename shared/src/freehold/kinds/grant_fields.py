@@ -1,4 +1,4 @@
-"""The fields of grants of privileges, whoever gets them: what is granted, and on what."""
+"""Spec fields shared by all privilege grants: the privileges and the securable."""
 
 from __future__ import annotations
 
@@ -21,36 +21,36 @@ _IN_ACCOUNT = tuple(each for each in _GRANTED if each.inside is Inside.ACCOUNT)
 _IN_SCHEMAS = tuple(each for each in _GRANTED if each.inside is Inside.SCHEMA)
 
 AccountObject = Annotated[str, OneOf(words(_IN_ACCOUNT))]
-"""Types of objects that lie in the account and have privileges."""
+"""Account-level object types that support privileges."""
 
 SchemaObject = Annotated[str, OneOf(words(_IN_SCHEMAS))]
-"""Types of objects that lie in a schema and have privileges."""
+"""Schema-level object types that support privileges."""
 
 Plural = Annotated[str, OneOf(plurals(each for each in _IN_SCHEMAS if each.in_future))]
-"""Types of objects to come that have privileges."""
+"""Plural object types that support future grants."""
 
 BulkPlural = Annotated[str, OneOf(plurals(each for each in _IN_SCHEMAS if each.in_bulk))]
-"""Types of objects on all of which privileges can be granted."""
+"""Plural object types that support grants on all objects."""
 
 Privilege = Annotated[str, StringConstraints(min_length=1, max_length=255, pattern=r"^[A-Z][A-Z0-9 ._]*$")]
 
 
 class AccountObjectReference(ReferenceWithKind):
-    """A resource whose object lies in the account and has privileges."""
+    """Reference to a resource that manages an account-level securable."""
 
     kind: Annotated[str, object_references.kinds_of(words(_IN_ACCOUNT))]
     """Its kind."""
 
 
 class SchemaObjectReference(ReferenceWithKind):
-    """A resource whose object lies in a schema and has privileges."""
+    """Reference to a resource that manages a schema-level securable."""
 
     kind: Annotated[str, object_references.kinds_of(words(_IN_SCHEMAS))]
     """Its kind."""
 
 
 class OnAccountObject(Model):
-    """An object of the account."""
+    """Selects an account-level object."""
 
     model_config = ConfigDict(json_schema_extra=ruled(exactly_one("objectName", "objectRef")))
     object_type: AccountObject
@@ -62,7 +62,7 @@ class OnAccountObject(Model):
 
 
 class OnSchema(Model):
-    """A schema, or the schemas of a database: all that are there, or those that are yet to come."""
+    """Selects one schema, or all existing or future schemas in a database."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -94,7 +94,7 @@ class OnSchema(Model):
 
 
 class Objects(Model):
-    """All objects of a type in a database or schema."""
+    """Selects all existing objects of a type in a database or schema."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(exactly_one("inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"))
@@ -112,14 +112,14 @@ class Objects(Model):
 
 
 class Future(Objects):
-    """All objects of a type that are yet to come in a database or schema."""
+    """Selects future objects of a type in a database or schema."""
 
     object_type_plural: Plural
     """What they are."""
 
 
 class Inherited(Future):
-    """All objects of a type, now and to come, in the account, a database or a schema."""
+    """Selects existing and future objects of a type in the account, a database or a schema."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -132,7 +132,7 @@ class Inherited(Future):
 
 
 class OnSchemaObject(Model):
-    """An object in a schema, or all of a type that are there, or that are yet to come."""
+    """Selects one schema-level object, or all existing or future objects of a type."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -161,14 +161,14 @@ _privileges = partial(Field, min_length=1, max_length=100, json_schema_extra={"x
 
 
 class PrivilegesSpec(SnowflakeSpec):
-    """Privileges on something."""
+    """Base spec for a grant of privileges."""
 
     privileges: list[Privilege] = _privileges()
     """The privileges, such as SELECT. Each is granted, watched and taken back by itself; others are left alone."""
 
 
 class GrantSpec(PrivilegesSpec):
-    """Privileges on something, that may be passed on."""
+    """Base spec for a grant of privileges that supports the grant option."""
 
     privileges: list[Privilege] = _privileges(default_factory=list)
     """The privileges, such as SELECT. Each is granted, watched and taken back by itself; others are left alone."""
@@ -184,4 +184,4 @@ PRIVILEGE_RULES = (
     exactly_one("privileges", "allPrivileges"),
     Rule("!has(self.allPrivileges) || self.allPrivileges", "allPrivileges is true or left out", "allPrivileges"),
 )
-"""What every grant to a role says of its privileges."""
+"""Validation rules for the privilege fields of every grant to a role."""

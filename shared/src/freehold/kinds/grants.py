@@ -1,4 +1,7 @@
-"""What grants of privileges have in common, whoever gets them: where they are, how they are read, given and taken."""
+"""Logic shared by privilege grants and role assignments.
+
+Resolves securables, validates privileges, and builds the SHOW GRANTS, GRANT and REVOKE statements.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +24,13 @@ from freehold.slots import Phrase
 from freehold.sql import Sql
 
 Securable = Generator[Requested, SnowflakeSpec, Phrase]
-"""A computation of what a grant is about; drive it as `Parts`."""
+"""Generator that resolves the securable of a grant. It is driven like `Parts`."""
 
 _NO_PRIVILEGES = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
-"""First words by which GRANT gives something else than a privilege, or more than one. SHOW GRANTS has no row of these
-words, so that what they give could be neither watched nor taken back."""
+"""Leading keywords of GRANT forms that are not a single privilege.
+
+SHOW GRANTS has no row with these keywords, so such grants could be neither observed nor revoked.
+"""
 _IMPORTED = "IMPORTED PRIVILEGES"
 _OF_SHARES = "REFERENCE_USAGE"
 _ACCOUNTADMIN = "ACCOUNTADMIN"
@@ -39,15 +44,10 @@ _ROUTINE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
 
 
 def schema(given: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
-    """Compute the securable of a grant on schemas.
-
-    Args:
-        given: what the spec says.
-        namespace: the resource's namespace.
-        kinds: every kind by name.
+    """Resolve the securable of an onSchema grant.
 
     Raises:
-        InvalidName: there can't be such a thing.
+        InvalidName: A name is invalid.
     """
     if given.schema_name or given.schema_ref:
         return slots.of("SCHEMA", *(yield from named_in(given, "schema_name", namespace, kinds, "onSchema.")))
@@ -59,7 +59,7 @@ def schema(given: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> Secura
 
 
 def in_schema(given: OnSchemaObject, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
-    """Likewise of a grant on objects in schemas."""
+    """Resolve the securable of an onSchemaObject grant."""
     if given.all is not None:
         return (yield from several(slots.all_in, given.all, namespace, kinds, "onSchemaObject.all."))
     if given.future is not None:
@@ -76,17 +76,22 @@ def in_schema(given: OnSchemaObject, namespace: str, kinds: Mapping[str, Kind]) 
 def several(
     which: Callable[[str, Phrase], Phrase], given: Objects, namespace: str, kinds: Mapping[str, Kind], place: str
 ) -> Securable:
-    """Likewise of the objects of a type, by `slots.all_in` or `slots.future_in`; `place` is where the spec says so."""
+    """Resolve the securable for all, future or inherited objects of a type.
+
+    Args:
+        build: `all_in`, `future_in` or `inherited_in`.
+        path: Field path of `selector` in the spec, with a trailing dot.
+    """
     inside = "SCHEMA" if given.in_schema or given.in_schema_ref else "DATABASE"
     container = yield from named_in(given, f"in_{inside.lower()}", namespace, kinds, place)
     return which(given.object_type_plural, slots.of(inside, *container))
 
 
 def named_object(object_type: str, text: str) -> Phrase:
-    """An object in a schema by its dotted name, with argument types where it is a function or procedure.
+    """Parse the qualified name of a schema-level object, including the argument types of a function or procedure.
 
     Raises:
-        InvalidName: there can't be such a thing.
+        InvalidName: The name or an argument type is invalid.
     """
     if object_type not in _ROUTINES:
         return slots.of(object_type, *split_in_schema(text))
@@ -101,14 +106,14 @@ def named_object(object_type: str, text: str) -> Phrase:
 
 
 def _argument(text: str) -> str:
-    """An argument type, which is a table of columns where the function measures data."""
+    """Normalize an argument type. Data metric functions take `TABLE(...)` arguments."""
     table = _TABLE.fullmatch(text)
     found = datatypes.signature(split_arguments(table[1]) if table else [text])
     return f"TABLE({', '.join(found)})" if table else found[0]
 
 
 def type_in_schema(given: OnSchemaObject | None) -> str:
-    """The type of object whose privileges a grant on a schema, or in one, gives: `TABLE`, also of tables to come."""
+    """Return the singular object type that a selector targets, such as `TABLE`. Return `SCHEMA` for None."""
     if given is None:
         return "SCHEMA"
     objects = given.all or given.future or given.inherited
@@ -116,15 +121,15 @@ def type_in_schema(given: OnSchemaObject | None) -> str:
 
 
 def granted(wanted: Iterable[str], securable: Phrase, grantee: Phrase) -> tuple[Slot, ...]:
-    """The slots of a grant: one a privilege."""
+    """Return one binding per privilege."""
     return tuple(slots.grant(each, securable, grantee) for each in wanted)
 
 
 def wanted(spec: GrantSpec, securable: str) -> tuple[str, ...]:
-    """The privileges that a grant on a type of object gives.
+    """Return the privileges to grant on an object type, with allPrivileges expanded.
 
     Raises:
-        InvalidName: all are wanted, and the type doesn't tell which these are.
+        InvalidName: allPrivileges is set but not supported for the type.
     """
     if not spec.all_privileges:
         return tuple(spec.privileges)
@@ -135,7 +140,7 @@ def wanted(spec: GrantSpec, securable: str) -> tuple[str, ...]:
 
 
 def faults(spec: GrantSpec, securable: str) -> Iterator[str]:
-    """Privileges that can't be granted on a type of object, and those that are named twice, each with its place."""
+    """Yield validation errors, such as duplicate privileges and privileges that the object type does not support."""
     if spec.all_privileges:
         try:
             wanted(spec, securable)
@@ -163,7 +168,7 @@ def faults(spec: GrantSpec, securable: str) -> Iterator[str]:
 
 
 def _ungrantable(privilege: str, spec: GrantSpec, securable: str) -> str:
-    """Why a privilege can't be granted; empty if it can."""
+    """Return the reason a privilege cannot be granted, or an empty string."""
     if privilege.split(maxsplit=1)[0] in _NO_PRIVILEGES:
         return f"{privilege} isn't a single privilege: name each one, such as SELECT"
     if privilege == _OF_SHARES:
@@ -180,7 +185,7 @@ def _ungrantable(privilege: str, spec: GrantSpec, securable: str) -> str:
 
 
 def advice(spec: GrantSpec, securable: str) -> tuple[str, ...]:
-    """What to know about privileges on a type of object, for people."""
+    """Return the warnings for a grant on an object type."""
     found = tuple(text for each in spec.privileges for text in privileges.advice(each, securable))
     found += (_ALL,) if spec.all_privileges else ()
     inside: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
@@ -192,8 +197,10 @@ def advice(spec: GrantSpec, securable: str) -> tuple[str, ...]:
 
 
 def eclipsed(future: Future | None) -> tuple[str, ...]:
-    """What to know about grants on objects to come in a database, for people ("Considerations" of future grants in
-    Snowflake's documentation)."""
+    """Warn that schema-level future grants override a database-level future grant.
+
+    Source: "Considerations" for future grants in the Snowflake documentation.
+    """
     if future is None or not (future.in_database or future.in_database_ref):
         return ()
     plural = future.object_type_plural.lower()
@@ -213,7 +220,7 @@ def _only_accountadmin(what: str) -> str:
 
 
 def listing(securable: Phrase) -> Sql:
-    """The SHOW of all that is granted on something, or of what will be on objects to come."""
+    """Build the SHOW GRANTS or SHOW FUTURE GRANTS statement for a securable."""
     words_, *name = securable
     future, _, container = str(words_).removeprefix("FUTURE ").rpartition(" IN ")
     shown = sql.join((sql.words(container), *(sql.named(each) for each in name if not isinstance(each, str))))
@@ -221,13 +228,13 @@ def listing(securable: Phrase) -> Sql:
 
 
 def is_on(securable: Phrase, row: Row) -> bool:
-    """Whether a row of that SHOW is about these objects: of a container it tells objects to come of all types."""
+    """Return whether a row from `show_grants_on` applies to the securable. SHOW FUTURE GRANTS lists all object types."""
     _, future, rest = str(securable[0]).rpartition("FUTURE ")
     return not future or is_of(of_plural(rest.partition(" IN ")[0]).words, row)
 
 
 def is_of(object_type: str, row: Row) -> bool:
-    """Whether a row of SHOW FUTURE GRANTS is about objects of a type."""
+    """Return whether a SHOW FUTURE GRANTS row applies to an object type."""
     known = SECURABLES.get(object_type)
     return shown_type(row["grant_on"]) in (object_type, known.shown if known else None)
 
@@ -240,16 +247,16 @@ def _show(slot: Slot) -> Listing:
 
 
 def _printed(grantee: Name) -> tuple[str, ...]:
-    """Some accounts print a database role with its database, which the securable tells anyway."""
+    """Return the forms in which SHOW may print a grantee. Only some accounts qualify a database role."""
     return (*printed(*grantee.parts), *printed(*grantee.parts[-1:]))
 
 
 def _fills(slot: Slot, row: Row) -> bool:
-    """Whether a row is the grant: one name may be a role's and a database role's."""
+    """Return whether a row is this grant. An account role and a database role can share a name."""
     if slots.is_inherited(slot):
         return inherited_grants.fills(slot, row)
     given = slots.granted(slot)
-    # What is inherited from a grant on what contains the object can be taken back there alone.
+    # An inherited privilege can only be revoked on the container, so it does not count here.
     return (
         str(row.get("is_inherited")).lower() != "true"
         and row["privilege"] in privileges.shown(given.privilege)
@@ -260,7 +267,7 @@ def _fills(slot: Slot, row: Row) -> bool:
 
 
 def _refused(slot: Slot) -> str:
-    """What helps where a role may not grant: MANAGE GRANTS does, but with some privileges on the account."""
+    """Return a hint if only ACCOUNTADMIN can grant the privilege, or an empty string if MANAGE GRANTS is enough."""
     given = slots.granted(slot)
     if not privileges.only_accountadmin_grants(given.privilege, str(given.securable[0])):
         return ""
@@ -269,9 +276,9 @@ def _refused(slot: Slot) -> str:
 
 
 def _revoke(slot: Slot, force: bool) -> Sql:
-    """Nothing depends on an inherited grant, whose REVOKE takes no CASCADE."""
+    """Build the REVOKE statement. Inherited grants have no dependent grants and do not accept CASCADE."""
     return revoke(slot, force and not slots.is_inherited(slot))
 
 
 FILLING = Filling(show=_show, fills=_fills, fill=grant, empty=_revoke, refused=_refused, granted=True)
-"""How grants of privileges are read, given and taken."""
+"""Statements that list, grant and revoke privileges."""

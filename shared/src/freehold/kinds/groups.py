@@ -1,4 +1,14 @@
-"""A property that holds several in brackets: `DIRECTORY = (ENABLE = TRUE AUTO_REFRESH = FALSE)`."""
+"""Field constructors and codecs for property groups, parameter maps and embedded SQL.
+
+A property group nests properties in parentheses: `DIRECTORY = (ENABLE = TRUE AUTO_REFRESH = FALSE)`.
+
+A parameter map sets the listed parameters on the object and leaves all others unmanaged. An inherited value reads as
+None, so a listed parameter is always set on the object itself.
+
+Embedded SQL (a view query, policy body or task statement) is sent as written and compared by its tokens. The comparison
+ignores whitespace, comments, unnecessary quotes, keyword case and a trailing semicolon. Strings and quoted identifiers
+must match exactly.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +25,10 @@ from freehold.sql import Sql
 
 
 class Group(Codec):
-    """Properties by keyword. Canonical values are mappings; of what is observed, only what the spec sets is compared.
+    """Codec for a parenthesized group of properties.
 
-    The fields of its model are declared like those of a spec.
+    Canonical values are mappings keyed by SQL keyword. Only properties that the spec sets are compared. The model's
+    fields are declared like those of a spec.
     """
 
     def __init__(self, model: type[Model]) -> None:
@@ -27,11 +38,7 @@ class Group(Codec):
         return {field.facts.sql: field.facts.codec.canonical(part) for field, part in self._set(value)}
 
     def render(self, value: Any) -> Sql:
-        """The brackets.
-
-        Args:
-            value: of the spec, or canonical.
-        """
+        """Render the parenthesized list from a spec value or a canonical value."""
         given = value if isinstance(value, Mapping) else {each.facts.sql: part for each, part in self._set(value)}
         assignments = (self._fields[keyword].facts.assignment(part) for keyword, part in given.items())
         return sql.sql("({all})", all=sql.join(assignments))
@@ -49,11 +56,11 @@ class Group(Codec):
         return ((each.name, part) for each, part in self._set(value) if not each.facts.create_only)
 
     def beyond(self, old: Any, new: Any) -> bool:
-        """Whether no ALTER leads from one value to another.
+        """Return True if ALTER cannot change `old` to `new`.
 
         Args:
-            old: as it was observed, or canonical.
-            new: canonical; None for one that is reset.
+            old: Observed or canonical value.
+            new: Canonical value, or None for a reset.
         """
         have = self.canonical(old) if isinstance(old, Model) else old or {}
         want = self.canonical(new) if isinstance(new, Model) else new or {}
@@ -68,7 +75,7 @@ class Group(Codec):
     def _differing(
         self, desired: Mapping[str, Any], observed: Mapping[str, object]
     ) -> Iterator[tuple[SpecField, Any, Any]]:
-        """(field, live value, value of the spec) of what isn't as it should be."""
+        """Yield (field, observed value, desired value) for each property that differs."""
         for keyword, value in desired.items():
             field = self._fields[keyword]
             codec = field.facts.codec
@@ -79,11 +86,11 @@ class Group(Codec):
 
 
 def described(detail: str, parent: str = "") -> Observe:
-    """The properties that a DESCRIBE lists with their values, by keyword.
+    """Return a reader for all properties in a DESCRIBE result, keyed by keyword.
 
     Args:
-        detail: name of the kind's further query.
-        parent: what the rows have in their column `parent_property`, where there is one.
+        detail: Name of the kind's detail query.
+        parent: Required value of the `parent_property` column, if the result has one.
     """
 
     def read(observation: Observation) -> object:
@@ -98,14 +105,7 @@ def described(detail: str, parent: str = "") -> Observe:
 
 
 def described_property(detail: str, name: str, parent: str = "", *, missing: object = UNKNOWN) -> Observe:
-    """One of these properties.
-
-    Args:
-        detail: as above.
-        name: its keyword.
-        parent: as above.
-        missing: its value where there is no such row.
-    """
+    """Return a reader for one property of `describe_group`. It returns `missing` if there is no such row."""
 
     def read(observation: Observation) -> object:
         found = described(detail, parent)(observation)

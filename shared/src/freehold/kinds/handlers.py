@@ -1,4 +1,4 @@
-"""What a handler in Python, Java or Scala runs with: a runtime, packages, files from stages, ways out."""
+"""Fields for Python, Java and Scala handlers: runtime, packages, imports, external access and secrets."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def _literals(values: Sequence[str]) -> Sql:
 
 
 class PackageSet(Codec):
-    """Packages by name, each with the versions that will do. One without is any version that Snowflake finds."""
+    """Codec for packages with optional version constraints. A package without a constraint matches any version."""
 
     def render(self, value: Sequence[str]) -> Sql:
         return _literals(value)
@@ -59,14 +59,14 @@ def _pinned(package: str) -> tuple[str, str]:
 
 
 Place = tuple[tuple[str, ...], str]
-"""A stage, by the parts of its name, and a path on it."""
+"""The name parts of a stage and a path on that stage."""
 
 
 class Locations(Codec):
-    """Files on stages. A stage is named in full where it is printed, and may be named in short in a spec."""
+    """Codec for staged files. Snowflake prints fully qualified stage names, but a spec may use partial names."""
 
     def render(self, value: Sequence[str | Place]) -> Sql:
-        # Snowflake refuses a file that is named twice.
+        # Snowflake rejects duplicate files.
         return _literals([each if isinstance(each, str) else placed(each) for each in dict.fromkeys(value)])
 
     def canonical(self, value: Sequence[str]) -> tuple[Place, ...]:
@@ -86,10 +86,10 @@ class Locations(Codec):
 
 
 def location(text: str) -> Place:
-    """The stage and path of a file: `@DB.SCHEMA.STAGE/lib/code.py`.
+    """Parse the location of a staged file, such as `@DB.SCHEMA.STAGE/lib/code.py`.
 
     Raises:
-        InvalidName: it isn't one.
+        InvalidName: The string is not a stage location or has no path.
     """
     found = place(text)
     if found is None or not found[1]:
@@ -98,7 +98,7 @@ def location(text: str) -> Place:
 
 
 def place(text: str) -> Place | None:
-    """The stage and path that a text names; the path may be empty. None where it names none."""
+    """Parse a stage location whose path may be empty. Return None if the string is not a stage location."""
     found = _STAGED.fullmatch(text)
     if found is None:
         return None
@@ -107,14 +107,14 @@ def place(text: str) -> Place | None:
 
 
 def placed(where: Place) -> str:
-    """It as text again."""
+    """Format a stage location as `@stage/path`."""
     stage, path = where
     name = stage[0] if stage[0][:1] in ("~", "%") else qualified(stage)
     return f"@{name}/{path}" if path else f"@{name}"
 
 
 class Integrations(Codec):
-    """Names of integrations as a set, printed as `[A,B]`."""
+    """Codec for a set of integration names, which Snowflake prints as `[A,B]`."""
 
     def render(self, value: Sequence[str]) -> Sql:
         return sql.sql("({all})", all=sql.join(map(sql.identifier, value), ", "))
@@ -137,7 +137,7 @@ class SecretUse(Model):
 
 
 class SecretUses(Codec):
-    """Secrets by variable, printed as a JSON object."""
+    """Codec for secrets by variable name, which Snowflake prints as a JSON object."""
 
     def render(self, value: Sequence[SecretUse | tuple[str, str]]) -> Sql:
         uses = (
@@ -169,7 +169,7 @@ def _use(each: SecretUse | tuple[str, str]) -> tuple[str, str]:
 
 
 def _change_secrets(target: Target, desired: Sequence[SecretUse] | None, _observed: object) -> Sequence[Sql]:
-    # UNSET SECRETS is refused.
+    # Snowflake rejects UNSET SECRETS.
     return (target.alter(sql.sql("SET SECRETS = {all}", all=SecretUses().render(desired or ()))),)
 
 
@@ -177,7 +177,7 @@ _described = partial(clause, details=(DETAIL,))
 
 
 def runtime_version() -> Any:
-    """The field of the version of a language."""
+    """Declare the runtimeVersion field."""
     return _described(
         "RUNTIME_VERSION",
         observe=described("runtime_version"),
@@ -189,7 +189,7 @@ def runtime_version() -> Any:
 
 
 def handler(check: Callable[[str], object] | None = None) -> Any:
-    """The field of what is called in the source."""
+    """Declare the handler field."""
     return _described(
         "HANDLER",
         change=Change.RECREATE,
@@ -211,7 +211,7 @@ def _with_snowpark(spec: Any) -> list[str] | None:
 
 
 def packages() -> Any:
-    """The field of packages, which the spec's `snowpark_package` is the first of."""
+    """Declare the packages field. The spec's `snowpark_package` is sent as the first package."""
     return _described(
         "PACKAGES",
         codec=PackageSet(),
@@ -223,7 +223,7 @@ def packages() -> Any:
 
 
 def imports() -> Any:
-    """The field of files from stages."""
+    """Declare the imports field."""
     return _described(
         "IMPORTS",
         codec=Locations(),
@@ -235,7 +235,7 @@ def imports() -> Any:
 
 
 def external_access_integrations() -> Any:
-    """The field of what lets the source out."""
+    """Declare the externalAccessIntegrations field."""
     return prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
         observe=described("external_access_integrations", missing=""),
@@ -246,7 +246,7 @@ def external_access_integrations() -> Any:
 
 
 def secrets() -> Any:
-    """The field of secrets that the source may read."""
+    """Declare the secrets field."""
     return custom(
         alter=_change_secrets,
         observe=described("secrets", missing=""),
@@ -259,12 +259,12 @@ def secrets() -> Any:
 
 
 def repository(name: str) -> Sql:
-    """The clause of what packages come from."""
+    """Build the ARTIFACT_REPOSITORY clause."""
     return sql.sql("ARTIFACT_REPOSITORY = {name}", name=sql.identifier(*split_in_schema(name)))
 
 
 class Reaching(Protocol):
-    """A spec with secrets."""
+    """A spec with secrets and external access integrations."""
 
     @property
     def secrets(self) -> list[SecretUse] | None: ...
@@ -274,14 +274,14 @@ class Reaching(Protocol):
 
 
 def advice(spec: Reaching) -> tuple[str, ...]:
-    """What is legal and likely wrong."""
+    """Warn if secrets are set without an external access integration."""
     if not spec.secrets or spec.external_access_integrations:
         return ()
     return ("spec.secrets: Snowflake takes a secret only where one of externalAccessIntegrations lets it through",)
 
 
 def faults(uses: Sequence[SecretUse]) -> Iterator[str]:
-    """What is wrong with the secrets, for people."""
+    """Yield a validation error for each duplicate variable name."""
     names = [each.variable_name for each in uses]
     for at, name in enumerate(names):
         if name in names[:at]:

@@ -1,4 +1,4 @@
-"""What every object in a schema has: the names that lead to it."""
+"""Base models for the specs of Snowflake kinds."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from freehold.kinds.resource import Rule, exactly_one
 
 
 class InSchemaSpec(SnowflakeSpec):
-    """An object in a schema."""
+    """Base spec of a schema object."""
 
     database_name: Name | None = immutable()
     """The database's stored name. A single part: dots and quotes belong to the name."""
@@ -23,4 +23,4 @@ class InSchemaSpec(SnowflakeSpec):
 
 
 IN_SCHEMA_RULES: tuple[Rule, ...] = (exactly_one("databaseRef", "databaseName"), exactly_one("schemaRef", "schemaName"))
-"""The rules that go with it."""
+"""CEL rules for `InSchemaSpec`."""

@@ -1,5 +1,3 @@
-"""How grants are read that a container hands down to its objects: SHOW GRANTS TO has a row without a name."""
-
 from __future__ import annotations
 
 from freehold import slots, sql
@@ -16,14 +14,14 @@ def _privilege(given: slots.Granted) -> str:
 
 
 def show(slot: Slot) -> Listing:
-    """What tells of such a grant."""
+    """Return the query that lists an inherited grant. SHOW GRANTS TO reports it as a row without an object name."""
     given = slots.granted(slot)
     query = sql.sql("SHOW GRANTS TO {type} {name}", type=sql.words(given.grantee_type), name=sql.named(given.grantee))
     return Listing(query, "privilege", (_privilege(given),), complete=False)
 
 
 def fills(slot: Slot, row: Row) -> bool:
-    """Whether a row is that grant, and none of another container around the same objects."""
+    """Return whether a row is this inherited grant rather than a grant on another container of the same objects."""
     given = slots.granted(slot)
     plural, _, level = str(given.securable[0]).removeprefix("ALL ").partition(" IN ")
     columns = zip(("inherited_from_database", "inherited_from_schema"), given.parts, strict=False)

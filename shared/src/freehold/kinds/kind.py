@@ -1,4 +1,4 @@
-"""A Snowflake kind: the declaration that CRD, documentation, permissions, SQL and drift derive from."""
+"""Declaration of a Snowflake kind, from which its CRD, documentation, RBAC, SQL and drift detection are derived."""
 
 from __future__ import annotations
 
@@ -41,114 +41,28 @@ from freehold.sql import Sql
 
 
 class Domain(Enum):
-    """Which controller runs a kind; the Deployment is `freehold-<domain>`."""
+    """The controller that reconciles a kind. Its Deployment is named `freehold-<domain>`."""
 
     ACCOUNT = "account"
     SCHEMA = "schema"
     POSTGRES = "postgres"
 
     def reads(self, other: Domain) -> bool:
-        """Whether its controller reads what another runs: Snowflake's and PostgreSQL's know nothing of one another, but
-        the account domain sweeps everybody's claims."""
+        """Return True if this domain's controller reads the resources of `other`.
+
+        Snowflake and PostgreSQL controllers are isolated from each other, except that the account controller
+        garbage-collects the claims of all domains.
+        """
         return self is Domain.ACCOUNT or (self is Domain.POSTGRES) is (other is Domain.POSTGRES)
 
 
 AroundAlter = Callable[[Target, Observation, tuple[Difference, ...], tuple[Step, ...]], tuple[Step, ...]]
-"""(target, observation, differences, planned steps) to the steps to take, for the exceptional."""
+"""Hook that rewrites an update plan: (target, observation, diffs, planned steps) -> steps to run."""
 
 
 @dataclass(frozen=True)
 class Kind:
-    """A Snowflake kind.
-
-    Attributes:
-        spec: its spec model, named `<Kind>Spec`; the docstring describes the kind.
-        domain: the controller that runs it.
-        object_type: its SQL words (`WAREHOUSE`).
-        level: what contains its objects.
-        short_names: for kubectl.
-        namespace_class: name space that it shares with other kinds; by default its own, `object_type`.
-        shown_as: what SHOW calls its objects; by default `object_type` with an S.
-        securable: what GRANT calls its objects; by default `object_type`.
-        database_column: column of SHOW that holds the database's name; empty where it has none.
-        arguments: argument types of a function or procedure, which tell overloads apart.
-        slots: the slots that a resource fills, where it stands for no object of its own.
-        ending: the part of its spec that is read of a resource that is being deleted.
-        filling: how they are filled, seen and emptied.
-        privileges: privileges on the account, beside that to create its objects, that its statements take, each with
-            the fields of the spec that it is for; for all of them where that is empty.
-        created_by: the system role that alone may create its objects, where no privilege lets others.
-        moves: (slot) to the words and the name of an object that filling it takes from whoever has made that, and which
-            its own resource must have recorded as made before.
-        recipients: account roles that a resource gives something to which its slots don't name, such as a new owner.
-        holds_data: whether dropping an object loses data; decides defaults for deletion and vanishing.
-        history: whether SHOW ... HISTORY lists what was dropped, while Time Travel reaches back to it.
-        shown_to_all_seeing: whether SHOW has a row of each object for a role that sees everything; shares are no such
-            kind.
-        shown_by_name: whether its SHOW takes LIKE; where it doesn't, it shows all there are.
-        shown_in_pages: whether its SHOW takes LIMIT … FROM.
-        shown_with: the privilege on the account without which its SHOW is empty, whatever the role owns.
-        shown_among: whether a row of its SHOW is of this kind at all; one's own shares stand among those of others.
-        parameters: whether SHOW PARAMETERS applies to it.
-        create_or_alter: whether there is a CREATE OR ALTER of it that takes nothing away but properties and parameters
-            which a deep observation shows; a table's columns are more than that.
-        separator: between assignments after SET.
-        rules: CEL rules of the spec beside those of its fields.
-        volatile: columns of SHOW that change by themselves and never go to status.
-        sensitive: columns of SHOW, and fields whose live values the status tells, that no ConfigMap may show, beside
-            those that its fields tell (`freehold.exports`).
-        always_shown: columns of SHOW that are blank only where the role may read nothing of the object.
-        details: further queries of a deep observation by name, asked only while a field that they serve is managed.
-        alterable: attributes of the spec that ALTER changes; None where all that declare a statement do.
-        unseen: what CREATE alone says and no query tells, by its place in the manifest: how it is read from a
-            spec, in one spelling, and what it is where that gives None. Another value takes another object.
-        outputs: what people must know of an object and can't choose, by its name in the status. It is read from queries
-            that fields call for in any case.
-        create_words: words of each CREATE before the properties, such as a language.
-        introduction: word of CREATE before the properties where there are any.
-        create_prefix: word before the object type that depends on the spec.
-        companions: fields that go along, where they are set, when a field is altered.
-        discriminator: the field on which it depends which others an object may have. Where it is altered, what is
-            reset goes before it, and what is set after it.
-        void: (spec) to the fields that such an object doesn't have. It loses them by itself, and refuses their reset.
-        around_alter: changes the steps of an update, for the exceptional.
-        around_drop: (target, rows of its surroundings) to the steps around a DROP: those that let something run again
-            follow it, and the others go before it.
-        resume: what lets an object run that was suspended for a change; it does nothing to one that runs.
-        runs_with: (target, rows of `show_all`) to the privileges on the account that an object's owner needs for it to
-            go on running; none where it doesn't run, or not by itself. It is suspended while it changes hands.
-        tied: (target, rows of `show_all`) to why an object can't change hands by itself, for people; empty if it can.
-        cleared: the field, by its name in the manifest, of which an object is cleared before its DROP, since Snowflake
-            refuses that otherwise. It is asked only where it was ever sent.
-        clear: (target, rows of that field's further query, names that were ever sent) to how.
-        surroundings: the further query that tells of what an object hangs together with. Updates are planned with it
-            alone.
-        foundation: (target, spec) to the kind and stored name parts of the object that a new one is put on.
-        unfit: flags in the SHOW of that object which keep it from being made, each with what such a one is, for people.
-        after_create: statements that follow the CREATE in the same pass only.
-        newborn: columns of SHOW of a new object, as far as fields read them that CREATE doesn't say; for plans.
-        content: what stands in the way of a DROP.
-        needs: by kind, (spec) to the stored name parts of objects that it names without a reference, and whose DROP
-            succeeds although that breaks its own object.
-        statement_limit: how long a statement that makes, changes or drops such an object may run, where the 60 seconds
-            of others are too short; a few minutes at most, for a pass ends after ten.
-        restricts: whether DROP takes RESTRICT, without which it changes others that refer to the object.
-        adoptable: why an existing object can't be adopted; None when it can.
-        adoption_details: the further queries that `adoptable` looks at.
-        unready: why an object that is as declared can't be used yet; None when it can.
-        adopts: stored names that exist by themselves, which are adopted whatever the policy says.
-        broken_by: errors that further queries end with while an object doesn't work any more.
-        ailment: why an object can't be used although it is as declared, for people; None where it can.
-        disowned: why an object that was ours is no longer touched, as a deep look at it tells, for people; None where
-            it is.
-        spared: why an object that was ours isn't dropped, as `details` tell, for people; None where it is.
-        also_unique: fields whose values no two objects share either, so that CREATE may find the name taken for them.
-        locks_out: of a kind of users: (difference, fingerprint of the key that Freehold logs in with, if it does with
-            one) to whether mending it would shut out whoever logs in as the object. It is never sent for the user that
-            Freehold itself logs in as, and that is never dropped.
-        faults: what a spec says that no statement can hold, beyond what single fields tell, for people.
-        advice: what is legal in a spec but likely wrong, for people.
-    """
+    """A Snowflake resource kind and the metadata needed to manage its objects or bindings."""
 
     spec: type[SnowflakeSpec]
     domain: Domain
@@ -222,17 +136,17 @@ class Kind:
 
     @property
     def name(self) -> str:
-        """CamelCase kind, from the name of the spec model."""
+        """The CamelCase kind name, derived from the name of the spec model."""
         return self.spec.__name__.removesuffix("Spec")
 
     @property
     def object_class(self) -> str:
-        """The namespace class of its identities."""
+        """The namespace class used in this kind's identities."""
         return self.namespace_class or self.object_type
 
     @cached_property
     def resource(self) -> Resource:
-        """What Kubernetes knows of it."""
+        """The Kubernetes resource definition."""
         parents = (
             Column("DATABASE", f".status.showOutput.{self.database_column}"),
             Column("SCHEMA", ".status.showOutput.schema_name"),
@@ -259,7 +173,7 @@ class Kind:
 
     @cached_property
     def fields(self) -> tuple[SpecField, ...]:
-        """The declared fields, as far as they can be changed in an object of this kind."""
+        """The declared fields, with those outside `alterable` marked as requiring recreation."""
         declared = properties(self.spec)
         if self.alterable is None:
             return declared
@@ -267,33 +181,28 @@ class Kind:
 
     @cached_property
     def redefined(self) -> bool:
-        """Whether some change of its objects is made by CREATE OR ALTER alone."""
+        """True if some field can be changed only by CREATE OR ALTER."""
         return any(each.facts.change is Change.REDEFINE for each in self.fields)
 
     def takes_back(self, spec: SnowflakeSpec) -> bool:
-        """Whether what a resource has given away is to be our role's again when it goes."""
+        """Return True if deleting the resource transfers ownership back to our role."""
         return self.filling is not None and self.filling.takes_back(spec)
 
     def target(self, parts: tuple[str, ...]) -> Target:
-        """An object without arguments, by its stored name parts."""
+        """Return the target for an object that has no argument types."""
         return Target(self.object_type, parts)
 
     def target_of(self, name: Name | Slot) -> Target:
-        """What an identity names."""
+        """Return the target for the name or binding of an identity."""
         if isinstance(name, Slot):
             return Target(self.object_type, (), slot=name)
         return Target(self.object_type, name.parts, name.arguments)
 
     def names(self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind]) -> Names:
-        """Compute what a resource stands for: one object, or the slots that it fills.
-
-        Args:
-            spec: the resource's spec.
-            namespace: the resource's namespace.
-            kinds: every kind by name.
+        """Resolve the object name, or the bindings, that a resource manages.
 
         Raises:
-            InvalidName: Snowflake can't have an object, or a slot, of such a name.
+            InvalidName: The name or binding is not valid in Snowflake.
         """
         if self.slots:
             return (yield from self.slots(spec, namespace, kinds))
@@ -304,26 +213,19 @@ class Kind:
             raise InvalidName(str(error)) from error
 
     def parts(self, spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind]) -> Parts:
-        """Compute the object's stored name parts from names alone; no readiness is asked for.
-
-        Args:
-            spec: the resource's spec.
-            namespace: the resource's namespace.
-            kinds: every kind by name.
+        """Resolve the object's name parts. Referenced resources do not have to be ready.
 
         Raises:
-            InvalidName: a part can't be a Snowflake name.
+            InvalidName: A part is not a valid Snowflake name.
         """
-        name = check(str(spec.name))  # type: ignore[attr-defined]  # every kind with an object declares it
+        name = check(str(spec.name))  # type: ignore[attr-defined]  # every object kind has a name
         container = yield from container_of(spec, namespace, kinds, depth=self.level.value - 1)
         return (*container, name)
 
     def show(self, target: Target, *, history: bool = False) -> Sql:
-        """SHOW for one object or slot. LIKE is a pattern and ignores case: `row_of` finds the row that counts.
+        """Build the SHOW statement for one object or binding. With `history`, it includes dropped objects.
 
-        Args:
-            target: the object or slot.
-            history: also what was dropped.
+        LIKE is a case-insensitive pattern, so use `find_row` to select the exact row.
         """
         if self.filling and target.slot:
             return self.filling.show(target.slot).query
@@ -338,7 +240,7 @@ class Kind:
         return self._in_container(shown, target)
 
     def show_all(self, target: Target) -> Sql:
-        """SHOW for all objects of this kind beside one, in what contains it."""
+        """Build the SHOW statement for all objects of this kind in the target's container."""
         return self._in_container(sql.sql("SHOW {types}", types=self._types), target)
 
     @property
@@ -351,25 +253,27 @@ class Kind:
         return sql.sql("{shown} IN {container}", shown=shown, container=self.container(target))
 
     def container(self, target: Target) -> Sql:
-        """What contains an object: `ACCOUNT`, or its database or schema by name."""
+        """Return `ACCOUNT`, `DATABASE <name>` or `SCHEMA <name>` for the target's container."""
         word = sql.words(self.level.name)
         return word if self.level is Level.ACCOUNT else sql.join((word, sql.identifier(*target.parts[:-1])))
 
     def printed(self, target: Target) -> tuple[str, ...]:
-        """What SHOW may print in the column by which rows are told apart first: the last part of an object's name, or
-        of a slot what its query says."""
+        """Return the values that the SHOW index column may have for the target.
+
+        For an object this is its unqualified name. For a binding the list query defines the values.
+        """
         if self.filling and target.slot:
             return self.filling.show(target.slot).names
         return target.parts[-1:]
 
     def row_of(self, target: Target, rows: Iterable[Row]) -> Row | None:
-        """The row of exactly this object or slot among those of SHOW; None when there is none."""
+        """Return the SHOW row of exactly this object or binding, or None."""
         if self.filling and target.slot:
             return self.filling.row(target.slot, rows)
         return next((row for row in rows if self.is_row_of(target, row)), None)
 
     def is_row_of(self, target: Target, row: Row) -> bool:
-        """Whether a row of SHOW is exactly this object."""
+        """Return True if the SHOW row describes exactly this object."""
         columns = (self.database_column, "schema_name")[: self.level.value - 1]
         expected = dict(zip(columns, target.parts[:-1], strict=True))
         if row.get("name") != target.parts[-1] or not all(row.get(c, v) in (v, quote(v)) for c, v in expected.items()):
@@ -377,16 +281,16 @@ class Kind:
         return self.shown_among(row) and target.arguments in (None, overloads.shown(row))
 
     def unreadable(self, row: Row) -> str:
-        """Why a row tells nothing of its object, for people; empty where it does."""
+        """Return a message if the row is blank because the role cannot read the object, or an empty string."""
         blank = any(row.get(column) in (None, "") for column in self.always_shown)
         return f"SHOW leaves {' and '.join(sorted(self.always_shown))} blank" if blank else ""
 
     def show_parameters(self, target: Target) -> Sql:
-        """SHOW PARAMETERS of one object."""
+        """Build the SHOW PARAMETERS statement for one object."""
         return sql.sql("SHOW PARAMETERS IN {type} {name}", type=target.type, name=target.name)
 
     def stable(self, row: Row) -> dict[str, str]:
-        """The columns of SHOW that go to status, as text."""
+        """Return the non-volatile SHOW columns as strings, for the resource status."""
         return {
             key: shortened(str(value), SHOWN)
             for key, value in sorted(row.items())
@@ -395,13 +299,13 @@ class Kind:
 
 
 def _fixed(field: SpecField) -> SpecField:
-    """A field that another kind's objects have as well, in which ALTER changes it."""
+    """Mark a managed field, which other kinds can alter, as requiring recreation in this kind."""
     facts = field.facts
     return replace(field, facts=replace(facts, change=Change.RECREATE, reset=KEEP)) if facts.managed else field
 
 
 def parents_among(kinds: Collection[Kind]) -> tuple[Kind, ...]:
-    """The kinds that identities of others are computed from."""
+    """Return the kinds that other kinds reference as part of their identity."""
     referred = {
         field.facts.reference for kind in kinds for field in kind.fields if field.facts.change is Change.IDENTITY
     }
@@ -409,7 +313,7 @@ def parents_among(kinds: Collection[Kind]) -> tuple[Kind, ...]:
 
 
 SHOWN = 1024
-"""Bytes of a column that go to status: a long comment stands in the spec already."""
+"""Maximum size of a SHOW value in the status, in bytes. A long comment is already in the spec."""
 
 ALWAYS_VOLATILE = frozenset({"is_default", "is_current"})
-"""Columns that speak of the asking session, not of the object."""
+"""Columns that describe the querying session instead of the object."""

@@ -1,4 +1,4 @@
-"""The base of every model that a manifest is read into."""
+"""Base class of all models that manifests are parsed into."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from pydantic_core import CoreSchema
 
 
 class Model(BaseModel):
-    """Immutable, strict about unknown fields, camel case on the wire; attribute docstrings are field descriptions."""
+    """Immutable model with camelCase aliases that rejects unknown fields. Attribute docstrings become descriptions."""
 
     model_config = ConfigDict(
         alias_generator=to_camel,
         populate_by_name=True,
-        defer_build=True,  # a process builds the validators of the kinds that it uses, not of all at startup
+        defer_build=True,  # build validators on first use, not for all kinds at startup
         extra="forbid",
         frozen=True,
-        hide_input_in_errors=True,  # it may be secret
+        hide_input_in_errors=True,  # the input may be secret
     )
 
     @classmethod
     def __get_pydantic_json_schema__(cls, core_schema: CoreSchema, handler: GetJsonSchemaHandler) -> JsonSchemaValue:
-        # Pydantic's use_attribute_docstrings would have every process read the source of all models as it starts.
+        # Pydantic's use_attribute_docstrings would make every process read the source of all models at startup.
         schema = handler(core_schema)
         properties = handler.resolve_ref_schema(schema)["properties"]
         for name, field in cls.model_fields.items():
@@ -39,14 +39,14 @@ class Model(BaseModel):
 
 
 def description_of(model: type[Model], attribute: str) -> str:
-    """The docstring under a field, in a model or else in its bases; empty where there is none."""
+    """Return the docstring of a field, searching base classes too, or "" if it has none."""
     bases = model.__mro__[: model.__mro__.index(Model)]
     return next(filter(None, (_docstrings(each.__module__).get((each.__name__, attribute)) for each in bases)), "")
 
 
 @cache
 def _docstrings(module: str) -> dict[tuple[str, str], str]:
-    """The texts under the annotated attributes of a module's classes, by class and attribute."""
+    """Return the attribute docstrings in a module, keyed by class name and attribute name."""
     found: dict[tuple[str, str], str] = {}
     for node in ast.walk(ast.parse(inspect.getsource(sys.modules[module]))):
         if isinstance(node, ast.ClassDef):
@@ -58,7 +58,7 @@ def _docstrings(module: str) -> dict[tuple[str, str], str]:
 
 
 def model_in(annotation: Any) -> type[Model] | None:
-    """The model whose values a field holds, alone, in a list or not at all; None where it holds none."""
+    """Return the model class in a field annotation, also inside a list or optional, or None."""
     if isinstance(annotation, type) and issubclass(annotation, Model):
         return annotation
     return next((found for each in get_args(annotation) if (found := model_in(each))), None)

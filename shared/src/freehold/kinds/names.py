@@ -1,5 +1,3 @@
-"""How the name of what a resource stands for is computed, from its own spec and those that it refers to."""
-
 from __future__ import annotations
 
 from collections.abc import Generator, Mapping
@@ -18,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class Level(Enum):
-    """What contains an object; the value counts its name parts."""
+    """The container of an object. The value is the number of parts in the object's name."""
 
     ACCOUNT = 1
     DATABASE = 2
@@ -27,15 +25,12 @@ class Level(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Requested:
-    """A resource that a name depends on, asked of whoever computes the name.
+    """A reference to a resource that is needed to resolve a name.
 
     Attributes:
-        kind: its kind.
-        namespace: its namespace.
-        name: its name.
-        field: the spec field that refers to it, for messages.
-        by_name: whether its name is all that counts, whatever becomes of its object.
-        beside: whether its object must lie in the same schema.
+        field: Path of the referring spec field, for messages.
+        weak: Only the name is needed, regardless of the state of the referenced object.
+        same_schema: The referenced object must be in the same schema.
     """
 
     kind: str
@@ -47,7 +42,7 @@ class Requested:
 
     @property
     def what(self) -> str:
-        """It, for messages: kind, namespace and name."""
+        """Kind, namespace and name, formatted for messages."""
         return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
 
     def __str__(self) -> str:
@@ -55,15 +50,15 @@ class Requested:
 
 
 Parts = Generator[Requested, SnowflakeSpec, tuple[str, ...]]
-"""A computation of name parts that asks for the specs of parents; drive it with whatever reads resources."""
+"""Generator that yields references, receives their specs and returns name parts. The caller does the I/O."""
 Slots = Generator[Requested, SnowflakeSpec, tuple[Slot, ...]]
-"""Likewise of slots."""
+"""Like `NamePartsResolver`, but returns bindings."""
 Names = Generator[Requested, SnowflakeSpec, tuple[Name | Slot, ...]]
-"""Likewise of all that a resource stands for."""
+"""Like `NamePartsResolver`, but returns all names or bindings that a resource manages."""
 
 
 def container_of(spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind], *, depth: int) -> Parts:
-    """Name parts of the database (depth 1) or schema (depth 2), given by reference or by name; () for depth 0."""
+    """Resolve the name parts of the database (depth 1) or schema (depth 2). Depth 0 returns ()."""
     if depth == 0:
         return ()
     word = ("database", "schema")[depth - 1]
@@ -79,37 +74,31 @@ def container_of(spec: SnowflakeSpec, namespace: str, kinds: Mapping[str, Kind],
     outer = yield from container_of(spec, namespace, kinds, depth=depth - 1)
     name = getattr(spec, f"{word}_name")
     if name is None:
-        # What the CRD's rules keep out of the API may be there all the same, from before they were made.
+        # A stored resource may predate the CRD rule that requires one of the two.
         raise InvalidName(f"spec says neither {word}Name nor {word}Ref")
     return (*outer, check(str(name)))
 
 
 def parts_of(asked: Requested, kinds: Mapping[str, Kind]) -> Parts:
-    """Compute the name parts of the object of another resource.
-
-    Args:
-        asked: the resource.
-        kinds: every kind by name.
+    """Resolve the name parts of a referenced resource's object.
 
     Raises:
-        InvalidName: a part can't be a Snowflake name.
+        InvalidName: A part is not a valid Snowflake name.
     """
     spec = yield asked
     return (yield from kinds[asked.kind].parts(spec, asked.namespace, kinds))
 
 
 def named_in(spec: Model, attribute: str, namespace: str, kinds: Mapping[str, Kind], place: str = "") -> Parts:
-    """Compute the name parts of what a spec names in a field, or by the reference in its place.
+    """Resolve the name parts given by a plain name field or by the reference that replaces it.
 
     Args:
-        spec: the spec, or a model in it.
-        attribute: of the raw name.
-        namespace: the resource's namespace.
-        kinds: every kind by name.
-        place: of the model in the spec, with the dot that joins it to a field.
+        spec: The spec or a nested model.
+        attribute: Attribute of the plain name.
+        path: Path of the nested model, with a trailing dot.
 
     Raises:
-        InvalidName: it can't be a Snowflake name.
+        InvalidName: The value is not a valid Snowflake name.
     """
     references = [each for each in properties(type(spec)) if each.facts.instead_of == attribute]
     field = next((each for each in references if getattr(spec, each.attribute)), references[0])
@@ -121,7 +110,7 @@ def named_in(spec: Model, attribute: str, namespace: str, kinds: Mapping[str, Ki
         return (yield from parts_of(asked, kinds))
     raw = getattr(spec, attribute)
     if raw is None:
-        # As above: what the CRD's rules keep out may be there all the same.
+        # A stored resource may predate the CRD rule that requires one of the two.
         raise InvalidName(f"spec says neither {place}{field.name.removesuffix('Ref')} nor {place}{field.name}")
     if not field.facts.qualified:
         return (check(raw),)

@@ -1,4 +1,4 @@
-"""`objectRef`: a resource of one of several kinds, in place of the name of an object of any type."""
+"""The `objectRef` field, which selects an object of any type through the resource that manages it."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ TYPES: Mapping[str, str] = {
     "StorageIntegrationAWS": "INTEGRATION", "StreamOnTable": "STREAM", "Streamlit": "STREAMLIT", "Table": "TABLE",
     "Tag": "TAG", "Task": "TASK", "User": "USER", "View": "VIEW", "Warehouse": "WAREHOUSE",
 }  # fmt: skip
-"""The kinds that objectRef may point at, each with its objectType."""
+"""The objectType of each kind that objectRef can refer to."""
 
 RULES = (
     exclusive("objectName", "objectRef"),
@@ -31,27 +31,25 @@ RULES = (
         "objectName",
     ),
 )
-"""Where a single object is one of several choices."""
+"""Validation rules for a selector in which a single object is one of several alternatives."""
 
 
 def kinds_of(types: Collection[str], *, but: Collection[str] = ()) -> OneOf:
-    """The kinds whose objects are of these types, without those in `but`."""
+    """Return the kinds whose objects have one of the given types, minus those in `exclude`."""
     return OneOf(tuple(kind for kind, its in TYPES.items() if its in types and kind not in but))
 
 
 def referred(
     to: ReferenceWithKind, namespace: str, kinds: Mapping[str, Kind], place: str = ""
 ) -> Generator[Requested, SnowflakeSpec, Phrase]:
-    """Compute type and name of a resource's object, with argument types where it has such.
+    """Resolve a reference to the object's type and name, including any argument types.
 
     Args:
-        to: the reference.
-        namespace: of the referring resource.
-        kinds: every kind by name.
-        place: of what has the reference inside a spec, with the dot that joins it to a field.
+        namespace: Namespace of the referring resource.
+        path: Field path of the reference's parent in the spec, with a trailing dot.
 
     Raises:
-        InvalidName: there can't be such a thing.
+        InvalidName: The resolved name is invalid.
     """
     kind, asked = kinds[to.kind], Requested(to.kind, to.namespace or namespace, to.name, f"{place}objectRef")
     (name,) = yield from kind.names((yield asked), asked.namespace, kinds)
@@ -60,6 +58,6 @@ def referred(
 
 
 def faults(to: ReferenceWithKind | None, object_type: str | None, place: str = "") -> Iterator[str]:
-    """That a reference is to another type of object than the spec says beside it; `place` as for `referred`."""
+    """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
     if to and object_type and object_type != TYPES[to.kind]:
         yield f"spec.{place}objectRef: kind {to.kind} is no {object_type}: set objectType to {TYPES[to.kind]}"

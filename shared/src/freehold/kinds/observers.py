@@ -1,5 +1,3 @@
-"""Where live values of fields are read in an observation."""
-
 from __future__ import annotations
 
 from freehold.kinds.property import Observe
@@ -7,12 +5,7 @@ from freehold.observation import UNKNOWN, Observation
 
 
 def column(name: str, *, missing: object = UNKNOWN) -> Observe:
-    """A column of SHOW, read by name: accounts differ in which columns they have.
-
-    Args:
-        name: the column, in lower case.
-        missing: the value where the account has no such column.
-    """
+    """Return a reader for a (lowercase) SHOW column. It returns `missing` if the account lacks the column."""
 
     def read(observation: Observation) -> object:
         return observation.row.get(name, missing)
@@ -21,7 +14,7 @@ def column(name: str, *, missing: object = UNKNOWN) -> Observe:
 
 
 def parameter_value(key: str) -> Observe:
-    """A row of SHOW PARAMETERS, which only a deep observation reads."""
+    """Return a reader for a SHOW PARAMETERS value, which only a deep observation contains."""
 
     def read(observation: Observation) -> object:
         found = (observation.parameters or {}).get(key)
@@ -31,7 +24,7 @@ def parameter_value(key: str) -> Observe:
 
 
 def option(word: str) -> Observe:
-    """Membership in the `options` column, a list joined by comma and blank ("TRANSIENT, MANAGED ACCESS") or NULL."""
+    """Return a reader that tests the `options` column, which is NULL or a list like "TRANSIENT, MANAGED ACCESS"."""
 
     def read(observation: Observation) -> object:
         listed = observation.row.get("options")
@@ -41,11 +34,10 @@ def option(word: str) -> Observe:
 
 
 def own_parameter(key: str, level: str) -> Observe:
-    """The same, but only where the object itself sets it: what it inherits counts as not set.
+    """Return a reader for a parameter set on the object itself. An inherited value reads as None.
 
     Args:
-        key: the parameter.
-        level: of the object, as the column `level` has it: its type.
+        level: The object type, as it appears in the `level` column.
     """
 
     def read(observation: Observation) -> object:
@@ -56,12 +48,7 @@ def own_parameter(key: str, level: str) -> Observe:
 
 
 def described(detail: str, name: str) -> Observe:
-    """A row of a DESCRIBE that lists properties and values, where `null` stands for none.
-
-    Args:
-        detail: the kind's name of that query.
-        name: the property.
-    """
+    """Return a reader for a property in the DESCRIBE result of the query `detail`. `null` reads as None."""
 
     def read(observation: Observation) -> object:
         rows = (observation.details or {}).get(detail)

@@ -1,5 +1,3 @@
-"""A column as it is declared beside the one that is there, be it of a table or a view, and the policies on it."""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
@@ -20,7 +18,7 @@ ALTER = "ALTER"
 
 
 class Declared(Protocol):
-    """A column as a spec declares it."""
+    """A column declared in a table or view spec."""
 
     @property
     def name(self) -> str: ...
@@ -40,13 +38,11 @@ C_co = TypeVar("C_co", bound=Declared, covariant=True)
 
 @dataclass(frozen=True, slots=True)
 class Pair(Generic[C_co]):
-    """A column as it is declared and as it is.
+    """A declared column and its observed counterpart.
 
     Attributes:
-        column: the former.
-        live: the latter.
-        tracked: names under which fields, columns and their attributes were ever sent.
-        loads_alter: whether loads add columns and take NOT NULL away.
+        tracked: Names of the fields, columns and column attributes that were ever applied.
+        schema_evolution: True if loads can add columns and drop NOT NULL.
     """
 
     column: C_co
@@ -55,22 +51,22 @@ class Pair(Generic[C_co]):
     loads_alter: bool = False
 
     def sent(self, attribute: str) -> bool:
-        """Whether an attribute was ever sent, under this name or the one before."""
+        """Return whether an attribute was ever applied, under the column's current or previous name."""
         names = (self.column.name, self.column.previous_name)
         return any(name is not None and item_name("columns", name, attribute) in self.tracked for name in names)
 
     def sent_policy(self, attribute: str, policy: Policy) -> bool:
-        """Whether it was we who put a policy there."""
+        """Return whether this resource attached the policy."""
         return self.sent(item_name(attribute, qualified(policy.parts)))
 
     def differs(self, attribute: str, desired: object, observed: object, change: Change, remedy: str = "") -> Deviation:
-        """A difference that nothing mends."""
+        """Return a difference that ALTER cannot correct."""
         return Deviation(self.place(attribute), desired, observed, change, remedy=remedy)
 
     def alters(
         self, attribute: str, desired: object, observed: object, clause: Sql, *, alone: bool = False
     ) -> Deviation:
-        """A difference that ALTER COLUMN mends."""
+        """Return a difference that an ALTER COLUMN clause corrects."""
         clause = sql.sql("COLUMN {name} {clause}", name=sql.identifier(self.column.name), clause=clause)
         return Deviation(self.place(attribute), desired, observed, actions=(Action(ALTER, clause, alone=alone),))
 
@@ -79,7 +75,7 @@ class Pair(Generic[C_co]):
 
 
 def governed(pair: Pair[Declared]) -> Iterator[Deviation]:
-    """What isn't as it should be in the policies on a column."""
+    """Yield the differences in a column's masking and projection policies."""
     yield from _policy(pair, "maskingPolicy", MASKING, pair.column.masking, pair.live.masking)
     yield from _policy(pair, "projectionPolicy", PROJECTION, pair.column.projection, pair.live.projection)
 
@@ -87,7 +83,7 @@ def governed(pair: Pair[Declared]) -> Iterator[Deviation]:
 def _policy(
     pair: Pair[Declared], attribute: str, words: str, desired: Policy | None, observed: Policy | Unknown | None
 ) -> Iterator[Deviation]:
-    """One policy replaces another by FORCE, so that no value is bare in between; unless that is somebody else's."""
+    """Compare one policy. FORCE replaces it without leaving the column unprotected. Foreign policies are not replaced."""
     if isinstance(observed, Unknown):
         return
     have = str(observed) if observed else None

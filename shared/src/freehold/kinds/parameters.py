@@ -1,8 +1,3 @@
-"""Object parameters by name, as a map in a spec: what is in it is set on the object, all others are left alone.
-
-What an object only inherits reads as None, which is no value: a parameter that is asked for is then to be set.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
@@ -18,11 +13,11 @@ from freehold.kinds.values import Boolean, Codec, Number, Word
 from freehold.sql import Sql
 
 MAX_LENGTH = 4096
-"""Characters of a value."""
+"""Maximum length of a parameter value, in characters."""
 
 
 class _Number(Number):
-    """A whole number, which a manifest gives as a text."""
+    """An integer parameter, given as a string in the manifest."""
 
     def read(self, raw: object) -> Any:
         return None if raw is None else super().read(raw)
@@ -35,7 +30,7 @@ class _Number(Number):
 
 
 class _Boolean(Boolean):
-    """True or false, likewise."""
+    """A boolean parameter, given as a string in the manifest."""
 
     _WORDS: ClassVar = {"true": True, "false": False}
 
@@ -53,7 +48,7 @@ class _Boolean(Boolean):
 
 
 class _Word(Word):
-    """One of a few words, likewise."""
+    """An enumerated parameter."""
 
     def read(self, raw: object) -> Any:
         return None if raw is None else super().read(raw)
@@ -87,7 +82,7 @@ _TEXTS = (
 
 BOOLEAN, NUMBER, TEXT = _Boolean(), _Number(), Codec()
 WORD = _Word(case={"GEOJSON": "GeoJSON"})
-"""What parameters are, as they are written in a statement and read back."""
+"""Codecs for the parameter types."""
 
 SESSION_PARAMETERS: Mapping[str, Codec] = {
     **dict.fromkeys(_BOOLEANS, BOOLEAN),
@@ -95,19 +90,19 @@ SESSION_PARAMETERS: Mapping[str, Codec] = {
     **dict.fromkeys(_WORDS, WORD),
     **dict.fromkeys(_TEXTS, TEXT),
 }
-"""Session parameters. Source: "Parameters" in Snowflake's documentation."""
+"""Codecs of the session parameters. Source: "Parameters" in the Snowflake documentation."""
 
 
 def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ") -> Any:
-    """A map of parameters that are set on the object itself: a field `dict[str, str]`.
+    """Declare a `dict[str, str]` field of parameters that are set on the object itself.
 
-    Each is compared by itself, in SHOW PARAMETERS at the object's own level: what is only inherited counts as not set.
-    One that leaves the map is UNSET.
+    Each parameter is compared separately with SHOW PARAMETERS at the object's level. An inherited value counts as
+    unset. A parameter that is removed from the map is UNSET.
 
     Args:
-        codecs: the parameters that it may hold, and what each of them is.
-        level: the object's type, as SHOW PARAMETERS prints it in the column `level`.
-        separator: between them in CREATE.
+        codecs: The allowed parameters and their codecs.
+        level: The object type, as it appears in the `level` column of SHOW PARAMETERS.
+        separator: Separator between parameters in CREATE.
     """
     members = {key: Property(sql=key, codec=codec, observe=own_parameter(key, level)) for key, codec in codecs.items()}
 
@@ -128,12 +123,7 @@ def parameters(codecs: Mapping[str, Codec], *, level: str, separator: str = " ")
 
 
 def known(field: str, codecs: Iterable[str]) -> Rule:
-    """A map of parameters holds such alone.
-
-    Args:
-        field: its name in the manifest.
-        codecs: the parameters that it may hold.
-    """
+    """Return a CEL rule that restricts the map `field` (its manifest name) to the given parameter names."""
     return Rule(
         f"!has(self.{field}) || self.{field}.all(key, key in {sorted(codecs)})",
         f"{field} holds what is no parameter that can be set here; names are in upper case",

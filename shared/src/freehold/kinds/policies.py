@@ -1,4 +1,4 @@
-"""Policies on tables, views and their columns: how a spec names them, and where POLICY_REFERENCES shows them."""
+"""Policies attached to tables, views and columns: spec models, SQL clauses and POLICY_REFERENCES parsing."""
 
 from __future__ import annotations
 
@@ -21,12 +21,15 @@ from freehold.observation import UNKNOWN, Observation, Row
 from freehold.sql import Sql
 
 DETAIL = "policies"
-"""Name of the query below among the details of a kind."""
+"""Key of the POLICY_REFERENCES query among a kind's detail queries."""
 
 
 def references(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
-    """The policies on a table or view and on its columns, or what another function of the Information Schema tells of
-    it. The session needs a warehouse."""
+    """Build the query for the policies on a table or view and its columns. Running it requires a warehouse.
+
+    Args:
+        function: Information Schema table function to call. It must take the same arguments as POLICY_REFERENCES.
+    """
     return sql.sql(
         "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.{function}("
         "REF_ENTITY_NAME => {name}, REF_ENTITY_DOMAIN => {domain}))",
@@ -38,7 +41,7 @@ def references(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
 
 
 def attribute_of_column() -> Any:
-    """A policy among the attributes of a column."""
+    """Declare a column attribute that holds a policy."""
     return attribute(codec=Used(), details=(DETAIL,), shared=True)
 
 
@@ -50,28 +53,28 @@ _ONE_NAME = ConfigDict(json_schema_extra=ruled(exactly_one("policy", "policyRef"
 
 
 class PolicyUse(Model):
-    """A policy that is put on something."""
+    """A policy attached to an object or column."""
 
     policy: str = _policy_name()
     """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
 
 
 class AggregationPolicyUse(PolicyUse):
-    """An aggregation policy."""
+    """An attached aggregation policy."""
 
     entity_key: list[Name] | None = Field(default=None, min_length=1, max_length=100)
     """Columns that tell one entity from another."""
 
 
 class StorageLifecyclePolicyUse(PolicyUse):
-    """A storage lifecycle policy."""
+    """An attached storage lifecycle policy."""
 
     columns: list[Name] = Field(min_length=1, max_length=100)
     """Columns that it is given, in the order of its arguments."""
 
 
 class RowAccessPolicyUse(Model):
-    """A row access policy."""
+    """An attached row access policy."""
 
     model_config = _ONE_NAME
 
@@ -84,7 +87,7 @@ class RowAccessPolicyUse(Model):
 
 
 class MaskingPolicyUse(Model):
-    """A masking policy."""
+    """An attached masking policy."""
 
     model_config = _ONE_NAME
 
@@ -97,7 +100,7 @@ class MaskingPolicyUse(Model):
 
 
 class Masked(Protocol):
-    """A column that may have a masking policy."""
+    """A column that can have a masking policy."""
 
     @property
     def name(self) -> str: ...
@@ -107,7 +110,7 @@ class Masked(Protocol):
 
 
 def misused(columns: Iterable[Masked]) -> Iterator[str]:
-    """What is wrong with the columns that masking policies are given."""
+    """Yield a validation error for each `using` list that does not start with the masked column."""
     for at, each in enumerate(columns):
         using = each.masking_policy.using if each.masking_policy else None
         if using and using[0] != each.name:
@@ -119,11 +122,11 @@ Use = PolicyUse | RowAccessPolicyUse | MaskingPolicyUse
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """A policy on something.
+    """The canonical form of an attached policy.
 
     Attributes:
-        parts: its stored name parts; none while a reference to it isn't resolved.
-        columns: that it is given; None where Snowflake doesn't tell.
+        parts: Exact name parts. Empty while the reference is unresolved.
+        columns: Columns passed to the policy. None if Snowflake does not report them.
     """
 
     parts: tuple[str, ...]
@@ -135,12 +138,12 @@ class Policy:
 
 
 def named(use: Use, columns: Iterable[str] = ()) -> Policy:
-    """The policy that a spec names."""
+    """Convert a policy in a spec to its canonical form."""
     return Policy(split(use.policy) if use.policy else (), tuple(columns))
 
 
 def same(desired: Policy, observed: Policy | None) -> bool:
-    """Whether a live policy is the one that the spec asks for; columns that aren't told are taken for right."""
+    """Return whether the observed policy is the desired policy. Unreported columns are assumed to match."""
     return observed is not None and desired.parts == observed.parts and observed.columns in (None, desired.columns)
 
 
@@ -148,24 +151,18 @@ _COLUMN = re.compile(r'"((?:[^"]|"")*)"')
 
 
 def found(rows: Iterable[Row], words: str, column: str | None = None) -> Policy | None:
-    """The policy of a type on an object, or on one of its columns; what a tag brings along doesn't count.
+    """Return the policy of a type on an object or column, or None. Policies attached through a tag are ignored.
 
     Args:
-        rows: of POLICY_REFERENCES.
-        words: the policy's type.
-        column: stored name of the column.
+        rows: Output of POLICY_REFERENCES.
+        column: Exact column name, or None for the object itself.
     """
     own = (row for row in rows if row["ref_column_name"] == column and not row.get("tag_name"))
     return next(of_type(own, words), None)
 
 
 def of_type(rows: Iterable[Row], words: str) -> Iterator[Policy]:
-    """The policies of a type.
-
-    Args:
-        rows: of POLICY_REFERENCES.
-        words: the policies' type.
-    """
+    """Yield the policies of a type from POLICY_REFERENCES output."""
     for row in rows:
         if row["policy_kind"] == words.replace(" ", "_"):
             parts = tuple(str(row[each]) for each in ("policy_db", "policy_schema", "policy_name"))
@@ -175,12 +172,10 @@ def of_type(rows: Iterable[Row], words: str) -> Iterator[Policy]:
 
 
 def clause(words: str, policy: Policy, keyword: str = "") -> Sql:
-    """`MASKING POLICY "DB"."S"."P" USING ("A", "B")`.
+    """Build a clause such as `MASKING POLICY "DB"."S"."P" USING ("A", "B")`.
 
     Args:
-        words: the policy's type.
-        policy: the policy.
-        keyword: what stands before its columns.
+        keyword: SQL keyword before the column list.
     """
     name = sql.sql("{words} {name}", words=sql.words(words), name=sql.identifier(*policy.parts))
     if not policy.columns:
@@ -190,7 +185,7 @@ def clause(words: str, policy: Policy, keyword: str = "") -> Sql:
 
 
 class Used(Codec):
-    """A policy on something, which is remembered by its name."""
+    """Codec for an attached policy, which is tracked by name."""
 
     def canonical(self, value: Any) -> Policy:
         return named(value)
@@ -201,15 +196,15 @@ class Used(Codec):
 
 @dataclass(frozen=True, slots=True)
 class PolicyType(Used):
-    """A type of policy that a table or view has at most one of: the codec and the statements of its field.
+    """Codec and statements for a policy type that a table or view can have at most once.
 
     Attributes:
-        words: its SQL words.
-        columns: attribute of the spec that lists the columns that it is given.
-        keyword: what stands before these columns in SQL.
-        replaced: whether SET ... FORCE puts it on and UNSET takes it off; else it is added and dropped.
-        dropped_by_name: whether DROP names it.
-        columns_optional: whether it may be given none, as it is where none are told.
+        sql_type: The policy type as written in SQL.
+        columns: Name of the spec attribute that lists the columns passed to the policy.
+        keyword: SQL keyword before the column list.
+        uses_set: True if the policy is changed with SET ... FORCE and UNSET, false if with ADD and DROP.
+        dropped_by_name: True if DROP requires the policy name.
+        columns_optional: True if the column list may be empty. Unreported columns then mean an empty list.
     """
 
     words: str
@@ -220,7 +215,7 @@ class PolicyType(Used):
     columns_optional: bool = False
 
     def field(self) -> Any:
-        """A field of a spec that holds it."""
+        """Declare the spec field for this policy type."""
         return custom(
             alter=self.alter,
             observe=self.observe,
@@ -228,7 +223,7 @@ class PolicyType(Used):
             clause=lambda use: self._clause(self.canonical(use)) if use.policy else None,
             codec=self,
             details=(DETAIL,),
-            # CREATE OR ALTER takes no policy, and leaves those that are there.
+            # CREATE OR ALTER accepts no policy clause and keeps existing policies.
             or_alter=False,
             shared=True,
         )
@@ -243,7 +238,7 @@ class PolicyType(Used):
         return same(desired, observed)
 
     def observe(self, observation: Observation) -> object:
-        """The policy of this type on the object."""
+        """Return the object's policy of this type, None if it has none, or UNKNOWN if it was not queried."""
         rows = (observation.details or {}).get(DETAIL)
         policy = UNKNOWN if rows is None else found(rows, self.words)
         if self.columns_optional and isinstance(policy, Policy):
@@ -251,7 +246,7 @@ class PolicyType(Used):
         return policy
 
     def alter(self, target: Target, desired: Any, observed: object) -> Sequence[Sql]:
-        """The statements that put it on, replace it or take it off."""
+        """Return the statements that attach, replace or detach the policy."""
         have = observed if isinstance(observed, Policy) else None
         if desired is None:
             return tuple(target.alter(each) for each in self._off(have))
@@ -261,7 +256,7 @@ class PolicyType(Used):
             return (target.alter(sql.sql("SET {wanted}{force}", wanted=wanted, force=sql.words(force))),)
         added = sql.sql("ADD {wanted}", wanted=wanted)
         if have and self.dropped_by_name:
-            # In one statement, so that the rows are never bare.
+            # Use a single statement so that the rows are never unprotected.
             return (target.alter(sql.join((*self._off(have), added), ", ")),)
         return tuple(target.alter(each) for each in (*self._off(have), added))
 

@@ -1,4 +1,4 @@
-"""What is known of one field of a spec: how it is written, observed, reset and changed, and what deviates from it."""
+"""Field metadata that describes how each spec field is rendered, observed, compared, reset and changed."""
 
 from __future__ import annotations
 
@@ -19,31 +19,31 @@ from freehold.sql import Sql
 
 
 class Change(Enum):
-    """What it takes to change a field of an existing object."""
+    """The operation needed to change a field of an existing object."""
 
     ALTER = "ALTER"
-    """A statement; the default."""
+    """An ALTER statement. This is the default."""
     REDEFINE = "REDEFINE"
-    """CREATE OR ALTER alone. Where the account lacks that, or it would lose what the spec doesn't say: as RECREATE."""
+    """Only CREATE OR ALTER. Falls back to RECREATE if the account lacks it or unmanaged settings would be lost."""
     IDENTITY = "IDENTITY"
-    """Impossible: another value is another object. CEL refuses it."""
+    """None, because another value identifies another object. A CEL rule rejects the change."""
     RECREATE = "RECREATE"
-    """Only by dropping the object. Admission refuses it, and the reconciler stops with ImmutableField."""
+    """Drop and create. Admission rejects the change, and the reconciler reports ImmutableField."""
     DESTRUCTIVE = "DESTRUCTIVE"
-    """A statement that loses data, such as DROP COLUMN. Never sent unless the spec asks for exactly that."""
+    """A statement that loses data, such as DROP COLUMN. Never sent unless the spec explicitly requests it."""
     ASKED = "ASKED"
-    """A statement that loses data and that the spec asks for by name. Sent when the spec changed, never for drift."""
+    """A statement that loses data and that the spec requests by name. Sent after a spec change, never for drift."""
     TOLD = "TOLD"
-    """None: what is there is none of ours, or Snowflake may only spell it otherwise. It is told, and left alone."""
+    """None. The difference is only reported, because the value is unmanaged or may be an equivalent spelling."""
 
 
 @dataclass(frozen=True)
 class DoneOn:
-    """An answer that means that what was asked for is so already.
+    """A Snowflake error which means that the object is already in the desired state.
 
     Attributes:
-        number: its error number.
-        saying: a part of its text, where the number means other things, too.
+        number: The error number.
+        substring: Text that the message must contain, if the number is ambiguous.
     """
 
     number: int
@@ -52,14 +52,14 @@ class DoneOn:
 
 @dataclass(frozen=True)
 class Reset:
-    """How a managed field that was removed goes back.
+    """Strategy for resetting a managed field that was removed from the spec.
 
     Attributes:
-        value: what to SET it to, `()` for an empty list; None to use UNSET.
-        null: SET it to NULL, for properties that have no UNSET.
-        keep: leave the live value alone and stop managing it.
-        of: (spec) to that value, where it depends on other fields.
-        done_on: the answer of an object that has nothing to reset; such a field has a statement of its own.
+        value: Value to SET, with `()` for an empty list. None means UNSET.
+        null: SET the property to NULL, because it does not support UNSET.
+        keep: Keep the current value and stop managing it.
+        from_spec: Computes the value from the spec, if it depends on other fields.
+        ignored_error: Error returned if there is nothing to reset. The field must use a separate statement.
     """
 
     value: str | int | tuple[()] | None = None
@@ -69,34 +69,34 @@ class Reset:
     done_on: DoneOn | None = None
 
     def to(self, spec: Any) -> Any:
-        """What to SET it to; None to use UNSET."""
+        """Return the value to SET, or None to use UNSET."""
         if self.null:
             return sql.words("NULL")
         return self.of(spec) if self.of else self.value
 
 
 UNSET = Reset()
-"""Back to the inherited or built-in value; the property accepts UNSET."""
+"""Restore the inherited or built-in value with UNSET."""
 TO_NULL = Reset(null=True)
-"""To NULL, which stands for no value; the property has no UNSET."""
+"""Set the property to NULL, because it does not support UNSET."""
 KEEP = Reset(keep=True)
-"""No reset form exists: the live value stays and is no longer managed."""
+"""Keep the current value and stop managing it, because the property cannot be reset."""
 
 
 def set_to(value: str | int | tuple[()]) -> Reset:
-    """Back to a given value, for properties whose UNSET is refused or means something else."""
+    """Reset to a fixed value, for properties where UNSET fails or has a different meaning."""
     return Reset(value=value)
 
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """What a statement is about: an object, or a slot.
+    """The object or binding that a statement acts on.
 
     Attributes:
-        object_type: its SQL words, for example `WAREHOUSE`.
-        parts: stored name parts, outermost first; none of a slot.
-        arguments: argument types of a function or procedure, which belong to its name.
-        slot: the slot; None for an object.
+        object_type: SQL keywords of the type, such as `WAREHOUSE`.
+        parts: Exact name parts, outermost first. Empty for a binding.
+        arguments: Argument types of a function or procedure, which are part of its name.
+        binding: None for an object.
     """
 
     object_type: str
@@ -114,44 +114,44 @@ class Target:
 
     @property
     def bare_name(self) -> Sql:
-        """The name without argument types, as CREATE takes it."""
+        """The name without argument types, as used in CREATE."""
         return self.name if self.arguments is None else sql.identifier(*self.parts)
 
     def __str__(self) -> str:
-        """The object for people: `warehouse "LOADING"`."""
+        """Return the display name, such as `warehouse "LOADING"`."""
         return f"{self.object_type.lower()} {self.name}"
 
     def describe(self) -> Sql:
-        """DESCRIBE <type> <name>."""
+        """Build `DESCRIBE <type> <name>`."""
         return sql.sql("DESCRIBE {type} {name}", type=self.type, name=self.name)
 
     def alter(self, clause: Sql) -> Sql:
-        """ALTER <type> <name> <clause>."""
+        """Build `ALTER <type> <name> <clause>`."""
         return sql.sql("ALTER {type} {name} {clause}", type=self.type, name=self.name, clause=clause)
 
 
 class Place(Enum):
-    """Where a clause stands in CREATE."""
+    """Position of a clause in a CREATE statement."""
 
     BEFORE_TYPE = 0
     AFTER_NAME = 1
     PROPERTIES = 2
     ELEMENTS = 3
-    """In the parentheses after the name, such as columns."""
+    """Inside the parentheses after the name, like columns."""
     AFTER_PROPERTIES = 4
     END = 5
-    """What ends the statement, such as a body."""
+    """Last in the statement, like a body."""
 
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """What ALTER does to an item of a field.
+    """An ALTER action on one item of a list field.
 
     Attributes:
-        verb: keywords after the object's name; the actions of one verb share a statement, joined by commas.
-        clause: what follows.
-        alone: whether it has a statement of its own.
-        whole: makes all of the statement where it isn't ALTER; verb and clause don't count then.
+        verb: Keywords after the object name. Actions with the same verb share one comma-separated statement.
+        clause: SQL that follows the verb.
+        separate_statement: Do not combine this action with others.
+        statement: Builds the whole statement if it is not an ALTER. `verb` and `clause` are then ignored.
     """
 
     verb: str
@@ -162,17 +162,17 @@ class Action:
 
 @dataclass(frozen=True, slots=True)
 class Deviation:
-    """What isn't as it should be in a field that holds many things, such as a table's columns.
+    """A difference in one item of a list field, such as a table column.
 
     Attributes:
-        place: where, after the field's name: `[AGE].type`.
-        desired: canonical value of the spec; None when it is to be reset.
-        observed: canonical live value.
-        change: what it takes.
-        actions: what mends it.
-        said: what is the matter, for people, where the two values don't tell.
-        remedy: what people can do where no statement is sent.
-        causes: further names whose change by the user leads to this one, as `columns[AGE]`.
+        path: Path after the field name, such as `[AGE].type`.
+        desired: Canonical spec value, or None for a reset.
+        observed: Canonical observed value.
+        change: The operation needed.
+        actions: ALTER actions that correct the difference.
+        message: Description of the difference, if the two values do not explain it.
+        remedy: Instructions for the user if no statement is sent.
+        causes: Other tracked names whose change in the spec leads to this difference, such as `columns[AGE]`.
     """
 
     place: str
@@ -186,60 +186,58 @@ class Deviation:
 
 
 NOT_OURS = "another resource, or a person, has set that, and it stays: declare it, or have it taken off first"
-"""What people can do where a field that others set as well has a value that was never sent."""
+"""Remedy for a shared field whose current value was not applied by this resource."""
 
 Differ = Callable[[Any, Any, Collection[str]], Iterable[Deviation]]
-"""(spec, canonical live value, names that were ever sent) to what isn't as it should be in one field."""
+"""Compares one field: (spec, canonical observed value, tracked names) -> item diffs."""
 Observe = Callable[[Observation], object]
-"""Raw value of a field in an observation; UNKNOWN when this account or depth doesn't tell."""
+"""Reads a field's raw value from an observation. Returns UNKNOWN if the account or depth does not provide it."""
 OwnStatements = Callable[[Target, Any, Any], Sequence[Sql]]
-"""(target, desired or None when removed, observed) to the statements that change a field which SET and UNSET can't."""
+"""Builds statements for a field that SET and UNSET cannot change: (target, desired or None if removed, observed)."""
 
 
 @dataclass(frozen=True)
 class Property:
-    """All that is known of one field.
+    """Metadata of one spec field.
 
     Attributes:
-        sql: Snowflake's keyword; empty for fields that are no property (names, references).
-        joint: what stands between the keyword and the value.
-        codec: how its value is written, read and compared.
-        observe: where its live value is read; None for write-only fields.
-        source: the same for people, in the field reference: `show.size`, `parameters.LOG_LEVEL`.
-        reset: how it goes back when removed.
-        change: what a change means.
-        unset: what the object is when it was created without the field, as far as that is certain.
-        create: may stand in CREATE. When False, it is altered right after.
-        or_alter: may stand in CREATE OR ALTER; None where that is as in CREATE.
-        create_only: acts at creation and is ignored afterwards.
-        own_statement: is altered by a statement of its own (other rights, other grammar).
-        place: where its clause stands in CREATE.
-        clause: its clause in CREATE; None for `KEYWORD = value`.
-        redefinition: its clause in CREATE OR ALTER where that says less.
-        alter: its statements where SET and UNSET don't do.
-        items: of a field that is compared item by item: their model, which has a `name`, or str where they are names.
-        differ: compares it so; the field then has no statements but those of its deviations.
-        details: names of the kind's further queries that it is observed by, beside SHOW and SHOW PARAMETERS.
-        recreate_when: (old, new) values between which no ALTER leads.
-        reference: kind that a reference field points at.
-        instead_of: for a reference, the raw field that it stands for.
-        within: for such a reference, the fields that take the names of what contains the object, outermost first.
-        qualified: whether that field takes the fully-qualified name, and not the bare one.
-        by_name: whether what is referred to need not be there yet, since Snowflake only keeps its name.
-        beside: whether what is referred to lies in the same schema, so that its bare name says it all.
-        item: whether it is an attribute of an item.
-        unsupported: why this release refuses the field; None when it is supported.
-        derived: its value where that follows from further fields, from the whole spec.
-        check: reads a value, or each of a list, and raises ValueError with a message for people where no statement can
-            hold it, such as `datatypes.parse`.
-        secret: whether its values are shown to nobody.
-        on_change: whether it is sent when the spec changes, and not when the live value does; so is all that nothing
-            observes, be it that Snowflake doesn't tell or that it changes by itself. Where something does observe it,
-            it is also sent when nothing is set, and not when it is so already.
-        done_on: the answer of an object that has the value already; such a field has a statement of its own.
-        shared: whether others may set it as well, as a resource of another kind that puts a policy on a column: what is
-            there is then replaced or taken away only as long as it is what was sent.
-        members: of a map, what is known of each value, by key.
+        sql: Snowflake keyword. Empty for fields that are not properties, such as names and references.
+        operator: Separator between the keyword and the value.
+        codec: Renders, parses and compares the value.
+        observe: Reads the current value. None for write-only fields.
+        source: Origin of the observed value, for the field reference: `show.size`, `parameters.LOG_LEVEL`.
+        reset: Strategy to apply when the field is removed from the spec.
+        change: The operation needed to change the field.
+        server_default: Value of an object created without the field, if that is certain.
+        create: Allowed in CREATE. If False, the field is altered right after creation.
+        or_alter: Allowed in CREATE OR ALTER. None means the same as `create`.
+        create_only: Takes effect at creation and is ignored afterwards.
+        separate_statement: Needs its own ALTER statement, because its privileges or grammar differ.
+        position: Position of the clause in CREATE.
+        clause: Renders the CREATE clause. None means `KEYWORD = value`.
+        create_or_alter_clause: Renders the CREATE OR ALTER clause, if that supports less than `clause`.
+        alter: Builds the statements if SET and UNSET cannot change the field.
+        items: For a list compared item by item, the item model (with a `name` field), or `str` for a list of names.
+        diff: Custom comparison. The field is then changed only by the actions of the resulting item diffs.
+        details: Detail queries needed to observe the field, in addition to SHOW and SHOW PARAMETERS.
+        recreate_when: Returns True for (old, new) values that ALTER cannot convert.
+        reference: For a reference, the referenced kind.
+        resolves_to: For a reference, the attribute that receives the resolved name.
+        container_fields: For a reference, the attributes that receive the container names, outermost first.
+        qualified: `resolves_to` receives the fully qualified name.
+        weak: The referenced object does not have to exist yet, because Snowflake stores only its name.
+        same_schema: The referenced object is in the same schema, so its unqualified name is enough.
+        item: The field is an attribute of a list item.
+        unsupported: Reason this release rejects the field, or None if it is supported.
+        derived: Computes the value from the whole spec, if it depends on other fields.
+        check: Validates the value, or each list element. Raises ValueError with a user-facing message.
+        secret: Never display the value.
+        on_change: Send the value when the spec changes, but do not correct drift. This is implied if `observe` is None.
+            An observed field is also sent if it is unset, and skipped if it already matches.
+        ignored_error: Error returned if the object already has the value. The field must use a separate statement.
+        shared: Others may also set the field, such as a resource that attaches a policy to a column. The current value
+            is replaced or removed only if this resource applied it.
+        members: For a map, the metadata of each key.
     """
 
     sql: str = ""
@@ -279,8 +277,7 @@ class Property:
     members: Mapping[str, Property] = field(default_factory=dict)
 
     def __call__(self, schema: JsonDict) -> None:
-        """Pydantic's hook on the JSON schema: the facts stay out of it, but that no two items have one name, and how
-        many keys a map may have."""
+        """Add list uniqueness and the map size limit to the JSON schema. Pydantic calls this hook."""
         if self.members:
             schema |= {"maxProperties": len(self.members)}
         if self.items is str:
@@ -289,54 +286,54 @@ class Property:
             schema |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
 
     def meaning(self, value: Any) -> Any:
-        """A value of the spec, or what it means that there is none: the one it is reset to, or created with."""
+        """Return the spec value or, if it is unset, the reset value or the server default."""
         return value if value is not None else self.unset if self.reset.value is None else self.reset.value
 
     def canonical(self, value: Any) -> Any:
-        """A value of the spec in the one spelling that values are compared in; None stays None."""
+        """Normalize a spec value for comparison. None is returned unchanged."""
         return None if value is None else self.codec.canonical(value)
 
     def change_between(self, old: Any, new: Any) -> Change:
-        """What it takes to get from one value to another."""
+        """Return the operation needed to change `old` to `new`."""
         if self.recreate_when is not None and self.recreate_when(old, new):
             return Change.RECREATE
         return self.change
 
     def stands_in_create(self, *, or_alter: bool = False) -> bool:
-        """Whether the field may have a clause in CREATE, or in CREATE OR ALTER."""
+        """Return True if the field may appear in CREATE, or with `or_alter` in CREATE OR ALTER."""
         create = self.create and not (or_alter and self.create_only)
         return bool(self.sql or self.clause) and (self.or_alter if or_alter and self.or_alter is not None else create)
 
     @property
     def managed(self) -> bool:
-        """Whether the field is a property of the object, sent and compared."""
+        """True if the field is a property that is applied and compared."""
         return bool(self.sql or self.clause or self.alter or self.differ) and not self.create_only
 
     @property
     def sent_on_change(self) -> bool:
-        """Whether a change of the spec is all that has it sent."""
+        """True if the field is sent on spec changes instead of on drift."""
         return self.on_change or self.observe is None
 
     def read(self, observation: Observation) -> Any:
-        """The live value in canonical form; UNKNOWN when it wasn't read."""
+        """Return the canonical observed value, or UNKNOWN if it was not read."""
         if self.observe is None:
             return UNKNOWN
         raw = self.observe(observation)
         return raw if isinstance(raw, Unknown) else self.codec.read(raw)
 
     def shown(self, value: object) -> str:
-        """A canonical value, or one of the spec, for people: of a secret only whether there is one."""
+        """Format a spec value or canonical value for display. Secret values are masked."""
         return sql.MASK if self.secret and value is not None and value is not UNKNOWN else _shown(value)
 
     def assignment(self, value: Any) -> Sql:
-        """`KEYWORD = value`; a value that is SQL already stands as it is."""
+        """Build `KEYWORD = value`. A value that is already `Sql` is used unchanged."""
         rendered = value if isinstance(value, Sql) else self.codec.render(value)
         if self.secret and not rendered.secrets:
             rendered = sql.masked(rendered, str(value))
         return sql.join((sql.words(self.sql), rendered), self.joint)
 
     def create_clause(self, value: Any, *, or_alter: bool = False) -> Sql | None:
-        """The field's clause in CREATE, or CREATE OR ALTER; None when this value needs none."""
+        """Build the field's CREATE or CREATE OR ALTER clause. Return None if the value needs no clause."""
         write = (self.redefinition if or_alter else None) or self.clause
         return write(value) if write is not None else self.assignment(value)
 

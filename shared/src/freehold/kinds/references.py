@@ -1,5 +1,4 @@
-"""References in a spec, to resources and Secrets: found at any depth, and replaced by the names and values that they
-stand for. Pure."""
+"""Resolution of object names and of references to resources and Secrets, at any depth of a spec. Performs no I/O."""
 
 from __future__ import annotations
 
@@ -19,22 +18,16 @@ M = TypeVar("M", bound=Model)
 
 
 def references_of(spec: Model, namespace: str) -> tuple[Requested, ...]:
-    """The resources that a spec refers to, its parents among them.
-
-    Args:
-        spec: the spec.
-        namespace: of the referring resource.
-    """
+    """Return all resources that the spec references, including its parents. `namespace` is the referrer's."""
     return tuple(_found("", spec, namespace))
 
 
 def with_names(model: M, names: Mapping[str, tuple[str, ...]], place: str = "") -> M:
-    """A spec with raw names beside its references.
+    """Return a copy of the spec with the plain name fields set from its references.
 
     Args:
-        model: the spec.
-        names: stored name parts of what is referred to, by `Requested.field`.
-        place: of the model inside a spec, with the dot that joins it to a field.
+        names: Name parts of the referenced objects, keyed by `ResourceRef.field`.
+        path: Path of a nested model, with a trailing dot.
     """
     raw: dict[str, Any] = {}
     for attribute, field, value, facts in _fields(place, model):
@@ -55,19 +48,15 @@ def with_names(model: M, names: Mapping[str, tuple[str, ...]], place: str = "") 
 
 
 def secrets_of(spec: Model) -> tuple[SecretKeyReference, ...]:
-    """The keys of Secrets that a spec refers to."""
+    """Return the distinct Secret keys that the spec references."""
     return tuple(dict.fromkeys(_secrets(spec)))
 
 
 def with_secrets(model: M, values: Mapping[SecretKeyReference, SecretInput]) -> M:
-    """A spec with values in place of its references to Secrets.
-
-    Args:
-        model: the spec, or a model in it.
-        values: of all that it refers to.
+    """Return a copy of the spec with Secret references replaced by their values. `values` must cover all of them.
 
     Raises:
-        ValueError: a Secret holds what its field can't be; the message tells which, and not what.
+        ValueError: A value is invalid for its field. The message names the Secret and omits the value.
     """
     raw: dict[str, Any] = {}
     for attribute, _, value, facts in _fields("", model):
@@ -117,7 +106,7 @@ def _found(place: str, model: Model, namespace: str) -> Iterator[Requested]:
 
 
 def _one_by_one(field: str, value: Any) -> Iterator[tuple[str, Any]]:
-    """(place, value) of what a field holds: of each item where it is a list."""
+    """Yield (path, value) for the field, or for each item if it is a list."""
     if not isinstance(value, list):
         yield field, value
         return
@@ -126,7 +115,7 @@ def _one_by_one(field: str, value: Any) -> Iterator[tuple[str, Any]]:
 
 
 def _fields(place: str, model: Model) -> Iterator[tuple[str, str, Any, Property | None]]:
-    """(attribute, path in the manifest, value, facts) of every field that is set and can hold models."""
+    """Yield (attribute, manifest path, value, property) for each field that is set and can hold models."""
     for attribute, name, facts in _holders(type(model)):
         value = getattr(model, attribute)
         if value is not None:
@@ -135,7 +124,7 @@ def _fields(place: str, model: Model) -> Iterator[tuple[str, str, Any, Property 
 
 @cache
 def _holders(model: type[Model]) -> tuple[tuple[str, str, Property | None], ...]:
-    """(attribute, name in the manifest, facts) of every field that can hold models."""
+    """Return (attribute, manifest name, property) for each field that can hold models."""
     facts = {each.attribute: each.facts for each in properties(model)}
     fields = model.model_fields.items()
     return tuple((name, info.alias or name, facts.get(name)) for name, info in fields if model_in(info.annotation))

@@ -1,4 +1,4 @@
-"""Every kind there is, found by importing the modules below `account/` and `schema/`."""
+"""Registry of all Snowflake kinds, discovered by importing the modules that declare them."""
 
 from __future__ import annotations
 
@@ -29,12 +29,15 @@ KINDS: Mapping[str, Kind] = MappingProxyType({kind.name: kind for kind in sorted
 
 
 def kinds_of(domain: Domain) -> tuple[Kind, ...]:
-    """The kinds that one controller runs."""
+    """Return the kinds that the controller of a domain reconciles."""
     return tuple(kind for kind in KINDS.values() if kind.domain is domain)
 
 
 def refusal(field: SpecField) -> str | None:
-    """Why this release refuses a field: it says so itself, or it refers to a kind that isn't there yet."""
+    """Return the reason this release rejects a field, or None.
+
+    A field is rejected if it is marked unsupported or refers to a kind that this release does not have.
+    """
     if field.facts.unsupported:
         return field.facts.unsupported
     if field.facts.reference and field.facts.reference not in KINDS:
@@ -43,12 +46,12 @@ def refusal(field: SpecField) -> str | None:
 
 
 def to_raw(field: SpecField) -> str:
-    """Name in the manifest of the raw field that a reference stands for."""
+    """Return the manifest name of the field that a reference field resolves to."""
     return to_camel(str(field.facts.instead_of))
 
 
 def refused(spec: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
-    """The fields that a spec sets although this release refuses them: (name in the manifest, why)."""
+    """Return the manifest path and reason for each unsupported field that a spec sets."""
     return tuple(_refused("", spec))
 
 

@@ -1,7 +1,7 @@
-"""What SHOW REPLICATION DATABASES tells of a database: whether it is a primary, or a replica of another account's.
+"""Read SHOW REPLICATION DATABASES to determine whether a database is a primary or a replica.
 
-It lists those of all accounts that take part, and a replica mostly has its primary's name, so that only region and
-account tell which row is the own one.
+The output covers all participating accounts, and a replica usually has the same name as its primary. The local row is
+therefore identified by region and account locator.
 """
 
 from __future__ import annotations
@@ -19,18 +19,18 @@ REPLICATION: Mapping[str, Callable[[Target], Sql]] = {
     _REPLICATION: lambda target: sql.sql("SHOW REPLICATION DATABASES LIKE {name}", name=sql.like(target.parts[-1])),
     _ACCOUNT: lambda _target: sql.words("SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR"),
 }
-"""The further queries of a kind of databases that it takes."""
+"""Detail queries that `find_local_row` requires."""
 
 
 def own_row(observation: Observation) -> Row | Unknown | None:
-    """The row of the database itself; None for one that isn't replicated, UNKNOWN where it wasn't asked for."""
+    """Return the row of the observed database, None if it is not replicated, or UNKNOWN if it was not queried."""
     details = observation.details or {}
     if not details.keys() >= REPLICATION.keys():
         return UNKNOWN
     if not details[_REPLICATION]:
         return None
     (account,) = details[_ACCOUNT]
-    # Perhaps behind the name of a group of regions, which has a column of its own in the other answer.
+    # CURRENT_REGION() may have a region group prefix, which SHOW puts in a separate column.
     here = str(account["region"]).rpartition(".")[2].upper(), str(account["locator"]).upper()
     for row in details[_REPLICATION]:
         where = str(row.get("snowflake_region")).upper(), str(row.get("account_locator")).upper()
@@ -40,5 +40,5 @@ def own_row(observation: Observation) -> Row | Unknown | None:
 
 
 def is_primary(row: Row) -> bool:
-    """Whether others are, or may become, replicas of the database in a row."""
+    """Return whether the row describes a primary database."""
     return str(row.get("is_primary")).lower() == "true"

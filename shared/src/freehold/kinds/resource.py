@@ -1,4 +1,4 @@
-"""What Kubernetes knows of a kind: names, models, printer columns and the CEL rules of its spec."""
+"""The Kubernetes side of a kind: names, models, printer columns and CEL rules."""
 
 from __future__ import annotations
 
@@ -16,14 +16,11 @@ VERSION = "v1alpha1"
 
 @dataclass(frozen=True, slots=True)
 class GroupResource:
-    """The path of a resource type in the API.
+    """A resource type in the Kubernetes API.
 
     Attributes:
-        group: API group; empty for the core group.
-        version: API version.
-        plural: lower-case plural, as in URLs.
-        kind: CamelCase kind.
-        namespaced: whether objects live in namespaces.
+        group: API group. Empty for the core group.
+        plural: Lowercase plural, as used in URLs.
     """
 
     group: str
@@ -44,12 +41,12 @@ class GroupResource:
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A CEL rule on the spec, enforced by the API server.
+    """A CEL validation rule that the API server enforces on a spec.
 
     Attributes:
-        cel: expression over `self` (and `oldSelf`); true when the spec is legal.
-        message: what is wrong and what to do.
-        field: name of the spec field that the message is about, where there is one.
+        cel: Expression over `self` and optionally `oldSelf`. True if the spec is valid.
+        message: Error message, including the remedy.
+        field: Spec field that the error is reported on, if any.
     """
 
     cel: str
@@ -58,36 +55,36 @@ class Rule:
 
     @property
     def validation(self) -> JsonDict:
-        """The rule in a structural schema."""
+        """The rule as an `x-kubernetes-validations` entry."""
         path: JsonDict = {"fieldPath": f".{self.field}"} if self.field else {}
         return {"rule": self.cel, "message": self.message, **path}
 
 
 def plural(word: str) -> str:
-    """The plural of a kind's name or of SQL words: `tables`, `MASKING POLICIES`."""
+    """Return the plural of a kind name or SQL keyword, such as `tables` or `MASKING POLICIES`."""
     stem, ending = (word[:-1], "ies") if word[-1] in "yY" else (word, "es" if word[-1] in "sS" else "s")
     return stem + (ending.upper() if word.isupper() else ending)
 
 
 def ruled(*rules: Rule) -> JsonDict:
-    """The JSON schema of a model inside a spec whose values must keep to rules: `json_schema_extra` of its config."""
+    """Return the `json_schema_extra` that adds CEL rules to a nested model."""
     return {"x-kubernetes-validations": [rule.validation for rule in rules]}
 
 
 def exclusive(*fields: str) -> Rule:
-    """At most one of the fields is set."""
+    """Return a rule that allows at most one of the fields to be set."""
     count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
     return Rule(f"{count} <= 1", f"set at most one of {_listed(fields)}")
 
 
 def exactly_one(*fields: str) -> Rule:
-    """Exactly one of the fields is set."""
+    """Return a rule that requires exactly one of the fields to be set."""
     count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
     return Rule(f"{count} == 1", f"set exactly one of {_listed(fields)}")
 
 
 def at_most(low: str, high: str) -> Rule:
-    """One number doesn't exceed another."""
+    """Return a rule that the field `low` does not exceed the field `high`."""
     return Rule(
         f"!has(self.{low}) || !has(self.{high}) || self.{low} <= self.{high}",
         f"{low} must not be greater than {high}",
@@ -96,7 +93,7 @@ def at_most(low: str, high: str) -> Rule:
 
 
 def duration_within(field: str, least: str, most: str) -> Rule:
-    """A duration is neither too short nor too long, both written as in `5m`."""
+    """Return a rule that a duration field is within inclusive bounds, written like `5m`."""
     value = f"duration(self.{field})"
     return Rule(
         f"!has(self.{field}) || {value} >= duration('{least}') && {value} <= duration('{most}')",
@@ -106,7 +103,7 @@ def duration_within(field: str, least: str, most: str) -> Rule:
 
 
 def only_when(fields: Sequence[str], condition: str, message: str) -> Rule:
-    """The fields may be set only while a CEL condition over the spec holds."""
+    """Return a rule that allows the fields to be set only if a CEL condition on the spec is true."""
     absent = " && ".join(f"!has(self.{field})" for field in fields)
     return Rule(f"({absent}) || ({condition})", message, fields[0] if len(fields) == 1 else None)
 
@@ -117,13 +114,12 @@ def _listed(fields: Sequence[str]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """A column of `kubectl get`.
+    """A printer column of `kubectl get`.
 
     Attributes:
-        name: its heading.
-        path: JSON path from the object.
+        path: JSONPath of the value.
         type: OpenAPI type: string, integer, boolean or date.
-        priority: 0 to show always, 1 for `-o wide` only.
+        priority: 0 to always show the column, 1 to show it only with `-o wide`.
     """
 
     name: str
@@ -135,7 +131,7 @@ class Column:
 READY = Column("READY", '.status.conditions[?(@.type=="Ready")].status')
 SYNCED = Column("SYNCED", '.status.conditions[?(@.type=="Synced")].status')
 PROVIDER = Column("PROVIDER", ".spec.providerRef.name", priority=1)
-# Of Synced: Ready keeps what it said while an outage, or a pause, tells nothing new of the object.
+# Taken from Synced, because Ready keeps its previous value during an outage or a pause.
 REASON = Column("REASON", '.status.conditions[?(@.type=="Synced")].reason')
 MESSAGE = Column("MESSAGE", '.status.conditions[?(@.type=="Synced")].message', priority=1)
 AGE = Column("AGE", ".metadata.creationTimestamp", "date")
@@ -143,18 +139,15 @@ AGE = Column("AGE", ".metadata.creationTimestamp", "date")
 
 @dataclass(frozen=True, slots=True)
 class Resource:
-    """A custom resource kind.
+    """Definition of a custom resource.
 
     Attributes:
-        path: its place in the API.
-        spec: model of the spec; its docstring describes the kind.
-        status: model of the status; None for kinds without the status subresource.
-        short_names: for kubectl.
-        columns: of `kubectl get`, after NAME.
-        rules: CEL rules of the spec beside those that follow from its fields.
-        name_rules: CEL rules of `self.metadata.name`.
-        categories: of `kubectl get`.
-        selectable: JSON paths of the fields that a field selector may name, from Kubernetes 1.31 on.
+        spec: Spec model. Its docstring is the description of the kind.
+        status: Status model, or None if the kind has no status subresource.
+        columns: Printer columns after NAME.
+        rules: CEL rules on the spec, in addition to those derived from its fields.
+        name_rules: CEL rules on `self.metadata.name`.
+        selectable: JSONPaths that field selectors may use (Kubernetes 1.31 and later).
     """
 
     path: GroupResource

@@ -1,5 +1,8 @@
-"""Every custom resource there is: the kinds of the registry, and what stands for no object of Snowflake's, such as
-PostgreSQL's kinds."""
+"""Registry of all custom resources, and helpers for disabled kinds.
+
+It combines the Snowflake kinds with the custom kinds, such as the PostgreSQL ones. A kind that the installation has
+disabled is not watched, admitted or reconciled.
+"""
 
 from __future__ import annotations
 
@@ -20,14 +23,14 @@ from freehold.postgres.database import DATABASE
 UTILITIES: Mapping[str, Utility] = MappingProxyType(
     {each.name: each for each in (FIELD_EXPORT, SQL_STATEMENT, CLUSTER_CLASS, CLUSTER, DATABASE)}
 )
-"""Utilities by name."""
+"""Custom kinds by name."""
 
 DECLARED: Mapping[str, Declared] = MappingProxyType({**KINDS, **UTILITIES})
-"""Kinds and utilities by name."""
+"""Snowflake kinds and custom kinds by name."""
 
 RESOURCES: tuple[Resource, ...] = (
     CLAIM,
     PROVIDER_CONFIG,
     *(each.resource for each in DECLARED.values()),
 )
-"""Every custom resource."""
+"""All custom resources, including Claim and ProviderConfig."""

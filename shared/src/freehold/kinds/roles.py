@@ -1,4 +1,4 @@
-"""What roles of every sort have in common."""
+"""Drop blockers shared by account roles and database roles."""
 
 from __future__ import annotations
 
@@ -12,10 +12,12 @@ from freehold.sql import Sql
 
 
 def ownership_kept(role_type: str) -> tuple[Content, ...]:
-    """What keeps a role from being dropped: DROP hands whatever it owns to the role that drops it, without a word.
+    """Return drop blockers for existing and future objects that a role owns.
+
+    DROP ROLE silently transfers ownership to the role that runs it.
 
     Args:
-        role_type: its SQL words.
+        role_type: `ROLE` or `DATABASE ROLE`.
     """
     return (
         Content(
@@ -46,10 +48,10 @@ def _is_ownership(row: Row) -> bool:
 
 
 def _owned_object(row: Row) -> str:
-    """An object in SHOW GRANTS, which prints its qualified name."""
+    """Format an object from SHOW GRANTS, which prints qualified names."""
     return f"{str(row['granted_on']).lower().replace('_', ' ')} {row['name']}"
 
 
 def _objects_to_come(row: Row) -> str:
-    """The objects of a future grant, which SHOW names by their container: `DB.<TABLE>`."""
+    """Format a future ownership grant, which SHOW names by container, as in `DB.<TABLE>`."""
     return f"future OWNERSHIP of {row['name']}"

@@ -1,8 +1,9 @@
-"""What functions and procedures of all languages have in common: arguments, what they return, their source.
+"""Arguments, return type and body shared by functions and procedures in all languages.
 
-Overloads are objects of their own: the types of the arguments belong to the name, and all languages share the names.
-No ALTER changes what a routine does. CREATE OR ALTER gives it another source and return type and keeps its grants;
-what tells callers how to call it takes another routine ("CREATE FUNCTION", "CREATE PROCEDURE").
+Each overload is a separate object, because argument types are part of the name. All languages share one namespace.
+
+ALTER cannot change a routine's behavior. CREATE OR ALTER changes the body and return type and keeps grants. A change to
+the calling convention requires recreation (see "CREATE FUNCTION" and "CREATE PROCEDURE").
 """
 
 from __future__ import annotations
@@ -30,11 +31,11 @@ from freehold.returned import Returned
 from freehold.sql import Sql
 
 _LONGEST_SIGNATURE = 9_800
-"""Bytes of name, arguments and return type together (BCR-2303)."""
+"""Maximum combined size of the name, arguments and return type (BCR-2303)."""
 
 
 class Returns(Codec):
-    """A type, or the columns of a table."""
+    """Codec for a return type: a scalar type or table columns."""
 
     def canonical(self, value: Any) -> Returned:
         return returned.parse(str(value))
@@ -49,7 +50,7 @@ class Returns(Codec):
 Nulls = Literal["CALLED ON NULL INPUT", "RETURNS NULL ON NULL INPUT", "STRICT"]
 _NULLS = Word(quoted=False, spellings={"STRICT": "RETURNS NULL ON NULL INPUT"})
 level = partial(parameter, create=False, or_alter=True, place=Place.AFTER_PROPERTIES)
-"""A parameter that decides what is kept of what a routine tells. In CREATE it has no effect."""
+"""Declare a telemetry parameter of a routine. These parameters have no effect in CREATE."""
 _described = partial(clause, details=(DETAIL,))
 
 
@@ -160,7 +161,7 @@ Rights = Literal["OWNER", "CALLER", "RESTRICTED CALLER"]
 
 
 def execute_as() -> Any:
-    """The field of whose rights a procedure runs with."""
+    """Declare the executeAs field."""
 
     def change(target: Target, desired: Rights | None, _observed: object) -> Sequence[Sql]:
         return (target.alter(sql.sql("EXECUTE AS {rights}", rights=sql.words(desired or "OWNER"))),)
@@ -178,10 +179,10 @@ def execute_as() -> Any:
 
 
 def comment(default: str) -> Any:
-    """The COMMENT.
+    """Declare the comment field.
 
     Args:
-        default: what Snowflake prints where there is none.
+        default: Text that Snowflake prints for a routine without a comment.
     """
     return prop("COMMENT", show="description", codec=Comment(absent=default), max_length=1_000_000)
 
@@ -191,7 +192,7 @@ def _never_null(returns: object) -> object:
 
 
 def faults(spec: RoutineSpec) -> Iterator[str]:
-    """What is wrong with a routine of any language."""
+    """Yield the validation errors that apply in every language."""
     given = spec.arguments or ()
     yield from arguments.faults(given)
     declared = f"{spec.name}({', '.join(f'{each.name} {each.type}' for each in given)}){spec.returns}"
@@ -203,7 +204,7 @@ def faults(spec: RoutineSpec) -> Iterator[str]:
 
 
 def returns_table(spec: RoutineSpec) -> bool:
-    """Whether rows come back. A return type that can't be read is told elsewhere."""
+    """Return whether the routine returns a table. An invalid return type is reported by the field check instead."""
     try:
         return returned.parse(spec.returns).type is None
     except InvalidDataType:
@@ -211,13 +212,12 @@ def returns_table(spec: RoutineSpec) -> bool:
 
 
 def refused_types(spec: RoutineSpec, language: str, refused: frozenset[str], advice: str) -> Iterator[str]:
-    """Types that a language has nothing to hold in.
+    """Yield a validation error for each argument or return type that a language does not support.
 
     Args:
-        spec: the routine.
-        language: its language, for people.
-        refused: the types, by `datatypes.DataType.base`.
-        advice: what to use instead.
+        language: Language name for the message.
+        unsupported: Base types, as in `datatypes.DataType.base`.
+        remedy: Text that suggests an alternative.
     """
     places = {f"spec.arguments[{at}].type": each.type for at, each in enumerate(spec.arguments or ())}
     for place, text in {**places, "spec.returns": spec.returns}.items():
@@ -227,7 +227,7 @@ def refused_types(spec: RoutineSpec, language: str, refused: frozenset[str], adv
 
 
 def _defaults(spec: RoutineSpec) -> list[str] | None:
-    """Snowflake shows which arguments have one, and not what it is."""
+    """Return the default values of the arguments, or None. They are write-only: Snowflake does not report them."""
     return [each.default_value for each in spec.arguments or () if each.default_value] or None
 
 
@@ -259,16 +259,12 @@ def routine(
     faults: Callable[[Any], tuple[str, ...]],
     **further: Any,
 ) -> Kind:
-    """The kind of the functions or procedures in a language.
+    """Declare the kind for the functions or procedures of one language.
 
     Args:
-        spec: its spec.
-        object_type: which of both.
-        language: as Snowflake prints it.
-        words: the clause that says so.
-        short_name: for kubectl.
-        faults: as `Kind` has it.
-        further: likewise.
+        language: Language as Snowflake prints it.
+        language_clause: LANGUAGE clause for CREATE. May be empty.
+        kind_options: Additional arguments for `Kind`.
     """
     return Kind(
         spec=spec,
@@ -277,7 +273,7 @@ def routine(
         level=Level.SCHEMA,
         holds_data=False,
         short_names=(short_name,),
-        # SHOW FUNCTIONS has hundreds of Snowflake's own, too.
+        # SHOW FUNCTIONS also lists hundreds of built-in functions.
         shown_as="USER FUNCTIONS" if object_type == "FUNCTION" else "",
         shown_in_pages=False,
         database_column="catalog_name",

@@ -1,4 +1,4 @@
-"""Search optimization of a table: which searches on which columns are sped up."""
+"""The searchOptimization field of a table: search methods and their target columns."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 DETAIL = "search_optimization"
-"""Name of the query below among the details of a kind."""
+"""Key of the search optimization query among a table's detail queries."""
 
 _METHOD = re.compile(r"\s*(EQUALITY|SUBSTRING|GEO|FULL_TEXT)\s*\((.*)\)\s*", re.IGNORECASE | re.DOTALL)
 
 
 def describe(target: Target) -> Sql:
-    """What is optimized."""
+    """Build the query that lists a table's search methods and targets."""
     return sql.sql("DESCRIBE SEARCH OPTIMIZATION ON {name}", name=target.name)
 
 
 def check(text: str) -> None:
-    """Refuse what isn't METHOD(target).
+    """Validate an entry of the form METHOD(target).
 
     Raises:
-        InvalidBody: it is something else. A star is refused: Snowflake prints the columns that it stands for.
+        InvalidBody: The entry is malformed, or its target is `*`, which Snowflake expands to columns.
     """
     match = _METHOD.fullmatch(text)
     if match is None:
@@ -39,7 +39,7 @@ def check(text: str) -> None:
 
 
 class Targets(Codec):
-    """Methods with their targets, whatever their order and spelling; none stands for the whole table."""
+    """Codec for a set of METHOD(target) entries in any spelling. An empty list means the whole table."""
 
     def canonical(self, value: Iterable[str]) -> frozenset[str]:
         return frozenset(_spelling(each) for each in value)
@@ -51,7 +51,7 @@ class Targets(Codec):
         return desired == observed if desired else bool(observed)
 
     def parts(self, value: Sequence[str], /) -> Iterable[tuple[str, bool]]:
-        # DESCRIBE lists the whole table column by column, too: only what was sent tells that it is less.
+        # DESCRIBE lists columns for the whole table too, so track whether the spec listed specific targets.
         return [("listed", True)] if value else []
 
 
@@ -60,18 +60,18 @@ def _spelling(text: str) -> str:
 
 
 def observed(observation: Observation) -> object:
-    """What DESCRIBE lists."""
+    """Observe the entries that DESCRIBE SEARCH OPTIMIZATION lists."""
     rows = (observation.details or {}).get(DETAIL)
     if rows is None:
         return UNKNOWN
-    # A column may be printed without the quotes that it needs, and what is read here goes into a DROP.
+    # Snowflake may omit required quotes. Restore them, because these entries are used in DROP statements.
     names = (str(row["name"]) for row in (observation.details or {}).get(columns.DETAIL, ()))
     quoted = {name: quote(name) for name in names if needs_quotes(name)}
     return frozenset(_spelling(f"{row['method']}({quoted.get(str(row['target']), row['target'])})") for row in rows)
 
 
 def alter(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
-    """Add what is missing, then drop what is too much."""
+    """Add missing entries, then drop extra entries."""
     have = observed if isinstance(observed, frozenset) else frozenset[str]()
     if not desired:
         verbs = {"DROP": bool(have), "ADD": desired is not None}

@@ -1,8 +1,8 @@
-"""Values that a spec takes from Secrets: it says where they are, and statements alone get to see them.
+"""Spec values that are read from Secrets and used only in SQL statements.
 
-What was applied last is remembered as a keyed hash whose key is the uid of the Secret: random, and known to those alone
-who may read the Secret itself. Status thus tells nobody the value, not even one who guesses well; and a Secret that is
-only labelled anew is no change, so that a password which its person has changed since isn't set back.
+The last applied value is tracked as an HMAC keyed with the Secret's UID. The UID is random and known only to readers of
+the Secret, so the status cannot be used to guess the value. A metadata change, such as a new label, does not change the
+HMAC, so it does not overwrite a password that the user has since changed.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from freehold.sql import Sql
 
 
 class SecretKeyReference(Model):
-    """A key of a Secret in the resource's own namespace."""
+    """Selects a key of a Secret in the resource's namespace."""
 
     name: ObjectName
     """Name of the Secret."""
@@ -34,11 +34,10 @@ class SecretKeyReference(Model):
 
 
 class SecretInput(SecretKeyReference):
-    """The same with its value, which takes part in statements and in nothing else.
+    """A Secret reference with its value, which must be used only in SQL statements.
 
     Attributes:
-        value: what the Secret holds.
-        version: tells one value from another, and nothing of either.
+        version: HMAC that distinguishes values without revealing them.
     """
 
     value: str = Field(repr=False, exclude=True)
@@ -46,23 +45,17 @@ class SecretInput(SecretKeyReference):
 
 
 def secret_input(reference: SecretKeyReference, value: str, uid: str) -> SecretInput:
-    """A reference with its value.
-
-    Args:
-        reference: as the spec has it.
-        value: what the Secret holds under its key.
-        uid: of the Secret.
-    """
+    """Combine a reference with its value. `uid` is the UID of the Secret."""
     version = hmac.digest(uid.encode(), value.encode(), "sha256").hex()
     return SecretInput(name=reference.name, key=reference.key, value=value, version=version)
 
 
 _UNREAD = Sql("<the value of a Secret>", sql.MASK)
-"""Stands for a value where there is only a manifest. Nothing that holds it can be sent by mistake: it is no SQL."""
+"""Placeholder for a Secret that has not been read. It is invalid SQL, so it cannot be executed by mistake."""
 
 
 class SecretText(Codec):
-    """The value of a Secret as a string literal, masked wherever people see it."""
+    """Codec that renders a Secret value as a string literal, masked in all output."""
 
     def render(self, value: Any) -> Sql:
         return sql.literal(value.value, secret=True) if isinstance(value, SecretInput) else _UNREAD
@@ -75,14 +68,14 @@ def secret(
     reset: Reset = UNSET,
     done_on: DoneOn | None = None,
 ) -> Any:
-    """A property whose value is in a Secret, and which Snowflake never tells: a `SecretKeyReference`. It is sent when
-    the value changes, and where nothing is set.
+    """Declare a `SecretKeyReference` field for a property that Snowflake never returns.
+
+    The value is sent when it changes and when the property is unset.
 
     Args:
-        keyword: Snowflake's name of the property.
-        observe: reads None where nothing is set; UNKNOWN otherwise.
-        reset: how it goes back when removed.
-        done_on: the answer of an object that has the value already.
+        keyword: Name of the property in Snowflake.
+        observe: Returns None if the property is unset and UNKNOWN otherwise.
+        ignored_error: Error returned if the object already has the value.
     """
     return prop(
         keyword,
@@ -97,10 +90,8 @@ def secret(
 
 
 def from_secret(*, instead_of: str) -> Any:
-    """A `SecretKeyReference` in place of a text in the manifest, for what need not be hidden but often comes with what
-    has to be, such as a public key.
+    """Declare a `SecretKeyReference` as an alternative to the string attribute `resolves_to`.
 
-    Args:
-        instead_of: attribute of the text.
+    Use it for values that are not confidential but are often stored with a secret, such as a public key.
     """
     return Field(default=None, json_schema_extra=Property(instead_of=instead_of))

@@ -1,4 +1,4 @@
-"""Policies that are an expression over arguments: their signature and body, and what they are set on."""
+"""Signature and body fields, validation and drop blocker shared by masking and row access policies."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from freehold.observation import Row
 from freehold.sql import Sql
 
 DETAIL = "describe"
-"""Name of DESCRIBE among the details of such a kind."""
+"""Key of the DESCRIBE query among a policy's detail queries."""
 
 
 class Argument(Model):
@@ -37,7 +37,7 @@ class Argument(Model):
 
 @dataclass(frozen=True, slots=True)
 class Signature:
-    """Arguments with their types, in order."""
+    """Argument names and types, in order."""
 
     arguments: tuple[tuple[str, DataType], ...]
 
@@ -45,7 +45,7 @@ class Signature:
         return f"({', '.join(f'{name} {type_}' for name, type_ in self.arguments)})"
 
     def printed_as(self, text: str) -> bool:
-        """Whether DESCRIBE prints it so: names bare or quoted, types mostly without length, precision and scale."""
+        """Return whether DESCRIBE output matches. Names may be quoted. Length, precision and scale are ignored."""
         pattern = ", ".join(f"(?:{re.escape(quote(name))}|{re.escape(name)}) +(.+?)" for name, _ in self.arguments)
         found = re.fullmatch(rf"\s*\(\s*{pattern}\s*\)\s*", text)
         return found is not None and all(
@@ -66,10 +66,10 @@ class _Signatures(Codec):
 
 
 def signature(returned: str = "") -> Any:
-    """The field of a policy's arguments, which no ALTER changes.
+    """Declare the signature field, which ALTER cannot change.
 
     Args:
-        returned: the type that every such policy returns; empty where a field of its own says so.
+        return_type: Fixed return type of the policy kind. Empty if a separate field sets it.
     """
 
     def write(arguments: Sequence[Argument]) -> Sql:
@@ -95,7 +95,7 @@ def signature(returned: str = "") -> Any:
 
 
 def returns() -> Any:
-    """The field of the type that a policy returns, by default that of its first argument. No ALTER changes it."""
+    """Declare the return type field, which defaults to the type of the first argument. ALTER cannot change it."""
     codec = Type()
     return clause(
         "RETURNS",
@@ -114,10 +114,10 @@ def returns() -> Any:
 
 
 def body(*clauses: str) -> Any:
-    """The field of a policy's body.
+    """Declare the body field.
 
     Args:
-        clauses: keywords of what may follow it in CREATE as `KEYWORD = value`.
+        clauses: Keywords of the `KEYWORD = value` clauses that can follow the body in CREATE.
     """
     return texts.text(
         "->",
@@ -127,21 +127,21 @@ def body(*clauses: str) -> Any:
         alter="SET BODY ->",
         details=(DETAIL,),
         required=True,
-        # Salts and keys of tokens stand in such.
+        # A body can contain salts and tokenization keys.
         quotable=False,
         max_length=65_536,
     )
 
 
 class Signed(Protocol):
-    """A spec with a signature."""
+    """A spec with a policy signature."""
 
     @property
     def signature(self) -> list[Argument]: ...
 
 
 def faults(spec: Signed) -> tuple[str, ...]:
-    """What is wrong with a signature."""
+    """Return a validation error for each duplicate argument name."""
     names = [each.name for each in spec.signature]
     return tuple(
         f"spec.signature[{at}].name: {name} is another argument's name, too"
@@ -151,7 +151,7 @@ def faults(spec: Signed) -> tuple[str, ...]:
 
 
 def advice(spec: Signed) -> tuple[str, ...]:
-    """What is legal in a signature, and likely wrong."""
+    """Return a warning for each argument name that the body must double-quote."""
     return tuple(
         f"spec.signature[{at}].name {each.name!r} is stored as written: the body must put it in double quotes"
         for at, each in enumerate(spec.signature)
@@ -175,4 +175,4 @@ def _use(row: Row) -> str:
 
 
 USES = Content(_uses, name=_use, remedy="take it off these first, then it is dropped", refused=True, forced=False)
-"""What a policy is set on, which keeps Snowflake from dropping it."""
+"""Drop blocker for the objects that a policy is attached to. Snowflake does not drop an attached policy."""

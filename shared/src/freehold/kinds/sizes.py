@@ -1,7 +1,7 @@
-"""Sizes of compute: one canonical spelling for the many that Snowflake accepts and prints.
+"""Warehouse sizes and their canonical spellings.
 
-SHOW prints `2X-Large`, DDL takes `XXLARGE`, `X2LARGE` and `'2X-LARGE'` ("CREATE WAREHOUSE"). `2XLARGE`, which other
-tools offer, is refused by Snowflake itself and is understood here all the same.
+SHOW prints `2X-Large`, while DDL accepts `XXLARGE`, `X2LARGE` and `'2X-LARGE'` (see "CREATE WAREHOUSE"). Snowflake
+rejects `2XLARGE`, but Freehold accepts it because other tools do.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ ServerlessSize = Literal[
     "X-Small", "Small", "Medium", "Large", "X-Large", "2X-Large",
     "X-SMALL", "X-LARGE", "2X-LARGE", "X2LARGE", "2XLARGE",
 ]  # fmt: skip
-"""What serverless tasks have: XXLARGE is their largest ("Introduction to tasks")."""
+"""Sizes of serverless tasks, up to XXLARGE (see "Introduction to tasks")."""
 
 Size = Literal[
     ServerlessSize, "XXXLARGE", "X4LARGE", "X5LARGE", "X6LARGE",
@@ -25,7 +25,7 @@ Size = Literal[
 ]  # fmt: skip
 
 ORDER = ("XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "XXXLARGE", "X4LARGE", "X5LARGE", "X6LARGE")
-"""All sizes from small to large, each twice the one before."""
+"""All sizes in ascending order. Each is twice as large as the previous size."""
 
 SIZE = Word(
     spellings={
@@ -41,18 +41,14 @@ SIZE = Word(
         **{f"{n}XLARGE": f"X{n}LARGE" for n in (4, 5, 6)},
     }
 )
-"""Compares and writes sizes; as a string literal."""
+"""Codec for sizes, which are rendered as string literals."""
 
 
 def rank(size: str) -> int:
-    """Where a size stands among all, in any of its spellings."""
+    """Return the index in `ORDER` of a size in any spelling."""
     return ORDER.index(SIZE.canonical(size))
 
 
 def spellings(*sizes: str) -> list[str]:
-    """All spellings of some sizes.
-
-    Args:
-        sizes: as DDL has them.
-    """
+    """Return all spellings of the given canonical sizes."""
     return [each for each in get_args(Size) if SIZE.canonical(each) in sizes]

@@ -1,5 +1,3 @@
-"""Sources of functions and procedures, in any language."""
-
 from __future__ import annotations
 
 from typing import Any
@@ -11,18 +9,18 @@ from freehold.kinds.property import Place
 from freehold.kinds.values import Codec
 
 _LONGEST = 1_000_000
-"""Characters: Snowflake takes a statement of 1 MB."""
+"""Maximum length in characters. Snowflake limits a statement to 1 MB."""
 
 
 class Source(Codec):
-    """A source in any language: every character counts but the form of line ends and blanks at the very end."""
+    """Codec for a routine body. It is compared exactly, except for line endings and whitespace at the end."""
 
     def canonical(self, value: Any) -> str:
         return str(value).replace("\r\n", "\n").rstrip()
 
 
 def body(*, required: bool = True) -> Any:
-    """The field of a source."""
+    """Declare the body field."""
     return clause(
         "AS",
         write=lambda value: sql.sql("AS {source}", source=sql.source(value)),

@@ -1,5 +1,3 @@
-"""The declared fields of a spec model, with their facts."""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
@@ -14,12 +12,11 @@ from freehold.kinds.property import Property
 from freehold.kinds.values import Boolean, Codec, Number, Word
 
 INFERRED = Codec()
-"""Stands for the codec that a field's annotation calls for."""
+"""Sentinel for a codec that is inferred from the field's annotation."""
 _BY_TYPE: Mapping[type, Codec] = {bool: Boolean(), int: Number(), str: Codec()}
 
 
 def _infer(info: FieldInfo) -> Codec:
-    """The codec that a field's annotation calls for."""
     annotation = info.annotation
     for option_ in get_args(annotation) or (annotation,):
         if option_ is type(None):
@@ -32,12 +29,11 @@ def _infer(info: FieldInfo) -> Codec:
 
 @dataclass(frozen=True)
 class SpecField:
-    """A field of a spec with its facts.
+    """A spec field with its metadata.
 
     Attributes:
-        attribute: name in Python.
-        name: name in the manifest.
-        facts: what the declaration says.
+        attribute: Name in Python.
+        name: Name in the manifest.
     """
 
     attribute: str
@@ -45,13 +41,13 @@ class SpecField:
     facts: Property
 
     def value(self, spec: BaseModel) -> Any:
-        """Its value in a spec, be it written or taken from other fields; None while it is unmanaged."""
+        """Return the field's explicit or derived value in the spec, or None if it is unmanaged."""
         return self.facts.derived(spec) if self.facts.derived else getattr(spec, self.attribute)
 
 
 @cache
 def properties(model: type[BaseModel]) -> tuple[SpecField, ...]:
-    """The declared fields of a spec model, in their order; fields without facts (policies, provider) are left out."""
+    """Return the model's fields in declaration order, omitting those without a `Property` (policies, provider)."""
     found: list[SpecField] = []
     for attribute, info in model.model_fields.items():
         facts = info.json_schema_extra
@@ -63,12 +59,7 @@ def properties(model: type[BaseModel]) -> tuple[SpecField, ...]:
 
 
 def sent_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
-    """What is remembered of a value that was sent: (name, value) of the field, its parts, and items with attributes.
-
-    Args:
-        field: the field.
-        value: of the field in a spec.
-    """
+    """Yield the (name, value) pairs to track for an applied value: the field, its parts, items and item attributes."""
     if field.facts.members:
         yield from ((item_name(field.name, key), part) for key, part in value.items())
         return
@@ -90,12 +81,10 @@ def sent_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
 
 
 def compared(field: SpecField, spec: BaseModel, tracked: Collection[str]) -> Iterator[tuple[SpecField, Any]]:
-    """A field with its value in a spec; of a map each value by itself, with those that left the spec as None.
+    """Yield the field with its spec value. For a map, yield each key separately, with None for removed keys.
 
     Args:
-        field: the field.
-        spec: the spec.
-        tracked: names of the fields that were ever sent.
+        tracked: Names of the fields that have been applied.
     """
     value = field.value(spec)
     if not field.facts.members:
@@ -107,7 +96,7 @@ def compared(field: SpecField, spec: BaseModel, tracked: Collection[str]) -> Ite
 
 
 def attributes_of(field: SpecField) -> tuple[SpecField, ...]:
-    """The attributes of a field's items."""
+    """Return the attributes of the field's list items."""
     model = field.facts.items
     if model is None or not issubclass(model, BaseModel):
         return ()
@@ -115,16 +104,10 @@ def attributes_of(field: SpecField) -> tuple[SpecField, ...]:
 
 
 def value_name(name: str, facts: Property, canonical: Any) -> str:
-    """`columns[AGE].maskingPolicy["DB"."S"."P"]`: by which it is remembered that a value was sent.
-
-    Args:
-        name: of the field or attribute.
-        facts: what is declared of it.
-        canonical: the value.
-    """
+    """Return the name that tracks a specific applied value, such as `columns[AGE].maskingPolicy["DB"."S"."P"]`."""
     return item_name(name, facts.codec.label(canonical))
 
 
 def item_name(field: str, item: str, attribute: str = "") -> str:
-    """`columns[AGE]`, or an attribute in it: `columns[AGE].comment`."""
+    """Return the tracked name of an item or its attribute: `columns[AGE]`, `columns[AGE].comment`."""
     return f"{field}[{item}]" + (f".{attribute}" if attribute else "")

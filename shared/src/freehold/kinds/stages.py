@@ -1,6 +1,6 @@
-"""What internal and external stages have in common: directory tables, file formats and how they are read.
+"""Fields shared by internal and external stages: the directory table and the file format.
 
-Source: "CREATE STAGE", "ALTER STAGE" and "DESCRIBE STAGE" in Snowflake's SQL reference.
+Source: "CREATE STAGE", "ALTER STAGE" and "DESCRIBE STAGE" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
@@ -28,20 +28,20 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 DETAIL = "describe"
-"""Name of DESCRIBE among the details of a kind: rows of parent, property and value."""
+"""Key of the DESCRIBE query among a stage's detail queries. Each row has a parent, a property and a value."""
 
 
-# --- file format -----------------------------------------------------------------------------------------------------
+# --- File format ---
 
 
 class InlineFormat(FormatOptions):
-    """A type of files, with its options."""
+    """A file format type and options that are declared on the stage."""
 
     model_config = ConfigDict(json_schema_extra=ruled(*FORMAT_RULES))
 
 
 class FileFormatUse(Model):
-    """How the files of a stage are read."""
+    """The file format of a stage, named or inline."""
 
     model_config = ConfigDict(json_schema_extra=ruled(exactly_one("formatName", "formatRef", "options")))
 
@@ -58,7 +58,7 @@ _NAME = "FORMAT_NAME"
 
 
 class _Format(Group):
-    """A file format by its name parts, or a type with its options."""
+    """Codec for a named or inline file format."""
 
     def __init__(self) -> None:
         super().__init__(InlineFormat)
@@ -84,7 +84,7 @@ class _Format(Group):
 
 
 def _parts(observed: Mapping[str, object]) -> object:
-    """Parts of the name in a DESCRIBE; UNKNOWN where they can't be told apart."""
+    """Return the name parts of the format in DESCRIBE output, None if it has no name, or UNKNOWN if unparsable."""
     text = str(observed.get(_NAME) or "")
     try:
         return split(text) if text else None
@@ -103,35 +103,35 @@ def _described_format(observation: Observation) -> object:
 
 
 def _format_clause(use: FileFormatUse) -> Sql | None:
-    # While a reference isn't resolved there is nothing to say.
+    # There is no clause while the reference is unresolved.
     return sql.sql("FILE_FORMAT = {use}", use=_FORMAT.render(use)) if use.format_name or use.options else None
 
 
 def file_format() -> Any:
-    """The field of a stage for it."""
+    """Declare the fileFormat field."""
     return prop(
         "FILE_FORMAT",
         observe=_described_format,
         codec=_FORMAT,
         clause=_format_clause,
-        # What a stage has that was made without one; there is no UNSET.
+        # There is no UNSET, so reset to the default of a new stage.
         reset=Reset(of=lambda _spec: {"TYPE": "CSV"}),
         details=(DETAIL,),
     )
 
 
 def format_faults(spec: Any) -> tuple[str, ...]:
-    """What CEL can't tell of options in line."""
+    """Return the validation errors of an inline file format that CEL cannot check."""
     use: FileFormatUse | None = spec.file_format
     found = file_formats.faults(use.options) if use and use.options else ()
     return tuple(f"spec.fileFormat.options: {each}" for each in found)
 
 
-# --- directory table -------------------------------------------------------------------------------------------------
+# --- Directory table ---
 
 
 class Directory(Model):
-    """The directory table of a stage, which lists its files."""
+    """Settings of the directory table, which lists the files on a stage."""
 
     enable: bool = prop("ENABLE", required=True)
     """Whether there is one. Streams on a stage without one fail."""
@@ -146,17 +146,13 @@ def _enabled(observation: Observation) -> object:
 
 
 def _set_directory(target: Target, desired: Directory | None, _observed: object) -> Sequence[Sql]:
-    """Only ENABLE can be set, and the others then have their defaults."""
+    """Build SET DIRECTORY. It accepts only ENABLE and resets the other options to their defaults."""
     enable = sql.boolean(desired.enable if desired else False)
     return (target.alter(sql.sql("SET DIRECTORY = (ENABLE = {enable})", enable=enable)),)
 
 
 def directory(model: type[Directory]) -> Any:
-    """The field of a stage for it.
-
-    Args:
-        model: its options.
-    """
+    """Declare the directory field with the options of `model`."""
     group = Group(model)
     return custom(
         alter=_set_directory,
@@ -170,17 +166,17 @@ def directory(model: type[Directory]) -> Any:
 
 
 def directory_rule(*options: str) -> Rule:
-    """Options that take a directory table."""
+    """Return a rule that allows the given options only if the directory table is enabled."""
     unset = " && ".join(f"!has(self.{each})" for each in options)
     return Rule(f"self.enable || ({unset})", f"{', '.join(options)}: set enable to true, or leave them out", "enable")
 
 
 def adoptable(word: str, other: str) -> Callable[[Observation], str | None]:
-    """Whether what is there is a stage of the kind.
+    """Return an adoption check that accepts only permanent stages of one type.
 
     Args:
-        word: how the type of such stages begins.
-        other: the kind of the others.
+        type_prefix: Prefix of the `type` column in SHOW STAGES.
+        other_kind: Kind to suggest for a stage of another type.
     """
 
     def check(observation: Observation) -> str | None:
@@ -204,4 +200,4 @@ stage = partial(
     rules=IN_SCHEMA_RULES,
     faults=format_faults,
 )
-"""A kind of stages. They share one name space."""
+"""Declare a stage kind. Internal and external stages share one namespace."""

@@ -1,4 +1,4 @@
-"""What a plan is made of: the fields that aren't as they should be, and the statements that mend them."""
+"""Building blocks of a plan: field diffs and the steps that correct them."""
 
 from __future__ import annotations
 
@@ -15,13 +15,12 @@ class Step:
     """One statement of a plan.
 
     Attributes:
-        statement: what is sent.
-        done_on: the answer that means that the work is done already.
-        wait_for: (column, value) that SHOW must print before the next step.
-        only_if_empty: queries; the step is left out when one finds rows.
-        resumes: the object that it lets run again, which a step before it suspends. It is taken although one in between
-            has failed, and by the next pass if this one dies.
-        claims: (namespace class, name parts) of another object that it acts on, which must be claimed while it runs.
+        ignored_error: Error which means that the change is already in effect.
+        wait_for: (column, value) that SHOW must return before the next step runs.
+        only_if_empty: The step is skipped if any of these queries returns rows.
+        resumes: The object that this step resumes after an earlier step suspended it. The step runs even if a step in
+            between fails, or in the next reconcile if this one is interrupted.
+        claims: (namespace class, name parts) of another affected object, which must be claimed while the step runs.
     """
 
     statement: Sql
@@ -34,11 +33,10 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Clearance:
-    """What Snowflake wants off an object before it is dropped.
+    """Steps that detach what Snowflake requires to be removed from an object before it is dropped.
 
     Attributes:
-        steps: what takes it off.
-        foreign: names of what others have put there, for people. Nothing is taken off then: the object stays anyway.
+        foreign: Display names of attachments made by others. If there are any, nothing is detached or dropped.
     """
 
     steps: tuple[Step, ...] = ()
@@ -47,18 +45,17 @@ class Clearance:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """A managed field that isn't as it should be.
+    """A managed field whose observed value differs from the desired value.
 
     Attributes:
-        field: the field and its facts.
-        desired: canonical value of the spec; None when the field was removed and must be reset.
-        observed: canonical live value; UNKNOWN when a removed field wasn't read.
-        change: what it takes.
-        place: where in a field of many items, after its name.
-        actions: what mends it, in a field of many items.
-        said: what is the matter, where the values don't tell it to people.
-        remedy: what people can do where no statement is sent.
-        causes: further names whose change by the user leads to this one.
+        desired: Canonical spec value, or None if the field was removed and must be reset.
+        observed: Canonical observed value, or UNKNOWN if it was not read.
+        change: The operation needed.
+        path: For a list field, the path after the field name.
+        actions: For a list field, the ALTER actions that correct the difference.
+        message: Description of the difference, if the two values do not explain it.
+        remedy: Instructions for the user if no statement is sent.
+        causes: Other tracked names whose change in the spec leads to this difference.
     """
 
     field: SpecField
@@ -73,7 +70,7 @@ class Difference:
 
     @classmethod
     def inside(cls, field: SpecField, found: Deviation) -> Difference:
-        """Of an item in a field."""
+        """Convert an item diff of the given field."""
         return cls(
             field,
             found.desired,
@@ -88,7 +85,7 @@ class Difference:
 
     @property
     def name(self) -> str:
-        """What differs: `comment`, `columns[AGE].type`."""
+        """Full path of the differing value, such as `comment` or `columns[AGE].type`."""
         return self.field.name + self.place
 
     @property
@@ -104,12 +101,12 @@ class Difference:
 
     @property
     def advised(self) -> str:
-        """What is the matter, and what people can do about it."""
+        """The description of the difference, followed by the remedy if there is one."""
         return f"{self}: {self.remedy}" if self.remedy else str(self)
 
     @property
     def mended(self) -> str:
-        """What was the matter, once it is mended."""
+        """The description of the difference after it has been corrected."""
         if self.said:
             return f"{self.name} was {'dropped' if self.reset else 'added'}"
         shown = self.field.facts.shown

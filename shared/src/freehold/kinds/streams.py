@@ -1,4 +1,4 @@
-"""What streams have in common, whatever they are on: their source, where they begin, and how they become useless."""
+"""Fields and checks shared by all stream kinds: source object, start point, mode and staleness."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 VOLATILE = frozenset({"stale_after"})
-"""Moves whenever the stream is read."""
+"""SHOW columns that change whenever the stream is consumed."""
 
 
 class Point(Model):
-    """A moment in the past of what a stream is on."""
+    """A Time Travel point in the history of the source object."""
 
     model_config = ConfigDict(json_schema_extra=ruled(exactly_one("timestamp", "offset", "statement", "stream")))
 
@@ -53,7 +53,7 @@ def _where(point: Point) -> Sql:
 
 
 class _Source(Codec):
-    """Stored name parts; what contains the source may be left open."""
+    """Codec for the exact name parts of the source. A desired part of None matches any value."""
 
     def matches(self, desired: tuple[str | None, ...], observed: tuple[str, ...]) -> bool:
         return all(want in (None, have) for want, have in zip(desired, observed, strict=True))
@@ -63,7 +63,7 @@ class _Source(Codec):
 
 
 def _named(observation: Observation) -> object:
-    """The source; UNKNOWN where Snowflake prints a sentence instead, for it is gone or the role can't see it."""
+    """Observe the source name. If the source is dropped or invisible, Snowflake prints a message, which gives UNKNOWN."""
     try:
         parts = split(str(observation.row.get("table_name")))
     except InvalidName:
@@ -72,12 +72,11 @@ def _named(observation: Observation) -> object:
 
 
 def source(words: str, name: Callable[[Any], str | None]) -> Any:
-    """The field of the name of what a stream is on.
+    """Declare the field that names a stream's source object.
 
     Args:
-        words: its object type.
-        name: its name in a spec, whose sourceDatabaseName and sourceSchemaName tell where it lies; by default where
-            the stream does.
+        name: Returns the source's name from a spec. Its database and schema are sourceDatabaseName and
+            sourceSchemaName, which default to those of the stream.
     """
 
     def parts(spec: Any) -> tuple[str | None, ...] | None:
@@ -99,15 +98,15 @@ def source(words: str, name: Callable[[Any], str | None]) -> Any:
 
 
 def point() -> Any:
-    """The field of where a stream begins."""
+    """Declare the field for a stream's start point."""
     return prop("AT", clause=_where, create_only=True, reset=KEEP, recreate_when=lambda _old, _new: True, codec=Codec())
 
 
 def mode(word: str) -> Any:
-    """The field of what a stream tells of.
+    """Declare a boolean field for a stream mode.
 
     Args:
-        word: the property, which SHOW prints as the stream's mode.
+        keyword: Property keyword, which SHOW also prints in the `mode` column.
     """
 
     def observe(observation: Observation) -> object:
@@ -118,18 +117,14 @@ def mode(word: str) -> Any:
 
 
 def initial_rows() -> Any:
-    """The field of whether a stream begins with the rows that are there."""
+    """Declare the showInitialRows field."""
     return prop(
         "SHOW_INITIAL_ROWS", create_only=True, reset=KEEP, recreate_when=lambda old, new: bool(old) != bool(new)
     )
 
 
 def adoptable(source_type: str) -> Callable[[Observation], str | None]:
-    """Whether an existing stream is one on the right kind of source.
-
-    Args:
-        source_type: what SHOW calls that.
-    """
+    """Return an adoption check that accepts only streams with the given `source_type` in SHOW STREAMS."""
 
     def refusal(observation: Observation) -> str | None:
         found = observation.row.get("source_type")
@@ -139,7 +134,10 @@ def adoptable(source_type: str) -> Callable[[Observation], str | None]:
 
 
 def ailment(observation: Observation) -> str | None:
-    """A stream whose changes weren't read in time, or whose source was replaced, tells nothing ever after."""
+    """Return the reason a stream is permanently unusable, or None.
+
+    A stream becomes stale if it is not consumed in time or its source is replaced.
+    """
     row = observation.row
     if str(row.get("stale")).lower() == "true":
         return "it is stale: what changed wasn't read in time, or its source was replaced"

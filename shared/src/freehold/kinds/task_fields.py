@@ -1,5 +1,3 @@
-"""Fields of a task about its graph and state: what it runs after, what it finalizes, and whether it is suspended."""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
@@ -20,10 +18,10 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 FAILED = "SUSPENDED_DUE_TO_ERRORS"
-"""Why Snowflake suspends a task by itself."""
+"""The last_suspended_reason of a task that Snowflake suspended after failed runs."""
 
 
-# --- the graph -------------------------------------------------------------------------------------------------------
+# --- Graph fields ---
 
 
 class Predecessor(Model):
@@ -38,21 +36,21 @@ class Predecessor(Model):
 
 
 class _Path(Codec):
-    """A task by its name parts."""
+    """Codec for the name parts of a task."""
 
     def read(self, raw: object) -> object:
         return raw
 
 
 class _Paths(_Path):
-    """Tasks as a set."""
+    """Codec for a set of tasks."""
 
     def canonical(self, value: Any) -> tuple[Path, ...]:
         return tuple(sorted(set(value)))
 
 
 def _beside(spec: Any, name: str | None) -> Path | None:
-    """A task in the same schema; None while its name isn't known."""
+    """Return the name parts of a task in the spec's schema, or None while any part is unresolved."""
     parts = tuple(each for each in (spec.database_name, spec.schema_name, name) if each)
     return parts if len(parts) == Level.SCHEMA.value else None
 
@@ -63,7 +61,7 @@ def _predecessors(spec: Any) -> tuple[Path, ...] | None:
 
 
 def _link(target: Target, desired: Sequence[Path] | None, observed: object) -> Iterator[Sql]:
-    """What is to come first is added before the other is removed: the task never becomes a root in between."""
+    """Add new predecessors before removing old ones, so that the task never becomes a root in between."""
     have = set(observed) if isinstance(observed, tuple) else set()
     want = set(desired or ())
     for verb, those in (("ADD AFTER", want - have), ("REMOVE AFTER", have - want)):
@@ -82,11 +80,12 @@ def _linked_after(observation: Observation) -> object:
     return paths(observation.row["predecessors"]) if "predecessors" in observation.row else UNKNOWN
 
 
-# Both are set right after the creation: in CREATE they would take the graph to be suspended before anything is ours.
+# Both fields are set right after creation. Setting them in CREATE would require suspending the graph before Freehold
+# owns the task.
 
 
 def predecessors() -> Any:
-    """The field for the tasks that one runs after."""
+    """Declare the field for a task's predecessors."""
     return Field(
         default=None,
         json_schema_extra=Property(
@@ -104,7 +103,7 @@ def predecessors() -> Any:
 
 
 def finalized_root() -> Any:
-    """The field for the root that a task finalizes."""
+    """Declare the field for the root task that a finalizer task belongs to."""
     return Field(
         default=None,
         json_schema_extra=Property(
@@ -119,11 +118,11 @@ def finalized_root() -> Any:
     )
 
 
-# --- the state -------------------------------------------------------------------------------------------------------
+# --- State field ---
 
 
 class _State(Codec):
-    """Whether a task is suspended, as SHOW says it."""
+    """Codec that converts the suspend flag to the state that SHOW prints."""
 
     def canonical(self, value: Any) -> str:
         return {True: "suspended", False: "started"}.get(value, str(value).lower())
@@ -139,7 +138,7 @@ _MENDS = (
     "sqlStatement", "warehouseName", "when", "schedule", "config", "userTaskTimeoutMs", "suspendTaskAfterNumFailures",
     "userTaskManagedInitialWarehouseSize", "executeAsUser",
 )  # fmt: skip
-"""Fields whose change may well end a task's failures."""
+"""Fields whose change may fix a failing task."""
 
 
 def _switch(verb: str) -> Action:
@@ -160,7 +159,7 @@ def _resume_or_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> I
         place="",
         desired=desired,
         observed=observed,
-        # Resumed again and again it would fail again and again: only when its user has changed something.
+        # Resume a failed task only after a spec change. Otherwise it would keep failing.
         change=Change.ASKED if failed else Change.ALTER,
         actions=(_SUSPEND if spec.suspend else _RESUME,),
         said="is false, and Snowflake has suspended the task since its runs failed" if failed else "",
@@ -170,7 +169,7 @@ def _resume_or_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> I
 
 
 def suspended() -> Any:
-    """The field for whether a task is suspended."""
+    """Declare the suspend field."""
     return Field(
         default=None,
         json_schema_extra=Property(

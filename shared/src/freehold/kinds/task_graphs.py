@@ -1,6 +1,7 @@
-"""The graphs that tasks form, and the order in which one is changed: its root is suspended first and resumed last.
+"""Task graphs: the predecessor, finalizer and suspend fields, and the order in which a graph is changed.
 
-Source: "Create a sequence of tasks with a task graph" in Snowflake's documentation.
+The root task is suspended first and resumed last. Source: "Create a sequence of tasks with a task graph" in the
+Snowflake documentation.
 """
 
 from __future__ import annotations
@@ -18,25 +19,25 @@ from freehold.observation import Observation, Row
 from freehold.sql import Sql
 
 GRAPH = "graph"
-"""Name of the query below among the details of a kind."""
+"""Key of the graph query among a task's detail queries."""
 
 Path = tuple[str, ...]
-"""Stored name parts of a task."""
+"""Exact name parts of a task."""
 
 
 def neighbours(target: Target) -> Sql:
-    """All tasks that a task can be in a graph with: those of its schema."""
+    """Build the query for all tasks in a task's schema, which contains its entire graph."""
     return sql.sql("SHOW TASKS IN SCHEMA {schema}", schema=sql.identifier(*target.parts[:-1]))
 
 
 def paths(printed: object) -> tuple[Path, ...]:
-    """The tasks in a list that Snowflake prints, whose names are quoted where they must be."""
+    """Parse a JSON list of qualified task names from SHOW TASKS."""
     found = orjson.loads(printed) if isinstance(printed, str) and printed else ()
     return tuple(sorted(path for each in found if (path := _path(each))))
 
 
 def finalized(row: Row) -> Path | None:
-    """The root that a task finalizes."""
+    """Return the root task that a finalizer task belongs to, or None."""
     relations = row.get("task_relations")
     named = orjson.loads(relations).get("FinalizedRootTask") if isinstance(relations, str) and relations else None
     return _path(named) if named else None
@@ -51,12 +52,12 @@ def _path(printed: object) -> Path | None:
 
 @dataclass(frozen=True, slots=True)
 class _Graph:
-    """Tasks of a schema by their names."""
+    """The SHOW TASKS rows of a schema, by task name."""
 
     rows: Mapping[str, Row]
 
     def roots(self, names: Iterable[str]) -> Iterator[str]:
-        """The roots of the graphs that tasks are in. Graphs that are being changed may have several, or circles."""
+        """Yield the roots of the given tasks' graphs. During a change, a graph can have several roots or cycles."""
         waiting, seen = list(names), set[str]()
         while waiting:
             name = waiting.pop()
@@ -69,11 +70,11 @@ class _Graph:
                 yield name
 
     def started(self, names: Iterable[str]) -> list[str]:
-        """The roots among them that run."""
+        """Return the started roots of the given tasks' graphs."""
         return sorted(name for name in self.roots(names) if self.rows[name].get("state") == "started")
 
     def is_linked(self, name: str) -> bool:
-        """Whether a task follows another one, or is followed."""
+        """Return whether a task has a predecessor, successor or finalizer relation."""
         return any(name in (task, before) for task, row in self.rows.items() for before in self._before(row))
 
     def _before(self, row: Row) -> list[str]:
@@ -89,14 +90,17 @@ _ORDER = (
     "SUSPEND", "UNSET", "REMOVE WHEN", "MODIFY WHEN", "MODIFY AS", "SET EXECUTE", "ADD AFTER", "REMOVE AFTER",
     "SET FINALIZE", "SET", "RESUME",
 )  # fmt: skip
-"""Of the statements about one task: it is never without a predecessor in between unless it is to have none, and
-has a schedule, or finalizes, only without one."""
+"""Order of the ALTER clauses for one task.
+
+A task that keeps a predecessor is never without one in between. A schedule or FINALIZE is set only once the task has no
+predecessors.
+"""
 
 
 def around_alter(
     target: Target, observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """The steps in the order that Snowflake takes, with all roots that run suspended meanwhile."""
+    """Sort the steps into an order that Snowflake accepts, and suspend the started root tasks around them."""
     head = f"ALTER TASK {target.name} "
     said = [step.statement.text.removeprefix(head) for step in steps]
     ordered = tuple(step for _, step in sorted(zip(map(_rank, said), steps, strict=True), key=lambda each: each[0]))
@@ -108,15 +112,17 @@ def around_alter(
 
 
 def around_drop(target: Target, rows: tuple[Row, ...]) -> tuple[Step, ...]:
-    """What is to be suspended before a task is dropped, and resumed afterwards. What ran after it is detached by the
-    DROP, and suspended where it has no other predecessor."""
+    """Return the steps that suspend root tasks before a drop and resume them afterward.
+
+    DROP detaches the task's successors and suspends those without another predecessor.
+    """
     started = _of(rows).started([target.parts[-1]])
     others = [name for name in started if name != target.parts[-1]]
     return (*_suspended(target, started), *_resumed(target, others))
 
 
 def runs_with(target: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
-    """What the owner of a task needs that runs by itself."""
+    """Return the privileges that the owner of a started root task needs. Other tasks need none."""
     graph, name = _of(rows), target.parts[-1]
     if graph.started([name]) != [name]:
         return ()
@@ -125,7 +131,10 @@ def runs_with(target: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
 
 
 def tied(target: Target, rows: tuple[Row, ...]) -> str:
-    """Why a task isn't transferred: that takes it out of its graph, and so changes tasks that nobody has named."""
+    """Return the reason a task's ownership cannot be transferred, or an empty string.
+
+    A transfer removes the task from its graph, which would change other tasks.
+    """
     if not _of(rows).is_linked(target.parts[-1]):
         return ""
     return (
@@ -139,7 +148,7 @@ def _rank(said: str) -> int:
 
 
 def _joined(differences: Iterable[Difference]) -> Iterator[str]:
-    """The tasks whose graphs another one is to join."""
+    """Yield the desired predecessors and finalized root, whose graphs the task is joining."""
     for each in differences:
         if each.field.attribute == "after":
             yield from (path[-1] for path in each.desired or ())
@@ -152,13 +161,13 @@ def _suspended(target: Target, names: Collection[str]) -> Iterator[Step]:
 
 
 def _resumed(target: Target, names: Collection[str]) -> Iterator[Step]:
-    """The task itself first: a root that runs lets no other one of its graph be resumed."""
+    """Resume the target task first, because no task in a graph can be resumed while its root is started."""
     own_first = sorted(names, key=lambda name: name != target.parts[-1])
     return (Step(resume(task), resumes=task) for task in (_task(target, name) for name in own_first))
 
 
 def resume(task: Target) -> Sql:
-    """What lets a task run; one that runs is left as it is."""
+    """Build the statement that resumes a task. It has no effect on a started task."""
     return task.alter(sql.words("RESUME"))
 
 

@@ -1,9 +1,3 @@
-"""SQL that Snowflake keeps and prints back: the query of a view, the body of a policy, the statement of a task.
-
-Such a text goes into statements as it was written, and is compared by what it means: blanks, comments, needless quotes,
-the case of words and a final semicolon don't count (`bodies.canonical`); what stands in strings and quoted names does.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
@@ -18,11 +12,11 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 MAX_LENGTH = 1_000_000
-"""Longest text, in characters: Snowflake takes a statement of 1 MB ("Query size limits")."""
+"""Maximum length of embedded SQL, in characters. Snowflake limits a statement to 1 MB ("Query size limits")."""
 
 
 class Text(Codec):
-    """A piece of SQL. An empty one is nothing that Snowflake would keep: what printed it doesn't tell."""
+    """Codec for a SQL fragment. Snowflake never stores an empty one, so an empty result reads as UNKNOWN."""
 
     def __init__(self, *, secret: bool = False, quotable: bool = True) -> None:
         self._secret = secret
@@ -40,7 +34,7 @@ class Text(Codec):
 
 
 class Condition(Text):
-    """Likewise one that need not be there: NULL and an empty text mean that there is none."""
+    """Codec for an optional SQL fragment. NULL and an empty string mean unset."""
 
     def read(self, raw: object) -> str | None:
         return self.canonical(str(raw)) if raw and str(raw).strip() else None
@@ -62,23 +56,19 @@ def text(
     quotable: bool = True,
     max_length: int = MAX_LENGTH,
 ) -> Any:
-    """A field that holds one.
+    """Declare a field that holds a SQL fragment.
 
     Args:
-        words: what stands before it in CREATE: `AS`, `->`, `WHEN`.
-        check: tells whether it is one whole piece: `bodies.query`, `bodies.expression`, `bodies.statement`.
-        observe: reads it.
-        source: the same for people.
-        alter: what stands before it in ALTER: `MODIFY AS`, `SET BODY ->`; empty where no ALTER changes it.
-        remove: what takes it away in ALTER: `REMOVE WHEN`; empty where nothing does.
-        place: where it stands in CREATE.
-        details: the kind's further queries that it is read from.
-        change: what a change means.
-        required: whether every manifest has it.
-        secret: whether it is shown to nobody, since people write credentials into such.
-        quotable: whether people are told what Snowflake quotes of it where it refuses it, such as a name that is wrong;
-            a secret never is.
-        max_length: in characters.
+        keyword: Precedes the fragment in CREATE, such as `AS`, `->` or `WHEN`.
+        check: Verifies that the fragment is self-contained: `check_query`, `check_expression` or `check_statement`.
+        source: Origin of the observed value, for the field reference.
+        alter: Precedes the fragment in ALTER, such as `MODIFY AS`. Empty if ALTER cannot change it.
+        remove: ALTER clause that removes the fragment, such as `REMOVE WHEN`. Empty if there is none.
+        details: Detail queries needed to observe the field.
+        secret: Never display the fragment, because it may contain credentials.
+        quotable: Keep the parts of the fragment that Snowflake quotes in errors, such as an invalid name. Ignored if
+            `secret` is set.
+        max_length: Limit in characters.
     """
     codec: Text = (Condition if remove else Text)(secret=secret, quotable=quotable)
 
@@ -112,11 +102,10 @@ def text(
 
 
 def in_create(column: str) -> Observe:
-    """A column of SHOW with the whole CREATE as somebody typed it: what follows the AS that ends its header. The header
-    isn't looked at, for no ALTER changes it. UNKNOWN where the column is empty, as a secure view's is for strangers.
+    """Return a reader for the body of a CREATE statement in the given (lowercase) SHOW column.
 
-    Args:
-        column: the column, in lower case.
+    The body follows the AS that ends the header. The header is ignored because ALTER does not update it. An empty
+    column reads as UNKNOWN, as it does for a secure view owned by another role.
     """
 
     def read(observation: Observation) -> object:
@@ -127,12 +116,7 @@ def in_create(column: str) -> Observe:
 
 
 def detail(query: str, column: str) -> Observe:
-    """A column of the one row that a further query of a kind finds, such as DESCRIBE of a policy.
-
-    Args:
-        query: the query's name.
-        column: the column, in lower case.
-    """
+    """Return a reader for a (lowercase) column of a single-row detail query, such as DESCRIBE of a policy."""
 
     def read(observation: Observation) -> object:
         rows = (observation.details or {}).get(query)

@@ -1,4 +1,4 @@
-"""Codecs: how a value of a spec field is written into SQL, read back, and compared. Each comparison exists once."""
+"""Codecs that render spec values as SQL, parse observed values, and compare the two."""
 
 from __future__ import annotations
 
@@ -14,30 +14,30 @@ from freehold.sql import Sql
 
 
 class Codec:
-    """A text that is compared exactly and written as a string literal."""
+    """Base codec: a string that is rendered as a literal and compared exactly."""
 
     def render(self, value: Any) -> Sql:
-        """The value in a statement."""
+        """Render the value as SQL."""
         return sql.literal(str(value))
 
     def canonical(self, value: Any) -> Any:
-        """The one spelling that values of the spec are compared in."""
+        """Normalize a spec value for comparison."""
         return value
 
     def read(self, raw: object) -> Any:
-        """The canonical value of what Snowflake printed: None when nothing is set, UNKNOWN when it doesn't tell."""
+        """Normalize a value returned by Snowflake. Return None if it is unset and UNKNOWN if it is not reported."""
         return None if raw is None else self.canonical(str(raw))
 
     def matches(self, desired: Any, observed: Any) -> bool:
-        """Whether a canonical live value is what a canonical value of the spec asks for."""
+        """Return True if the observed value satisfies the desired value. Both are canonical."""
         return bool(desired == observed)
 
     def seen(self, _desired: Any, observed: Any, /) -> Any:
-        """What counts of a canonical live value, beside a canonical value of the spec; None for one to be reset."""
+        """Return the part of the observed value that is relevant to the desired one, which is None for a reset."""
         return observed
 
     def label(self, canonical: Any, /) -> str:
-        """What a canonical value is remembered by where it may be another's."""
+        """Return the key under which a value of a shared field is tracked."""
         return str(canonical)
 
     def serialize(self, canonical: Any, /) -> object:
@@ -45,19 +45,19 @@ class Codec:
         return canonical
 
     def parts(self, _value: Any, /) -> Iterable[tuple[str, Any]]:
-        """(name, value) of what is set inside a value of the spec, and goes back by itself when it is removed."""
+        """Return (name, value) for each nested value that is set and is reset individually when removed."""
         return ()
 
 
 class Collation(Codec):
-    """A collation specification, whose case doesn't matter."""
+    """A case-insensitive collation specification."""
 
     def canonical(self, value: Any) -> str:
         return str(value).lower()
 
 
 class TextSet(Codec):
-    """Texts as a set, written as a list of literals and printed with commas between them."""
+    """A set of strings, rendered as a list of literals and returned by Snowflake comma-separated."""
 
     def render(self, value: Any) -> Sql:
         return sql.sql("({all})", all=sql.join(map(sql.literal, value), ", "))
@@ -70,7 +70,7 @@ class TextSet(Codec):
 
 
 class Comment(Codec):
-    """A text whose empty form, NULL and absence mean the same; `absent` is what Snowflake may print for them."""
+    """A string for which empty, NULL and unset are equivalent. `absent` is Snowflake's placeholder for them."""
 
     def __init__(self, *, absent: str = "") -> None:
         self._absent = absent
@@ -80,7 +80,7 @@ class Comment(Codec):
 
 
 class Type(Codec):
-    """A data type, in any of its spellings; what it leaves open is the account's to fill in."""
+    """A data type in any spelling. Omitted arguments take the account's defaults."""
 
     def render(self, value: Any) -> Sql:
         return sql.words(datatypes.parse(str(value)).ddl)
@@ -93,7 +93,7 @@ class Type(Codec):
 
 
 class Identifier(Codec):
-    """The stored name of another object; printed with or without quotes, and as `null` where a column says so."""
+    """The name of another object, returned with or without quotes. `absent` is the column's placeholder for unset."""
 
     def __init__(self, *, absent: str = "") -> None:
         self._absent = absent
@@ -108,14 +108,14 @@ class Identifier(Codec):
 
 
 class IdentifierText(Identifier):
-    """The name of another object inside a string literal, where Snowflake parses the text as an identifier again."""
+    """The name of another object inside a string literal, which Snowflake parses as an identifier."""
 
     def render(self, value: Any) -> Sql:
         return sql.literal(sql.identifier(str(value)).text)
 
 
 class Number(Codec):
-    """An integer, printed as a number or as text; `absent` is what a missing value means."""
+    """An integer, returned as a number or a string. `absent` is the meaning of a missing value."""
 
     def __init__(self, *, absent: int | None = None) -> None:
         self._absent = absent
@@ -130,7 +130,7 @@ class Number(Codec):
 
 
 class Boolean(Codec):
-    """True or false; printed as text in any case."""
+    """A boolean, returned as a case-insensitive string."""
 
     def render(self, value: Any) -> Sql:
         return sql.boolean(bool(value))
@@ -143,12 +143,12 @@ class Boolean(Codec):
 
 @dataclass(frozen=True)
 class Word(Codec):
-    """One of a few words, compared without case.
+    """A case-insensitive enumerated value.
 
     Attributes:
-        quoted: written as a string literal; else as a bare keyword.
-        spellings: other spellings of a word, in upper case, to the canonical one.
-        case: canonical words that Snowflake writes with lower-case letters, by their upper-case form.
+        quoted: Render as a string literal instead of a bare keyword.
+        spellings: Maps uppercase synonyms to the canonical value.
+        case: Maps the uppercase form to the canonical value, for values that Snowflake writes in mixed case.
     """
 
     quoted: bool = True
@@ -169,7 +169,7 @@ class Word(Codec):
 
 
 class Schedule(Codec):
-    """An interval or a cron expression, in any of its spellings."""
+    """An interval or a cron expression in any equivalent spelling."""
 
     def matches(self, desired: Any, observed: Any) -> bool:
         try:

@@ -1,4 +1,7 @@
-"""Columns of a view: how a spec declares them, and how they get from what they are to that."""
+"""Columns and data metric functions of a view: spec models, definitions and comparison.
+
+Source: "ALTER VIEW" and "DATA_METRIC_FUNCTION_REFERENCES" in the Snowflake SQL reference.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +24,7 @@ from freehold.observation import Unknown
 from freehold.sql import Sql
 
 _ANY = DataType("VARIANT")
-"""Of columns whose type the query decides."""
+"""Placeholder type for view columns, whose real type depends on the query."""
 
 
 class ViewColumn(Model):
@@ -38,11 +41,11 @@ class ViewColumn(Model):
 
     @property
     def previous_name(self) -> None:
-        """None: no column of a view is renamed."""
+        """Always None, because view columns cannot be renamed."""
 
     @property
     def masking(self) -> Policy | None:
-        """Its masking policy with the further columns that this is given."""
+        """The masking policy, with its USING columns other than this column."""
         use = self.masking_policy
         return policies.named(use, (each for each in use.using or () if each != self.name)) if use else None
 
@@ -52,10 +55,10 @@ class ViewColumn(Model):
 
 
 class ViewColumns(Codec):
-    """The columns of a view. A spec without any would have CREATE OR ALTER take their comments away, and no more."""
+    """Codec for view columns. If a spec has none, CREATE OR ALTER would only remove their comments."""
 
     def canonical(self, value: Sequence[ViewColumn]) -> tuple[Live, ...]:
-        """The columns that a spec would have made; their types are the query's."""
+        """Return the columns that creating a view from the spec would produce, with placeholder types."""
         return tuple(Live(each.name, _ANY, comment=each.comment or "", printed=False) for each in value)
 
     def read(self, raw: object) -> object:
@@ -66,25 +69,23 @@ class ViewColumns(Codec):
 
 
 class Described(Protocol):
-    """A spec of a view."""
+    """A spec with view columns."""
 
     @property
     def columns(self) -> list[ViewColumn] | None: ...
 
 
 def deviations(spec: Described, have: Sequence[Live], tracked: Collection[str]) -> Iterator[Deviation]:
-    """What isn't as it should be in the columns of a view.
+    """Yield the differences in a view's columns.
 
     Args:
-        spec: what is wanted.
-        have: the columns that are there.
-        tracked: names under which fields, columns and their attributes were ever sent.
+        tracked: Names of the fields, columns and column attributes that were ever applied.
     """
     declared = {each.name: each for each in spec.columns or ()}
     names = tuple(each.name for each in have)
     if declared and tuple(declared) != names:
         yield Deviation("", ", ".join(declared), ", ".join(names), Change.REDEFINE)
-    # Of columns that aren't declared, what was sent earlier is taken back.
+    # If the spec declares no columns, reset the attributes that were applied earlier.
     known = have if not declared else [each for each in have if each.name in declared]
     for live in known:
         pair = Pair(declared.get(live.name, ViewColumn(name=live.name)), live, tracked)
@@ -93,7 +94,7 @@ def deviations(spec: Described, have: Sequence[Live], tracked: Collection[str]) 
 
 
 def _comment(pair: Pair[ViewColumn]) -> Iterator[Deviation]:
-    """ALTER VIEW has no words for it ("ALTER VIEW", "COMMENT")."""
+    """Compare comments. They are set with COMMENT ON COLUMN, because ALTER VIEW has no clause for them."""
     desired, observed = pair.column.comment, pair.live.comment
     if (desired or "") == observed or (desired is None and not pair.sent("comment")):
         return
@@ -110,11 +111,10 @@ def _noted(column: str, comment: str, target: Target) -> Sql:
 
 
 def definitions(columns: Sequence[ViewColumn], *, governed: bool = True) -> Sql:
-    """The columns in the parentheses of CREATE VIEW.
+    """Build the column list for CREATE VIEW, without parentheses.
 
     Args:
-        columns: the columns.
-        governed: whether their policies are put on them, which CREATE OR ALTER doesn't.
+        with_policies: Include column policies. CREATE OR ALTER does not apply them.
     """
     return sql.join((_definition(each, governed=governed) for each in columns), ", ")
 
@@ -122,7 +122,7 @@ def definitions(columns: Sequence[ViewColumn], *, governed: bool = True) -> Sql:
 def _definition(column: ViewColumn, *, governed: bool) -> Sql:
     clauses = [sql.identifier(column.name)]
     for words, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
-        # A reference that isn't resolved yet has no name.
+        # An unresolved reference has no name yet.
         if governed and policy is not None and policy.parts:
             clauses.append(policy_clause(words, column.name, policy))
     if column.comment:

@@ -1,4 +1,4 @@
-"""How long to wait before the next attempt: exponential, with a cap and jitter."""
+"""Exponential backoff and jitter."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ _RANDOM = SystemRandom().random
 
 @dataclass(frozen=True, slots=True)
 class Backoff:
-    """A series of growing delays.
+    """Capped exponential backoff. Each delay is random, between half the current bound and the bound.
 
     Attributes:
-        first: upper bound of the first delay, in seconds; it doubles with each failure.
-        most: upper bound of all delays, in seconds.
-        random: a number in [0, 1); delays lie between half the bound and the bound.
+        initial: Bound of the first delay, in seconds. It doubles with each failure.
+        maximum: Cap on the bound, in seconds.
+        random: Returns a number in [0, 1).
     """
 
     first: float
@@ -25,20 +25,16 @@ class Backoff:
     random: Callable[[], float] = _RANDOM
 
     def delay(self, failures: int) -> float:
-        """Seconds to wait.
-
-        Args:
-            failures: consecutive failures so far, from 1.
-        """
+        """Return the seconds to wait after the given number of consecutive failures, starting at 1."""
         bound = min(self.most, self.first * 2.0 ** min(failures - 1, 64))
         return bound * (0.5 + self.random() / 2)
 
 
 def jittered(interval: timedelta, random: Callable[[], float] = _RANDOM) -> float:
-    """Seconds of an interval, spread by a tenth to both sides so that what began together drifts apart."""
+    """Return the interval in seconds with 10% jitter in either direction, so that periodic work spreads out."""
     return interval.total_seconds() * (0.9 + random() / 5)
 
 
 def stretched(interval: timedelta, random: Callable[[], float] = _RANDOM) -> float:
-    """Seconds between an interval and twice of it: for what is rare, so that it doesn't come all at once."""
+    """Return a random number of seconds between the interval and twice the interval, to spread out rare work."""
     return interval.total_seconds() * (1 + random())

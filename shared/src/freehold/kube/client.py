@@ -1,4 +1,4 @@
-"""The Kubernetes client: few verbs over any resource type."""
+"""A small Kubernetes client that works with any resource type."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from freehold.kube.objects import Object, Page, WatchEvent
 from freehold.kube.transport import Body, Query, Transport, url_of
 
 PAGE = 500
-"""Objects of a list that are asked for at a time."""
+"""Default number of objects per page of a list."""
 
 SILENCE = 90.0
-"""Seconds without a byte after which a watch counts as dead."""
+"""Time without data after which a watch is considered dead."""
 
 
 class Kube(Transport):
-    """A client of one API server. Every method raises a subclass of `ApiError`."""
+    """Client for one API server. Failed requests raise a subclass of `ApiError`."""
 
     async def get(self, path: GroupResource, name: str, namespace: str | None = None) -> Object:
         """Read an object.
 
         Raises:
-            NotFound: there is none of that name.
-            NotServed: the type itself is unknown.
+            NotFound: The object does not exist.
+            NotServed: The API server does not serve the resource type.
         """
         return Object(await self._call("GET", path, namespace, name))
 
@@ -41,24 +41,21 @@ class Kube(Transport):
         field_selector: str | None = None,
         limit: int = PAGE,
     ) -> AsyncGenerator[Page, None]:
-        """Read all objects page by page, as of one moment.
+        """Yield the pages of a consistent list.
 
         Args:
-            path: resource type.
-            namespace: only this one; None for all.
-            label_selector: only objects with these labels.
-            field_selector: only objects with these fields.
-            limit: objects in a page.
+            namespace: Namespace to list, or None for all.
+            limit: Objects per page.
 
         Raises:
-            Gone: the pages took longer than the server keeps the moment; begin again.
+            Gone: The continue token expired. Restart the list.
         """
         query = {"labelSelector": label_selector, "fieldSelector": field_selector, "limit": str(limit)}
         token: str | None = None
         while token != "":
             answer = await self._call("GET", path, namespace, query={**query, "continue": token})
             metadata = answer["metadata"]
-            # Items of built-in types don't say what they are. Popped, so that they go when the caller lets go.
+            # Items of built-in types lack apiVersion and kind. Pop them so that they are freed with the caller's page.
             head = {"apiVersion": path.api_version, "kind": path.kind}
             yield Page(tuple(Object(head | item) for item in answer.pop("items") or ()), metadata["resourceVersion"])
             token = metadata.get("continue") or ""
@@ -71,7 +68,7 @@ class Kube(Transport):
         label_selector: str | None = None,
         field_selector: str | None = None,
     ) -> Sequence[Object]:
-        """The objects on all pages of `list`, whose arguments and errors it has."""
+        """Return the objects of all pages. See `list` for arguments and errors."""
         pages = self.list(path, namespace, label_selector=label_selector, field_selector=field_selector)
         return [each async for page in pages for each in page.objects]
 
@@ -87,7 +84,7 @@ class Kube(Transport):
         """Create an object.
 
         Raises:
-            AlreadyExists: the name is taken.
+            AlreadyExists: An object with this name exists.
         """
         query = {"dryRun": "All" if dry_run else None, "fieldManager": field_manager}
         return Object(await self._call("POST", path, namespace, query=query, body=body))
@@ -95,10 +92,10 @@ class Kube(Transport):
     async def replace(
         self, path: GroupResource, body: Mapping[str, Any], *, field_manager: str | None = None
     ) -> Object:
-        """Replace an object by compare-and-set: the body holds the resourceVersion that was read.
+        """Replace an object by compare-and-set. The body must contain the resourceVersion that was read.
 
         Raises:
-            Conflict: the object changed since.
+            Conflict: The object changed after it was read.
         """
         metadata = body["metadata"]
         if not metadata.get("resourceVersion"):
@@ -119,10 +116,10 @@ class Kube(Transport):
         force: bool = True,
         subresource: str | None = None,
     ) -> Object:
-        """Server-side apply: the field manager's fields become exactly these.
+        """Set exactly these fields for the field manager, using server-side apply.
 
         Raises:
-            Conflict: without force, another manager owns one of them.
+            Conflict: `force` is false and another manager owns one of the fields.
         """
         query = {"fieldManager": field_manager, "force": "true" if force else None}
         return await self._patch(path, name, namespace, body, "application/apply-patch+yaml", subresource, query)
@@ -137,7 +134,7 @@ class Kube(Transport):
         subresource: str | None = None,
         field_manager: str | None = None,
     ) -> Object:
-        """Change parts of an object by a merge patch."""
+        """Update an object with a JSON merge patch."""
         query = {"fieldManager": field_manager}
         return await self._patch(path, name, namespace, body, "application/merge-patch+json", subresource, query)
 
@@ -150,17 +147,14 @@ class Kube(Transport):
         uid: str | None = None,
         resource_version: str | None = None,
     ) -> None:
-        """Ask for the deletion of an object; finalizers may hold it.
+        """Request the deletion of an object. Finalizers may delay it.
 
         Args:
-            path: resource type.
-            name: name of the object.
-            namespace: its namespace.
-            uid: delete only this incarnation.
-            resource_version: delete only while nothing has changed.
+            uid: Delete only if the object has this UID.
+            resource_version: Delete only if the object has this version.
 
         Raises:
-            Conflict: a precondition failed.
+            Conflict: A precondition failed.
         """
         conditions = {"uid": uid, "resourceVersion": resource_version}
         body = {
@@ -181,20 +175,17 @@ class Kube(Transport):
         timeout: float = 300.0,
         silence: float = SILENCE,
     ) -> AsyncGenerator[WatchEvent, None]:
-        """Follow changes, bookmarks included, until the server ends the watch. Nothing is retried here.
+        """Yield events, including bookmarks, until the server ends the watch. Failures are not retried.
 
         Args:
-            path: resource type.
-            namespace: only this one; None for all.
-            resource_version: where to begin: of a list, an event or a bookmark.
-            label_selector: only objects with these labels.
-            field_selector: only objects with these fields.
-            timeout: seconds after which the server ends the watch.
-            silence: seconds without a byte after which the connection counts as dead.
+            namespace: Namespace to watch, or None for all.
+            resource_version: Version to start from, taken from a list, an event or a bookmark.
+            timeout: Seconds after which the server ends the watch.
+            idle_timeout: Seconds without data after which the connection is considered dead.
 
         Raises:
-            Gone: the resourceVersion is too old; list again.
-            Unavailable: the connection was lost, went silent or carried a torn line.
+            Gone: The resourceVersion is too old. List again.
+            Unavailable: The connection was lost, timed out or delivered a truncated event.
         """
         query = {
             "watch": "true",

@@ -1,4 +1,4 @@
-"""Conditions of a status, after the conventions of the Kubernetes API. Pure: the time is passed in."""
+"""Read and build status conditions according to the Kubernetes API conventions."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from freehold.kube.objects import Object
 from freehold.kube.text import shortened
 
 MESSAGE_LIMIT = 32768
-"""Bytes of a condition's message."""
+"""Maximum size of a condition's message."""
 
 STALLED = "Stalled"
-"""Type of the condition by which kstatus knows that somebody has to change something."""
+"""Condition type that signals to kstatus that user action is required."""
 
 
 def conditions_of(resource: Object) -> tuple[Condition, ...]:
-    """The conditions that a resource has now; what a stranger wrote in another form is left out."""
+    """Return the conditions of a resource, skipping malformed ones from other writers."""
     found = []
     for each in resource.status.get("conditions") or ():
         try:
@@ -31,18 +31,18 @@ def conditions_of(resource: Object) -> tuple[Condition, ...]:
 
 
 def established(definition: Object) -> bool:
-    """Whether the API server serves the type of a CustomResourceDefinition."""
+    """Return True if a CustomResourceDefinition has the condition Established."""
     told = definition.status.get("conditions") or ()
     return any(each["type"] == "Established" and each["status"] == "True" for each in told)
 
 
 def serves(definition: Object, version: str) -> bool:
-    """Whether a CustomResourceDefinition, once established, has a version of its type served."""
+    """Return True if a CustomResourceDefinition marks the version as served."""
     return any(each["name"] == version and each["served"] for each in definition.spec.get("versions") or ())
 
 
 def says(resource: Object, message: str, **facts: str) -> bool:
-    """Whether a condition of a resource has this message, however long, and these values of other fields."""
+    """Return True if the resource has a condition with this message, after truncation, and these field values."""
     stored = shortened(message, MESSAGE_LIMIT)
     return any(
         each.message == stored and all(getattr(each, name) == value for name, value in facts.items())
@@ -51,7 +51,7 @@ def says(resource: Object, message: str, **facts: str) -> bool:
 
 
 def condition(
-    type: str,  # noqa: A002  # the API's own name
+    type: str,  # noqa: A002  # the API field name
     status: Literal["True", "False", "Unknown"],
     reason: str,
     message: str,
@@ -60,16 +60,13 @@ def condition(
     previous: Sequence[Condition],
     now: datetime,
 ) -> Condition:
-    """A condition whose lastTransitionTime moves only with its status.
+    """Build a condition whose lastTransitionTime changes only if its status changes.
 
     Args:
-        type: for example Ready.
-        status: whether it holds.
-        reason: CamelCase word for programs.
-        message: for people; shortened when it is too long.
-        generation: generation of the spec that it speaks of.
-        previous: the resource's conditions so far.
-        now: time of a transition; kept to the second, as the API keeps it.
+        message: Truncated if it is too long.
+        generation: Generation of the spec that the condition is based on.
+        previous: Current conditions of the resource.
+        now: Time to record for a transition. Truncated to seconds, as in the API.
     """
     before = next((each for each in previous if each.type == type), None)
     since = before.last_transition_time if before and before.status == status else now.replace(microsecond=0)

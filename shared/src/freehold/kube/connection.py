@@ -1,5 +1,3 @@
-"""The HTTP session with an API server: TLS as configured, dead connections noticed, the environment read once."""
-
 from __future__ import annotations
 
 import socket
@@ -13,31 +11,25 @@ from kubernetes_asyncio.client import Configuration
 from yarl import URL
 
 LONGEST_LINE = 2**21
-"""Bytes of an event of a watch; etcd stores objects of 1.5 MiB."""
+"""Maximum size of a watch event. etcd stores objects of up to 1.5 MiB."""
 
 UNACKNOWLEDGED = 10
-"""Seconds without a packet from the server's kernel after which a connection counts as cut. Kernels answer keep-alive
-probes however busy their processes are, so load ends no watch."""
+"""Time without a packet from the server's kernel after which a connection is considered dead. Kernels answer keep-alive
+probes even when their processes are busy, so load does not end a watch.
+"""
 
 
 def session(configuration: Configuration) -> aiohttp.ClientSession:
-    """A session with the configured server and client certificates.
+    """Create an HTTP session with the CA and client certificate of a loaded configuration.
 
-    kubernetes_asyncio's own session looks into the environment and into ~/.netrc at every request, in two threads,
-    which takes longer than the request; and what it finds in ~/.netrc contradicts our bearer token.
-
-    Args:
-        configuration: loaded.
+    The kubernetes_asyncio session is not used. It reads the environment and ~/.netrc in two threads on every request,
+    which takes longer than the request itself, and ~/.netrc entries conflict with the bearer token.
     """
     return aiohttp.ClientSession(connector=Connector(_tls(configuration)), read_bufsize=LONGEST_LINE)
 
 
 def proxy(configuration: Configuration) -> str | None:
-    """The proxy on the way to the server: the kubeconfig's, else that of $HTTPS_PROXY and $NO_PROXY; None for none.
-
-    Args:
-        configuration: loaded.
-    """
+    """Return the proxy from a loaded kubeconfig, otherwise from $HTTPS_PROXY and $NO_PROXY, or None."""
     server = URL(configuration.host or "")
     if configuration.proxy or proxy_bypass(server.host or ""):
         return configuration.proxy
@@ -45,17 +37,17 @@ def proxy(configuration: Configuration) -> str | None:
 
 
 class Connector(aiohttp.TCPConnector):
-    """Connections to an API server, which end when the network is cut."""
+    """Connector whose connections detect a network partition."""
 
     def __init__(self, tls: ssl.SSLContext) -> None:
-        # Python 3.13 wants extensions in a CA that many clusters' CAs lack, and that no other client asks for.
+        # Python 3.13 requires CA extensions that many cluster CAs lack and that no other client checks.
         tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
-        # The default limit would be used up by the watches alone.
+        # The watches alone would use up the default connection limit.
         super().__init__(limit=0, ssl=tls, socket_factory=self._open)
         self._opened: WeakSet[socket.socket] = WeakSet()
 
     async def close(self, *, abort_ssl: bool = False) -> None:
-        """Also what aiohttp has let go of: a cancelled watch waits for the server to end TLS, past the loop's end."""
+        """Also close sockets that aiohttp has abandoned. A canceled watch would wait for TLS shutdown past loop exit."""
         await super().close(abort_ssl=abort_ssl)
         for each in self._opened:
             with suppress(OSError):
@@ -76,9 +68,10 @@ def _tls(configuration: Configuration) -> ssl.SSLContext:
 
 
 def _probed_socket(address: aiohttp.AddrInfoType) -> socket.socket:
-    """A watch sends nothing by which it would notice a cut, and after a long one the server is slow to send again.
+    """Create a socket with TCP keep-alive. See Linux tcp(7).
 
-    Source: tcp(7) of Linux. Other systems, where only the command line runs, lack some of the options.
+    A watch sends nothing that would reveal a partition, and after a long one the server is slow to retransmit. Other
+    systems, which run only the CLI, lack some of the options.
     """
     made = socket.socket(*address[:3])
     made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)

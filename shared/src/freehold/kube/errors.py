@@ -1,4 +1,4 @@
-"""What the API server refused, or why it could not be asked."""
+"""Errors of requests to the Kubernetes API server."""
 
 from __future__ import annotations
 
@@ -9,14 +9,13 @@ import orjson
 
 
 class ApiError(Exception):
-    """An answer that is no success.
+    """A failed API request.
 
     Attributes:
-        status: HTTP status; 0 when there was no answer.
-        reason: machine-readable reason of the Status object, for example `AlreadyExists`; empty when none was sent.
-        message: for people.
-        details: of the Status object.
-        retry_after: seconds that the server asks to wait; None when it doesn't.
+        status: HTTP status code, or 0 if there was no response.
+        reason: Reason from the Status object, such as `AlreadyExists`. May be empty.
+        details: Details from the Status object.
+        retry_after: Seconds that the server asked the client to wait, or None.
     """
 
     def __init__(
@@ -39,46 +38,46 @@ class ApiError(Exception):
 
 
 class Unauthorized(ApiError):
-    """401: the credentials are not, or no longer, accepted."""
+    """401: The credentials are invalid or expired."""
 
 
 class Forbidden(ApiError):
-    """403: RBAC or an admission policy says no."""
+    """403: RBAC or an admission policy denied the request."""
 
 
 class NotFound(ApiError):
-    """404 of an object: there is none of that name."""
+    """404: The object does not exist."""
 
 
 class NotServed(ApiError):
-    """404 of a path: the API server doesn't know the resource type (now); that says nothing of its objects."""
+    """404: The resource type is not currently served. Its objects may still exist."""
 
 
 class AlreadyExists(ApiError):
-    """409 of a create: the name is taken."""
+    """409: An object with this name already exists."""
 
 
 class Conflict(ApiError):
-    """409 of a write: the object changed since it was read, or a precondition failed."""
+    """409: The object changed after it was read, or a precondition failed."""
 
 
 class Gone(ApiError):
-    """410: the resourceVersion or continue token is too old; list again."""
+    """410: The resourceVersion or continue token is too old. List again."""
 
 
 class Invalid(ApiError):
-    """422: the object breaks the schema or a rule."""
+    """422: The object violates the schema or a validation rule."""
 
 
 class TooManyRequests(ApiError):
-    """429: the request was not handled; the server asks for less."""
+    """429: The server throttled the request and did not process it."""
 
 
 class Unavailable(ApiError):
-    """No answer, or a 5xx.
+    """The server did not respond or returned a 5xx status.
 
     Attributes:
-        unsent: whether the request certainly never reached the server.
+        unsent: True if the request certainly did not reach the server.
     """
 
     unsent: bool = False
@@ -96,12 +95,12 @@ _CLASSES: Mapping[int, type[ApiError]] = {
 
 
 def refusal(status: int, body: bytes, retry_after: str | None = None) -> ApiError:
-    """The error that an answer stands for.
+    """Return the exception for an error response.
 
     Args:
-        status: HTTP status, 400 or more.
-        body: a Status object as JSON, or any text.
-        retry_after: value of the header of that name.
+        status: HTTP status code, 400 or higher.
+        body: A Status object as JSON, or any text.
+        retry_after: Value of the Retry-After header.
     """
     answer = _status_object(body)
     message = answer.get("message") or body[:1024].decode(errors="replace").strip() or f"HTTP status {status}"
@@ -115,12 +114,7 @@ def refusal(status: int, body: bytes, retry_after: str | None = None) -> ApiErro
 
 
 def unavailable(cause: Exception, *, unsent: bool = False) -> Unavailable:
-    """The error for a request without an answer.
-
-    Args:
-        cause: what happened to the connection.
-        unsent: whether the request certainly never reached the server.
-    """
+    """Return the exception for a request without a response. `unsent` means that it never reached the server."""
     error = Unavailable(0, "", f"the API server could not be reached: {str(cause) or type(cause).__name__}")
     error.unsent = unsent
     return error

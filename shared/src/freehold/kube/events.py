@@ -1,7 +1,7 @@
-"""Events (events.k8s.io/v1) about resources: what happened, for `kubectl describe` and `kubectl get events`.
+"""Record Kubernetes Events (events.k8s.io/v1) about resources.
 
-What repeats is counted up in the Event that told of it first, and only now and then. Recording never blocks and never
-fails: an Event that can't be written is dropped.
+Repeated occurrences increment the count of the first Event, which is written at a limited rate. Recording never blocks
+or fails. An Event that cannot be written is dropped.
 """
 
 from __future__ import annotations
@@ -25,17 +25,18 @@ from freehold.kube.text import micro_time, shortened
 from freehold.metrics import REGISTRY
 
 NOTE_LIMIT = 1024
-"""Bytes of a note (the API server's limit)."""
+"""The API server's size limit for the note of an Event."""
 
 QUIET = timedelta(minutes=2)
-"""A repetition is written no sooner than this after the latest write about the same."""
+"""Minimum time between two writes of the same Event."""
 
 SERIES_LIMIT = timedelta(minutes=6)
-"""After so long without a repetition the next one is an Event of its own."""
+"""An occurrence after a gap this long starts a new Event."""
 
 DISTINCT = 5
-"""Events of one object, type and reason with different notes in that time; further notes are only counted, since an
-error that carries an id or a time is new each time."""
+"""Events with different notes per object, type and reason within `SERIES_TIMEOUT`. Further notes are only counted,
+because an error that contains an ID or a time differs on every occurrence.
+"""
 
 _REMEMBERED = 4096
 _WAITING = 1000
@@ -46,19 +47,19 @@ _log = logging.getLogger(__name__)
 
 Type = Literal["Normal", "Warning"]
 Series = tuple[str, str, str]
-"""(uid of the object, type, reason): what makes two happenings similar; the note makes them the same."""
+"""Object UID, type and reason. Occurrences with the same key are similar, and identical if the note matches too."""
 
 
 @dataclass(slots=True)
 class _Told:
-    """The Event of a series.
+    """State of one Event and its repetitions.
 
     Attributes:
-        body: as it was created.
-        count: happenings so far, those not written yet included.
-        last: the latest of them.
-        written: when it was last to be written.
-        created: whether the API server may have it.
+        body: The Event as first created.
+        count: Occurrences so far, including those not yet written.
+        last_seen: Time of the latest occurrence.
+        last_queued: Time at which a write was last queued.
+        created: True if the Event may exist on the API server.
     """
 
     body: Mapping[str, Any]
@@ -69,17 +70,16 @@ class _Told:
 
 
 class Recorder:
-    """Records Events in the background while `run` runs."""
+    """Writes Events in the background while `run` is running."""
 
     def __init__(
         self, kube: Kube, controller: str, instance: str, *, clock: Callable[[], datetime] = lambda: datetime.now(UTC)
     ) -> None:
-        """
+        """Create a recorder.
+
         Args:
-            kube: client.
-            controller: who reports, for example `freehold-schema`.
-            instance: the process, for example the pod's name.
-            clock: the time.
+            controller: Reporting controller, such as `freehold-schema`.
+            instance: Reporting instance, such as the pod name.
         """
         self._kube = kube
         self._controller = controller
@@ -89,14 +89,12 @@ class Recorder:
         self._waiting: asyncio.Queue[_Told] = asyncio.Queue(_WAITING)
 
     def record(self, about: Object, type: Type, reason: str, note: str, *, action: str = "Reconcile") -> None:  # noqa: A002
-        """Say that something happened to a resource, in the log, too, unless it was said just before.
+        """Record an Event about a resource, and log it unless it repeats a recent one.
 
         Args:
-            about: the resource.
-            type: Normal or Warning.
-            reason: CamelCase word for programs.
-            note: for people; shortened when it is too long.
-            action: what was being done.
+            reason: Machine-readable reason in CamelCase.
+            note: Message. Truncated if it is too long.
+            action: Operation during which the Event occurred.
         """
         now = self._clock()
         note = shortened(note, NOTE_LIMIT)
@@ -115,7 +113,7 @@ class Recorder:
             self._enqueue(told)
 
     async def run(self) -> NoReturn:
-        """Write what is recorded, until cancelled."""
+        """Write recorded Events until canceled."""
         while True:
             told = await self._waiting.get()
             try:
@@ -127,7 +125,7 @@ class Recorder:
                 self._waiting.task_done()
 
     async def flush(self, timeout: timedelta) -> None:
-        """Wait until all that was recorded is written, but no longer than `timeout`; needs `run`."""
+        """Wait up to `timeout` for all recorded Events to be written. `run` must be running."""
         try:
             async with asyncio.timeout(timeout.total_seconds()):
                 await self._waiting.join()
@@ -138,17 +136,17 @@ class Recorder:
         metadata = told.body["metadata"]
         series = {"count": told.count, "lastObservedTime": micro_time(told.last)}
         if told.created:
-            # Events expire after an hour; then this one begins anew.
+            # Events expire after an hour. In that case, create it again.
             with suppress(NotFound):
                 await self._kube.patch(EVENTS, metadata["name"], metadata["namespace"], {"series": series})
                 return
         body = {**told.body, "series": series} if told.count > 1 else told.body
-        # Before the answer, which may be lost. Where the Event isn't there after all, the next patch finds that out.
+        # Set first, because the response may be lost. If the create failed, the next patch detects it.
         told.created = True
         await self._kube.create(EVENTS, body, metadata["namespace"])
 
     def _similar(self, series: Series, now: datetime) -> list[_Told]:
-        """What was told lately of the same object, type and reason; additions are remembered."""
+        """Return the recent Events with this key. The list is cached, so the caller may append to it."""
         similar = [each for each in self._told.get(series, ()) if now - each.last <= SERIES_LIMIT]
         self._told[series] = similar
         self._told.move_to_end(series)
@@ -166,7 +164,7 @@ class Recorder:
         return {
             "apiVersion": EVENTS.api_version,
             "kind": EVENTS.kind,
-            # Events about cluster-scoped objects live in `default`.
+            # Events about cluster-scoped objects go in the `default` namespace.
             "metadata": {"name": f"{about.name[:200]}.{uuid4().hex[:16]}", "namespace": about.namespace or "default"},
             "eventTime": micro_time(now),
             "type": type,
@@ -187,7 +185,7 @@ class Recorder:
 
 
 def _gravity(error: ApiError) -> int:
-    """Level to log a failure at: a namespace that is on its way out takes no Events, which is nobody's fault."""
+    """Return the log level for a failed write. A terminating namespace is expected to reject Events."""
     causes = error.details.get("causes") or ()
     ending = any(each.get("reason") == "NamespaceTerminating" for each in causes)
     return logging.DEBUG if ending else logging.WARNING

@@ -1,8 +1,8 @@
-"""A Lease: the sign of life of one process.
+"""Leases that signal the liveness of a process.
 
-Times written into the Lease are for people. Whether a foreign holder is gone is judged by our own monotonic clock,
-since we last saw the Lease change; whether we hold it ourselves, by our own clock since before we sent the renewal.
-So clocks that differ between machines, or jump, do no harm.
+The timestamps in a Lease are informational. Another holder's expiry is measured on the local monotonic clock, from when
+the Lease was last seen to change. Our own expiry is measured from just before the renewal was sent. Clock skew and
+clock jumps are therefore harmless.
 """
 
 from __future__ import annotations
@@ -21,67 +21,62 @@ from freehold.kube.text import micro_time
 NEVER = float("-inf")
 
 OUTDATED = (AlreadyExists, Conflict, NotFound)
-"""Refusals of a write because a Lease is no longer as it was read."""
+"""Errors of a write to a Lease that changed after it was read."""
 
 
 def monotonic() -> float:
-    """Seconds of a clock that never goes back and, unlike time.monotonic(), goes on while the machine sleeps."""
+    """Return monotonic seconds. Unlike time.monotonic(), this clock keeps running while the machine is suspended."""
     return time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
 def seconds_of(lease: Object) -> int:
-    """How long others are to wait after the latest renewal of a Lease."""
+    """Return the seconds for which a Lease is valid after a renewal."""
     return int(lease.spec.get("leaseDurationSeconds") or 0)
 
 
 async def write(kube: Kube, before: Object | None, metadata: Mapping[str, Any], holder: str, seconds: int) -> Object:
-    """Write a Lease by compare-and-set.
+    """Create or replace a Lease by compare-and-set.
 
     Args:
-        kube: client.
-        before: as it was read; None where there was none.
-        metadata: its name, namespace, labels and annotations.
-        holder: who holds it from now on; empty for nobody.
-        seconds: its duration.
+        before: The Lease as it was read, or None if it did not exist.
+        metadata: Name, namespace, labels and annotations.
+        holder: New holder, or "" to release the Lease.
+        seconds: Lease duration.
 
     Raises:
-        ApiError: one of `OUTDATED`, or the outcome is unknown.
+        ApiError: The Lease changed (`STALE_WRITE_ERRORS`), or the outcome is unknown.
     """
     spec = {"holderIdentity": holder, "leaseDurationSeconds": seconds, "renewTime": micro_time(datetime.now(UTC))}
     body = {"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": dict(metadata), "spec": spec}
     if before is None:
         return await kube.create(LEASES, body, metadata["namespace"])
-    # With its uid: without, the API server would create a Lease anew that has been deleted.
+    # Include the UID. Without it, the API server would recreate a deleted Lease.
     return await kube.replace(LEASES, {**body, "metadata": {**before.metadata, **metadata}})
 
 
 async def remove(kube: Kube, lease: Object) -> None:
-    """Delete a Lease, unless it has changed since it was read.
+    """Delete a Lease unless it changed after it was read.
 
     Raises:
-        ApiError: the outcome is unknown.
+        ApiError: The outcome is unknown.
     """
     with suppress(Conflict, NotFound):
         await kube.delete(LEASES, lease.name, lease.namespace, uid=lease.uid, resource_version=lease.resource_version)
 
 
 class Sightings:
-    """Since when Leases haven't changed, while we looked."""
+    """Tracks how long Leases have been unchanged, on the local clock."""
 
     def __init__(self, clock: Callable[[], float] = monotonic) -> None:
-        """
-        Args:
-            clock: monotonic seconds.
-        """
+        """Create an observer. `clock` returns monotonic seconds."""
         self._clock = clock
         self._seen: dict[Key, tuple[str, float]] = {}
 
     def expired(self, lease: Object, *, as_of: float | None = None) -> bool:
-        """Whether a foreign holder hasn't renewed a Lease for its duration.
+        """Return True if another holder has not renewed a Lease within its duration.
 
         Args:
-            lease: as it was read.
-            as_of: when it certainly still was like this, by our clock; now by default: it was just read.
+            as_of: Local time at which the Lease was known to be in this state. Defaults to now.
         """
         now = self._clock()
         version, since = self._seen.get(lease.key, ("", now))
@@ -91,24 +86,22 @@ class Sightings:
         return (now if as_of is None else as_of) - since > seconds_of(lease)
 
     def forget(self, lease: Object) -> None:
-        """A Lease is of no interest any more."""
+        """Stop tracking a Lease."""
         self._seen.pop(lease.key, None)
 
 
 Annotations = Callable[["Lease"], Mapping[str, str]]
-"""What a Lease that is ours is to say, asked right before each renewal."""
+"""Returns the annotations for this process's Lease. Called just before each renewal."""
 
 
 class Lease:
-    """The Lease of this process, which no other one ever holds.
+    """The Lease of this process. No other process ever holds it.
 
     Attributes:
-        namespace: of the Lease.
-        name: its own.
-        identity: of this process, unlike that of any other, earlier ones included.
-        duration: how long others wait after the last renewal before they take this process for lost.
-        expires: when they may, by our `clock`; the past while there is no Lease.
-        renewed: the resource version of our latest renewal; empty before the first one.
+        identity: Holder identity. It must differ from that of every other process, including earlier ones.
+        duration: Time after the last renewal until others consider this process dead, in whole seconds.
+        expires: Earliest time on `clock` at which they may do so. In the past while the Lease is not held.
+        renewed_version: Resource version of the latest renewal. Empty before the first one.
     """
 
     def __init__(
@@ -123,17 +116,7 @@ class Lease:
         annotations: Annotations = lambda _: {},
         clock: Callable[[], float] = monotonic,
     ) -> None:
-        """
-        Args:
-            kube: client.
-            namespace: of the Lease.
-            name: of the Lease.
-            identity: of this process, unlike that of any other, earlier ones included.
-            duration: whole seconds.
-            labels: of the Lease.
-            annotations: that it is to have from the next renewal on.
-            clock: monotonic seconds.
-        """
+        """Prepare a Lease without writing it. `clock` returns monotonic seconds."""
         self.namespace = namespace
         self.name = name
         self.identity = identity
@@ -148,24 +131,24 @@ class Lease:
 
     @property
     def version(self) -> str:
-        """The latest resource version that we know of: also of a renewal whose answer was lost, once that shows."""
+        """The latest known resource version, including that of a renewal whose response was lost, once it is read."""
         return self._written.resource_version if self._written else ""
 
     async def renew(self) -> None:
-        """Renew the Lease, or make it where it isn't there.
+        """Renew the Lease, creating it if necessary.
 
         Raises:
-            ApiError: the outcome is unknown; `expires` still holds.
+            ApiError: The outcome is unknown. `expires` is still valid.
         """
         begun = self.clock()
         self.renewed = (await self._write(self.identity)).resource_version
         self.expires = begun + self.duration.total_seconds()
 
     async def release(self) -> None:
-        """Say goodbye, then delete the Lease: a deletion alone, which anybody could have made, tells others nothing.
+        """Clear the holder, then delete the Lease. Peers do not trust a deletion alone, which anyone could perform.
 
         Raises:
-            ApiError: it could not be given up, and ends by itself.
+            ApiError: The Lease could not be released and will expire.
         """
         self.expires = NEVER
         await remove(self._kube, await self._write(""))
@@ -177,7 +160,7 @@ class Lease:
         try:
             self._written = await write(self._kube, self._written, metadata, holder, seconds)
         except OUTDATED:
-            # Somebody has deleted or edited it, or the answer to a write of ours was lost.
+            # The Lease was edited or deleted externally, or the response to an earlier write was lost.
             self._written = await self._read()
             self._written = await write(self._kube, self._written, metadata, holder, seconds)
         return self._written

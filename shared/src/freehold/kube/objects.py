@@ -1,4 +1,4 @@
-"""Objects of the API: a thin view over their JSON, and the built-in resource types that Freehold touches."""
+"""A thin wrapper around Kubernetes objects, and the built-in resource types that Freehold uses."""
 
 from __future__ import annotations
 
@@ -33,12 +33,11 @@ VALIDATING_WEBHOOK_CONFIGURATIONS = GroupResource(
 
 @dataclass(frozen=True, slots=True, order=True)
 class Key:
-    """What names an object among all that Freehold works on.
+    """Unique key of an object.
 
     Attributes:
-        kind: CamelCase kind; all of Freehold's kinds differ in it.
-        namespace: empty for cluster-scoped objects.
-        name: name of the object.
+        kind: CamelCase kind. Freehold's kind names are unique across API groups.
+        namespace: Empty for cluster-scoped objects.
     """
 
     kind: str
@@ -51,13 +50,13 @@ class Key:
 
 @dataclass(frozen=True, slots=True)
 class Object:
-    """An object as the API server sent it; `raw` is not to be changed."""
+    """An object as returned by the API server. `raw` must not be modified."""
 
     raw: Mapping[str, Any]
     _parsed: BaseModel | None = field(default=None, init=False, compare=False)
 
     def __repr__(self) -> str:
-        # What it holds may be secret.
+        # The content may be secret.
         return f"Object({self.key})"
 
     @property
@@ -87,12 +86,12 @@ class Object:
 
     @property
     def generation(self) -> int:
-        """Counts the changes of the spec; 0 for types that don't count."""
+        """Number of the current spec revision, or 0 for types that have no generation."""
         return int(self.metadata.get("generation", 0))
 
     @property
     def resource_version(self) -> str:
-        """Opaque: only equality has a meaning."""
+        """Opaque version. Compare it only for equality."""
         return str(self.metadata.get("resourceVersion", ""))
 
     @property
@@ -109,12 +108,12 @@ class Object:
 
     @property
     def deleting(self) -> bool:
-        """Whether deletion was asked for and finalizers still hold the object."""
+        """True if deletion was requested and the object is waiting for finalizers."""
         return "deletionTimestamp" in self.metadata
 
     @property
     def created(self) -> datetime | None:
-        """API server's time of the creation."""
+        """Creation time on the API server's clock."""
         text = self.metadata.get("creationTimestamp")
         return datetime.fromisoformat(text) if text else None
 
@@ -123,10 +122,10 @@ class Object:
         return self.raw.get("spec") or {}
 
     def parsed(self, model: type[M]) -> M:
-        """The spec as a model. The same one each time: what is kept for long is asked for often.
+        """Return the spec as a model. The result is cached, because long-lived objects are parsed often.
 
         Raises:
-            pydantic.ValidationError: the model can't hold it.
+            pydantic.ValidationError: The spec does not match the model.
         """
         if isinstance(self._parsed, model):
             return self._parsed
@@ -141,11 +140,11 @@ class Object:
 
 @dataclass(frozen=True, slots=True)
 class WatchEvent:
-    """One line of a watch.
+    """One event of a watch.
 
     Attributes:
-        type: ADDED, MODIFIED, DELETED or BOOKMARK; others may come with newer API servers.
-        object: the object after the change (before it, for DELETED); of a BOOKMARK only the resourceVersion counts.
+        type: ADDED, MODIFIED, DELETED or BOOKMARK. Newer API servers may add types.
+        object: The object after the change, or before it for DELETED. A BOOKMARK has only a resourceVersion.
     """
 
     type: str
@@ -154,11 +153,10 @@ class WatchEvent:
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """A part of a list.
+    """One page of a list.
 
     Attributes:
-        objects: those of this page.
-        resource_version: version of the whole list, from which a watch goes on.
+        resource_version: Version of the whole list, from which a watch can start.
     """
 
     objects: tuple[Object, ...]

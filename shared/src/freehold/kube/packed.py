@@ -1,5 +1,3 @@
-"""Objects kept as compressed JSON, in a fraction of the memory of dicts and strings."""
-
 from __future__ import annotations
 
 import zlib
@@ -13,7 +11,10 @@ _Place = tuple[str, str]
 
 
 class Packed(MutableMapping[_Place, Object]):
-    """Objects by (namespace, name). Each read makes a new `Object`, in tens of microseconds."""
+    """Objects by (namespace, name), stored as compressed JSON in a fraction of the memory.
+
+    Each read creates a new `Object`, which takes tens of microseconds.
+    """
 
     def __init__(self) -> None:
         self._texts: dict[_Place, bytes] = {}
@@ -22,7 +23,7 @@ class Packed(MutableMapping[_Place, Object]):
         return Object(orjson.loads(zlib.decompress(self._texts[place])))
 
     def __setitem__(self, place: _Place, found: Object) -> None:
-        # Copied: what zlib returns was cut from a larger block, and would keep the rest of that from being used again.
+        # Copy the result. zlib cuts it from a larger block, and keeping it would prevent reuse of the rest.
         self._texts[place] = bytes(memoryview(zlib.compress(orjson.dumps(found.raw), zlib.Z_BEST_SPEED)))
 
     def __delitem__(self, place: _Place) -> None:

@@ -1,8 +1,8 @@
-"""A reflector: a live copy of all objects of one type, kept by a list and a watch that goes on from it.
+"""Reflectors, which cache all objects of one type using list and watch.
 
-Each reflector fails alone: a type that may not be read or isn't served is asked again after a growing delay, and no
-other is touched. Whatever happens to a watch, it is resumed where it ended or, when that is too long ago, replaced
-by a new list whose differences are reported like events; so no change is lost, only merged with later ones.
+Reflectors fail independently. A type that is forbidden or not served is retried with backoff and does not affect the
+others. An interrupted watch resumes where it ended. If that version is too old, the type is listed again and the
+differences are reported as events. Changes may therefore be merged but are never lost.
 """
 
 from __future__ import annotations
@@ -28,20 +28,21 @@ from freehold.kube.packed import Packed
 from freehold.metrics import REGISTRY
 
 OnChange = Callable[[Object | None, Object | None], None]
-"""(before, after) a change: before is None for a new object, after is None for one that is gone."""
+"""Called with (before, after). `before` is None for a new object, and `after` is None for a deleted one."""
 
 OnFailure = Callable[[ApiError | None], None]
-"""Told of a failure whose status differs from the one before, and with None of the end of failing."""
+"""Called with a failure whose status differs from the previous one, and with None on recovery."""
 
 HANGING = 300.0
-"""Seconds without an attempt or an answer after which a reflector counts as hanging, and its process as dead."""
+"""Time without a request or response after which a reflector fails the liveness probe."""
 
 _PAGE = 200
-"""Objects that are listed at a time. Decoded, each takes tens of KiB, which a process rarely gives back."""
+"""Objects per page. A decoded object takes tens of KiB, which the process rarely returns to the system."""
 
 _AT_A_TIME = 3
-"""Of many objects, how many are taken in before other tasks go on. Else each step of theirs, of a Lease's renewal, too,
-would wait for a page of each type."""
+"""Objects stored between yields to the event loop in a large list. Otherwise each step of other tasks, including Lease
+renewal, would wait for one page of every type.
+"""
 
 _CLIENT_SIDE_APPLY = "kubectl.kubernetes.io/last-applied-configuration"
 
@@ -56,7 +57,7 @@ _log = logging.getLogger(__name__)
 
 
 def without_bookkeeping(received: Object) -> Object:
-    """Without managedFields and client-side apply's copy of the manifest, which are large and never looked at."""
+    """Remove managedFields and kubectl's last-applied-configuration, which are large and never read."""
     metadata = {key: value for key, value in received.metadata.items() if key != "managedFields"}
     if _CLIENT_SIDE_APPLY in received.annotations:
         metadata["annotations"] = {k: v for k, v in received.annotations.items() if k != _CLIENT_SIDE_APPLY}
@@ -64,15 +65,14 @@ def without_bookkeeping(received: Object) -> Object:
 
 
 class Reflector:
-    """A live copy of the objects of one type.
+    """A cache of the objects of one type.
 
     Attributes:
-        path: resource type.
-        store: the objects by (namespace, name), as far as they are kept.
-        synced: set once the first list is complete; what the store lacks before then may exist.
-        attempted: set once the first list is complete or has failed.
-        begun: likewise, or once its first page is there.
-        failure: the latest refusal or failure; None again after the next list or event.
+        store: Transformed objects by (namespace, name).
+        synced: Set once the first list is complete. Until then, an object missing from the store may exist.
+        attempted: Set once the first list has completed or failed.
+        started: Set once the first page has arrived or the first list has failed.
+        failure: The latest error. Reset to None by the next successful list or event.
     """
 
     def __init__(
@@ -91,21 +91,18 @@ class Reflector:
         silence: float = SILENCE,
         backoff: Backoff | None = None,
     ) -> None:
-        """
+        """Create a reflector. The cache is filled by `run`.
+
         Args:
-            kube: client.
-            path: resource type.
-            namespace: only this one; None for all.
-            label_selector: only objects with these labels.
-            field_selector: only objects with these fields, for example `metadata.name=X`.
-            keep: what is kept of an object; name, namespace and resourceVersion must be.
-            packed: whether that is kept `Packed`: for types of which there are many, each rarely read. Other tasks
-                go on between the objects of a page then.
-            on_change: told of each change, after the store has it; must not block.
-            on_failure: told when failing begins, changes its status, and ends; must not block.
-            head_start: awaited between the very first page and the next.
-            silence: seconds without a byte after which a watch counts as dead.
-            backoff: delays between attempts that achieve nothing.
+            namespace: Namespace to watch, or None for all.
+            transform: Trims an object for the cache. It must keep name, namespace and resourceVersion.
+            compressed: Use a `CompressedStore` and yield to other tasks within a page. Meant for types with many rarely
+                read objects.
+            on_change: Called after each change is stored. It must not block.
+            on_failure: Called when failures begin, change status or end. It must not block.
+            after_first_page: Awaited between the first two pages of the initial list.
+            idle_timeout: Seconds without data after which a watch is considered dead.
+            backoff: Delays between attempts that make no progress.
         """
         self.path = path
         self.synced = asyncio.Event()
@@ -123,7 +120,7 @@ class Reflector:
         self._silence = silence
         self._backoff = backoff or Backoff(first=0.5, most=30.0)
         self._objects: MutableMapping[tuple[str, str], Object] = Packed() if packed else {}
-        # Where the watch goes on: empty before the first list, None where changes were missed.
+        # Version to resume the watch from. Empty before the first list, and None if changes were missed.
         self._version: str | None = ""
         self._progress = False
         self._hurried = asyncio.Event()
@@ -135,31 +132,31 @@ class Reflector:
 
     @property
     def complete(self) -> bool:
-        """Whether it is `synced`, and needs no new list for changes that it has missed. A removed type has none."""
+        """True if the cache has synced and has missed no changes. A type that is no longer served has no changes."""
         return self.synced.is_set() and (self._version is not None or isinstance(self.failure, NotServed))
 
     @property
     def idle(self) -> float:
-        """Seconds since it last tried or received anything; minutes mean that it hangs."""
+        """Seconds since the last request or response. Several minutes indicate a hang."""
         return time.monotonic() - self._active_at
 
     async def run(self) -> NoReturn:
-        """Keep the copy live until cancelled."""
+        """Keep the cache up to date until canceled."""
         failures = 0
         while True:
             self._progress = False
             asked_to_wait = await self._attempt()
             failures = 0 if self._progress else failures + 1
-            # A watch that ends at once without an event counts as a failure, or a server that does so would be flooded.
+            # A watch that ends early without events counts as a failure, to avoid flooding the server with reconnects.
             if await self._pause(max(self._backoff.delay(failures), asked_to_wait) if failures else 0):
                 failures = 0
 
     def hurry(self) -> None:
-        """Have the next attempt made at once: what failed so far may succeed now."""
+        """Skip the current backoff delay, because the cause of the failure may be gone."""
         self._hurried.set()
 
     async def _pause(self, seconds: float) -> bool:
-        """Wait; answers with whether that was cut short."""
+        """Sleep, and return True if `retry_now` interrupted the sleep."""
         with suppress(TimeoutError):
             async with asyncio.timeout(seconds):
                 await self._hurried.wait()
@@ -168,7 +165,7 @@ class Reflector:
         return hurried
 
     async def _attempt(self) -> float:
-        """List if need be, then watch until it ends; answers with the seconds that the server asks to wait."""
+        """List if necessary, then watch until the watch ends. Return the server's Retry-After in seconds, or 0."""
         self._active_at = time.monotonic()
         try:
             await self._watch(self._version or await self._list())
@@ -178,13 +175,13 @@ class Reflector:
             self._fail(error)
             return error.retry_after or 0.0
         except Exception:
-            # A bug met in one type's objects must not stop the others.
+            # A bug triggered by the objects of one type must not stop the other reflectors.
             _log.exception("the watch of %s failed unexpectedly", self.path.plural)
             self._version = None
         return 0.0
 
     async def _list(self) -> str:
-        """Take in all objects; answers with the resourceVersion of the list."""
+        """Store all objects and return the resourceVersion of the list."""
         seen = set[tuple[str, str]]()
         version, many = "", isinstance(self._objects, Packed)
         pages = self._kube.list(
@@ -198,7 +195,7 @@ class Reflector:
             self._active_at = time.monotonic()
             seen.update((each.namespace, each.name) for each in page.objects)
             version, texts = page.resource_version, [orjson.dumps(self._keep(each).raw) for each in page.objects]
-            # Decoded, a page takes megabytes, and all types may be at one at the same time.
+            # A decoded page takes megabytes, and all types may be listing at the same time.
             del page
             first = not self.begun.is_set()
             self.begun.set()
@@ -217,8 +214,8 @@ class Reflector:
         return version
 
     async def _watch(self, version: str) -> None:
-        # An API server sends no bookmark while its cache's resourceVersion is unchanged. So that an idle watch is not
-        # taken for a dead one, the server is asked to end it first; at random, so that watches reconnect apart.
+        # The API server sends no bookmark while its cache's resourceVersion is unchanged. Ask it to end the watch
+        # before an idle one would be considered dead. The jitter spreads out reconnects.
         timeout = max(int(self._silence * random.uniform(0.6, 0.85)), 1)  # noqa: S311 - jitter
         started = time.monotonic()
         events = self._kube.watch(
@@ -239,7 +236,7 @@ class Reflector:
                     self._put(self._keep(event.object))
                 elif event.type == "DELETED":
                     self._remove((event.object.namespace, event.object.name))
-                # Whatever else it is: its version is where the watch goes on.
+                # Resume from the version of any event, including bookmarks and unknown types.
                 self._version = event.object.resource_version or self._version
         if time.monotonic() - started >= timeout:
             self._progress = True
@@ -269,7 +266,7 @@ class Reflector:
     def _fail(self, error: ApiError) -> None:
         WATCH_FAILURES.labels(self.path.plural, error.status).inc()
         if not isinstance(error, Unavailable | TooManyRequests):
-            # The refusal ends with an answer to a list; a resumed watch gives none while nothing changes.
+            # Only a list can confirm recovery. A resumed watch receives nothing until an object changes.
             self._version = None
         news = self.failure is None or self.failure.status != error.status
         self.failure = error
@@ -290,6 +287,6 @@ class Reflector:
 
 
 def hanging(reflectors: Iterable[Reflector]) -> str | None:
-    """Which of some running reflectors hang, for a liveness probe; None when none does."""
+    """Return a liveness probe error that names the hanging reflectors, or None if there are none."""
     found = sorted(each.path.plural for each in reflectors if each.idle > HANGING)
     return f"hanging watches: {', '.join(found)}" if found else None

@@ -1,5 +1,3 @@
-"""Asking the API server who somebody is, and what they may do. Reviews are answered, never stored."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -14,20 +12,20 @@ ACCESS_REVIEWS = GroupResource(
 )
 
 Subject = Mapping[str, Any]
-"""The fields user, groups, uid and extra of a SubjectAccessReview."""
+"""The user, groups, uid and extra fields of a SubjectAccessReview."""
 
 
 def service_account(namespace: str, name: str) -> Subject:
-    """Who a service account is to the API server ("Authenticating" in Kubernetes' documentation)."""
+    """Return the subject of a service account. See "Authenticating" in the Kubernetes documentation."""
     groups = ["system:serviceaccounts", f"system:serviceaccounts:{namespace}", "system:authenticated"]
     return {"user": f"system:serviceaccount:{namespace}:{name}", "groups": groups}
 
 
 async def bearer(kube: Kube, token: str) -> Subject | None:
-    """Whose a token is; None where it isn't valid.
+    """Return the subject that a bearer token belongs to, or None if the token is invalid.
 
     Raises:
-        ApiError: there is no answer.
+        ApiError: The TokenReview failed.
     """
     status = await _review(kube, TOKEN_REVIEWS, {"token": token})
     if not status.get("authenticated"):
@@ -36,15 +34,13 @@ async def bearer(kube: Kube, token: str) -> Subject | None:
 
 
 async def may(kube: Kube, subject: Subject, **request: str) -> bool:
-    """Whether somebody may make a request.
+    """Return True if the subject is authorized to make a request.
 
     Args:
-        kube: client.
-        subject: who.
-        request: its verb, and either its path or its group, resource, subresource, namespace and name.
+        request: The verb, and either the path or the group, resource, subresource, namespace and name.
 
     Raises:
-        ApiError: there is no answer.
+        ApiError: The SubjectAccessReview failed.
     """
     field = "nonResourceAttributes" if "path" in request else "resourceAttributes"
     return bool((await _review(kube, ACCESS_REVIEWS, {**subject, field: request})).get("allowed"))

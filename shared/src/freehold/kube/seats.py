@@ -1,9 +1,3 @@
-"""Seats: how many requests to the API server are under way at a time.
-
-The server's priority and fairness sees one client in us. Work for a tenant who has applied thousands would fill its
-queue and our event loop, where each step of everybody else's work would wait behind it; so it waits here instead.
-"""
-
 from __future__ import annotations
 
 import asyncio
@@ -16,20 +10,26 @@ from freehold.kinds.resource import GroupResource
 from freehold.kube.objects import LEASES
 
 OF_A_TENANT = 4
-"""Requests of one urgency for one tenant. With answers in 20 ms, that is more than a process has the time for."""
+"""Concurrent requests per tenant and priority. At 20 ms per response, this is more than one process can handle."""
 
 LONGEST = 0.5
-"""Seconds for which a request keeps one of these: a few that hang, as on somebody's webhook, mustn't stop a tenant."""
+"""Time after which a request stops counting against its tenant, so that a few requests that hang, for example on a
+third-party webhook, do not block the tenant.
+"""
 
 LISTS_OF_A_TENANT = 2
-"""Of whatever urgency. They take none of those seats, since they may have to wait for one of the following."""
+"""Concurrent lists per tenant, at any priority. They have their own limit because they may wait for `MAX_LISTS`."""
 
 LISTS = 8
-"""Many lists at once, as at the start of a process, would only be answered with 429."""
+"""Concurrent lists per client. More, as at startup, would only be rejected with 429."""
 
 
 class Seats:
-    """The seats of one client."""
+    """Limits concurrent requests to the API server, per tenant.
+
+    API Priority and Fairness sees Freehold as one client. A tenant that applies thousands of resources would fill both
+    the server's queue and the event loop and delay all other tenants, so its requests wait here instead.
+    """
 
     def __init__(self) -> None:
         self._lists = asyncio.Semaphore(LISTS)
@@ -37,15 +37,10 @@ class Seats:
 
     @asynccontextmanager
     async def taken(self, path: GroupResource, *, listing: bool) -> AsyncIterator[None]:
-        """Wait until the present task may make a request.
-
-        Args:
-            path: resource type.
-            listing: whether it asks for a page of a list.
-        """
+        """Wait until the current task may send a request. `listing` is true for a request for a page of a list."""
         asking = urgency.present()
         async with AsyncExitStack() as seats:
-            # Who waited for a Lease behind others would lose it.
+            # Lease requests are never limited, because waiting could lose the Lease.
             if path != LEASES and asking.tenant:
                 rank, count = (None, LISTS_OF_A_TENANT) if listing else (asking.rank, OF_A_TENANT)
                 own = self._tenants.setdefault((rank, asking.tenant), asyncio.Semaphore(count))

@@ -1,4 +1,4 @@
-"""Texts and times in the forms that the API wants."""
+"""Format strings, request bodies and timestamps for the Kubernetes API."""
 
 from __future__ import annotations
 
@@ -8,18 +8,17 @@ from datetime import UTC, datetime
 import orjson
 
 _NO_YAML = re.compile(r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
-"""What JSON takes as it is, and YAML refuses or reads as a line break."""
+"""Characters that JSON allows unescaped but YAML rejects or treats as line breaks."""
 
 _TAIL = 160
-"""Bytes that are kept of the end of a shortened text: an error's query id comes last."""
+"""Length of the end of a string that truncation keeps. The query ID comes last in an error message."""
 
 
 def shortened(text: str, limit: int) -> str:
-    """The text in at most so many bytes of UTF-8: its beginning and its end, the middle left out.
+    """Shorten a string by removing its middle.
 
     Args:
-        text: any text.
-        limit: bytes, as the API server counts them; at least 512.
+        limit: Maximum size in UTF-8 bytes, as the API server counts. Must be at least 512.
     """
     encoded = text.encode()
     if len(encoded) <= limit:
@@ -30,7 +29,7 @@ def shortened(text: str, limit: int) -> str:
 
 
 def serialized(body: object, content_type: str) -> bytes:
-    """A body as JSON, which means the same where the API server reads it as YAML, as for server-side apply."""
+    """Serialize a body as JSON. For YAML content types, as in server-side apply, the result is also equivalent YAML."""
     dumped = orjson.dumps(body)
     if not content_type.endswith("yaml"):
         return dumped
@@ -38,5 +37,5 @@ def serialized(body: object, content_type: str) -> bytes:
 
 
 def micro_time(moment: datetime) -> str:
-    """A MicroTime, as Leases and Events have it: RFC 3339 in UTC with microseconds."""
+    """Format a time as a MicroTime for Leases and Events: RFC 3339 in UTC with microseconds."""
     return moment.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")

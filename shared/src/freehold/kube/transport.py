@@ -1,7 +1,7 @@
-"""Requests to an API server: JSON by orjson, one place for credentials and for what is repeated.
+"""HTTP transport to the API server: connections, credentials, concurrency limits and retries.
 
-Configuration and authentication are kubernetes_asyncio's; requests go raw over an aiohttp session, which costs
-a third of what its typed API does.
+kubernetes_asyncio provides configuration and authentication. Requests use a plain aiohttp session and orjson, at a
+third of the cost of its typed API.
 """
 
 from __future__ import annotations
@@ -36,10 +36,10 @@ from freehold.kube.text import serialized
 from freehold.metrics import REGISTRY
 
 ATTEMPTS = 5
-"""How often a request is made before its failure is the caller's."""
+"""Attempts per request before the error is raised to the caller."""
 
 LONGEST_WAIT = 30.0
-"""Seconds; a server that asks for more is the caller's to wait for."""
+"""Longest wait before a retry. If the server asks for more, the error is raised to the caller."""
 
 _REQUESTS = Counter(
     "freehold_kubernetes_requests",
@@ -61,25 +61,26 @@ Body = Mapping[str, Any]
 
 
 def in_cluster() -> bool:
-    """Whether the service account of a pod is what to log in with: there is one, and no $KUBECONFIG."""
+    """Return True if the process runs in a pod and $KUBECONFIG is unset, so that the service account is used."""
     return "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ
 
 
 class Transport:
-    """The way to one API server; an asynchronous context manager.
+    """Connection to one API server. Use it as an async context manager.
 
-    Its methods raise a subclass of `ApiError`. What the server certainly didn't handle (429, a refused connection) and
-    what may safely be asked twice (GET) is repeated, `Retry-After` honoured; all else is the caller's to decide.
+    Failed requests raise a subclass of `ApiError`. GETs and requests that the server certainly did not process (429,
+    connection refused) are retried, honoring `Retry-After`. All other retries are up to the caller.
 
     Attributes:
-        fence: raises when a pass must not write any more; asked before each attempt, after all waiting.
+        fence: Raises if a reconcile may no longer write. Called before each attempt, after all waiting.
     """
 
     def __init__(self, load: Callable[[Configuration], Awaitable[None]], *, timeout: float = 30.0) -> None:
-        """
+        """Create a transport without connecting.
+
         Args:
-            load: fills in server, CA and credentials; called again when the server no longer accepts these.
-            timeout: seconds for each attempt of a request that is no watch.
+            load: Loads the server, CA and credentials. Called again if the server rejects the credentials.
+            timeout: Seconds per attempt. Does not apply to watches.
         """
         self.fence: Callable[[], None] = lambda: None
         self._load = load
@@ -95,10 +96,10 @@ class Transport:
 
     @classmethod
     def from_environment(cls, context: str | None = None) -> Self:
-        """The cluster of $KUBECONFIG, else the one that the process runs in, else that of ~/.kube/config.
+        """Configure from $KUBECONFIG, otherwise from the pod's service account, otherwise from ~/.kube/config.
 
         Args:
-            context: of the kubeconfig, by default its current one; when given, a kubeconfig is what is read.
+            context: Kubeconfig context, by default the current one. If set, the service account is never used.
         """
         if context is None and in_cluster():
             return cls(_load_in_cluster)
@@ -106,11 +107,11 @@ class Transport:
 
     @classmethod
     def from_kubeconfig(cls, path: str | Path, context: str | None = None) -> Self:
-        """The cluster of a kubeconfig's context, by default its current one; $KUBECONFIG may list several files."""
+        """Configure from a kubeconfig context, by default the current one. Like $KUBECONFIG, `path` may list files."""
 
         async def load(configuration: Configuration) -> None:
             if not _is_there(path):
-                # The library would only log that, and complain about what isn't in an empty configuration.
+                # The library would only log this and then fail with a misleading error about an empty configuration.
                 raise ConfigException(f"there is no kubeconfig {path}")
             await load_kube_config(str(path), context=context, client_configuration=configuration, persist_config=False)
 
@@ -129,12 +130,12 @@ class Transport:
 
     @property
     def server_time(self) -> datetime:
-        """The API server's clock: the Date of its latest answer, advanced by our monotonic clock since.
+        """The API server's time: the Date header of its latest response plus the monotonic time since.
 
-        Never ahead of the server's, and behind by no more than a second and the answer's time on the way.
+        It is never ahead of the server and lags by at most one second plus the response latency.
 
         Raises:
-            RuntimeError: there was no answer yet.
+            RuntimeError: No response has been received yet.
         """
         if self._server_date is None:
             raise RuntimeError("the API server's time is known only after its first answer")
@@ -151,7 +152,7 @@ class Transport:
         body: Body | None = None,
         content_type: str = "application/json",
     ) -> dict[str, Any]:
-        """One request and its answer, repeated where that is safe."""
+        """Send a request, retrying if that is safe, and return the decoded response."""
         url = url_of(path, namespace, *names)
         failures = 0
         async with self._seats.taken(path, listing=method == "GET" and not names):
@@ -162,7 +163,7 @@ class Transport:
                     async with self._send(
                         method, path, url, query or {}, timeout=self._timeout, body=body, content_type=content_type
                     ) as response:
-                        return orjson.loads(await response.read())  # type: ignore[no-any-return]  # JSON of an API object
+                        return orjson.loads(await response.read())  # type: ignore[no-any-return]  # untyped JSON
                 except ApiError as error:
                     failures += 1
                     wait = max(self._backoff.delay(failures), error.retry_after or 0.0)
@@ -182,7 +183,7 @@ class Transport:
         body: Body | None = None,
         content_type: str = "application/json",
     ) -> AsyncIterator[aiohttp.ClientResponse]:
-        """One attempt; a refusal is raised, and so is what goes wrong while the answer is read."""
+        """Make one attempt. Error responses and errors while reading the body are raised as `ApiError`."""
         status = 0
         try:
             response = await self._authorized(method, url, query, timeout, body, content_type)
@@ -199,7 +200,7 @@ class Transport:
         except (aiohttp.ClientError, TimeoutError) as error:
             raise unavailable(error) from error
         except (ConfigException, OSError) as error:
-            # Credentials that can't be read just now, for example a token file that is being replaced.
+            # The credentials are temporarily unreadable, for example while the token file is being replaced.
             raise unavailable(error, unsent=True) from error
         finally:
             _REQUESTS.labels(method, path.plural, status).inc()
@@ -213,11 +214,11 @@ class Transport:
         body: Body | None,
         content_type: str,
     ) -> aiohttp.ClientResponse:
-        """Send with the credentials as they are, and once more with fresh ones when they are no longer accepted."""
+        """Send a request. On 401, reload the credentials and send it once more."""
         address = URL(f"{self._configuration.host}{url}", encoded=True).with_query(
             {key: value for key, value in query.items() if value is not None}
         )
-        # Bytes as they are would be looked up in aiohttp's table of what can be sent.
+        # Wrap the bytes to skip the lookup in aiohttp's payload registry.
         data = None if body is None else aiohttp.BytesPayload(serialized(body, content_type), content_type=content_type)
         for refreshed in (False, True):
             token = await self._configuration.get_api_key_with_prefix("BearerToken")
@@ -240,13 +241,13 @@ class Transport:
         return response
 
     async def _refresh(self, refused: str | None) -> None:
-        """Read the credentials again, unless another request did so in the meantime."""
+        """Reload the credentials, unless another request already has."""
         async with self._reloading:
             if await self._configuration.get_api_key_with_prefix("BearerToken") == refused:
                 await self._load(self._configuration)
 
     def _take_note(self, path: GroupResource, response: aiohttp.ClientResponse) -> None:
-        """Read the server's clock and its warnings off an answer's headers."""
+        """Record the server's time and log the warnings from the response headers."""
         if date := response.headers.get("Date"):
             self._server_date, self._server_date_at = date, time.monotonic()
         for warning in response.headers.getall("Warning", ()):
@@ -255,7 +256,7 @@ class Transport:
 
 
 def _is_there(kubeconfig: str | Path) -> bool:
-    """Whether any file of a kubeconfig exists."""
+    """Return True if any file in a kubeconfig path list exists."""
     return any(Path(each).expanduser().exists() for each in str(kubeconfig).split(os.pathsep))
 
 
@@ -264,18 +265,18 @@ async def _load_in_cluster(configuration: Configuration) -> None:
 
 
 def _repeatable(method: str, error: ApiError) -> bool:
-    """Whether the request wasn't handled, may be made twice, or the server asks for it to be made again."""
+    """Return True if the request was not processed, is idempotent, or the server asked for a retry."""
     if isinstance(error, TooManyRequests):
         return True
     return isinstance(error, Unavailable) and (method == "GET" or error.unsent or error.retry_after is not None)
 
 
 def url_of(path: GroupResource, namespace: str | None, *names: str | None) -> str:
-    """Where objects of a type are: all, those of a namespace, or one with its sub-resources.
+    """Return the URL path of a collection, an object or a subresource.
 
     Raises:
-        NotFound: no object can have such a name ("Path Segment Names"). Quoting doesn't do: the API server decodes a
-            path before it splits it, and would answer for `orders/` with `orders`.
+        NotFound: No object can have such a name ("Path Segment Names"). Escaping does not help, because the API server
+            decodes a path before splitting it and would return `orders` for `orders/`.
     """
     for name in (namespace, *names):
         if name and ("/" in name or name in (".", "..")):

@@ -1,8 +1,7 @@
-"""Turns among all processes of an installation: whoever holds the Lease of a name has the turn; its note is an
-annotation.
+"""Locks shared by all processes of an installation, implemented with one Lease per lock.
 
-A Lease that isn't renewed is taken over once it has expired by the API server's clock, as its answers tell it. That is
-no proof that the former holder has come to its end: enough where two at a time do little harm.
+A Lease that is not renewed is taken over once it has expired on the API server's clock. This does not prove that the
+previous holder has stopped, so use these locks only where two concurrent holders do little harm.
 """
 
 from __future__ import annotations
@@ -23,29 +22,28 @@ from freehold.kube.text import micro_time
 from freehold.turns import Heed, LocalTurns, Turn
 
 LABEL = "freehold.dev/turn"
-"""Label of the Leases."""
+"""Label of all lock Leases."""
 NOTE = "freehold.dev/note"
-"""Annotation with the note."""
+"""Lease annotation that stores the value left for the next holder."""
 
 KEPT = timedelta(days=1)
-"""How long a Lease is kept that nobody takes."""
+"""Time after which an unused Lease is deleted."""
 
 _PAUSE = timedelta(seconds=0.5)
-"""Between two looks at a Lease that another process holds."""
+"""Interval between reads of a Lease that another process holds."""
 
 _log = logging.getLogger(__name__)
 
 
 class LeaseTurns:
-    """Turns by Leases."""
+    """Implementation of `Locks` that uses Leases."""
 
     def __init__(self, kube: Kube, namespace: str, instance: str, duration: timedelta) -> None:
-        """
+        """Create locks whose Leases are in `namespace`.
+
         Args:
-            kube: client.
-            namespace: of the Leases.
-            instance: this process for people, for example the pod's name.
-            duration: whole seconds until others take over from a process that was lost in its turn.
+            instance: Display name of this process, such as the pod name.
+            duration: Time until others take over from a crashed holder, in whole seconds.
         """
         self._kube = kube
         self._namespace = namespace
@@ -60,10 +58,10 @@ class LeaseTurns:
 
     @asynccontextmanager
     async def turn(self, name: str, heed: Heed) -> AsyncIterator[Turn]:
-        """As `Turns.turn` has it.
+        """See `Locks.lock`.
 
         Raises:
-            ApiError: no turn, for the API server doesn't answer.
+            ApiError: A request failed and the lock was not acquired.
         """
         async with self._local.turn(name, lambda _: None):
             turn = Turn(_note(await self._take(name, heed)))
@@ -75,11 +73,11 @@ class LeaseTurns:
                 await self._give_back(name, turn.note)
 
     async def note(self, name: str) -> str:
-        """As `Turns.note` has it."""
+        """See `Locks.read_annotation`."""
         return _note(await self._read(name))
 
     async def sweeping(self) -> None:
-        """Delete Leases that nobody needs any more, day after day, until cancelled."""
+        """Delete unused Leases once a day until canceled."""
         while True:
             try:
                 await self.sweep()
@@ -88,7 +86,7 @@ class LeaseTurns:
             await asyncio.sleep(KEPT.total_seconds())
 
     async def sweep(self) -> None:
-        """Delete the Leases that nobody has taken for so long that their notes say nothing any more."""
+        """Delete the Leases that have been unused for so long that their annotations are obsolete."""
         for lease in await self._kube.list_all(LEASES, self._namespace, label_selector=LABEL):
             if self.now - _renewed(lease) > KEPT:
                 with suppress(NotFound, Conflict):
@@ -96,19 +94,19 @@ class LeaseTurns:
                     await self._kube.delete(LEASES, lease.name, self._namespace, resource_version=version)
 
     async def _take(self, name: str, heed: Heed) -> Object | None:
-        """Wait until the Lease is ours; answers with what it was before."""
+        """Wait for the Lease and acquire it. Return its previous state, or None if it did not exist."""
         while True:
             lease = await self._read(name)
             heed(_note(lease))
             if lease is None or not self._is_held(lease):
-                # Whoever writes first has the turn.
+                # The first writer gets the lock.
                 with suppress(AlreadyExists, Conflict):
                     await self._hold(name, lease)
                     return lease
             await asyncio.sleep(jittered(_PAUSE))
 
     async def _renew(self, name: str) -> None:
-        """Keep the Lease while the turn lasts, unless another process has taken it over."""
+        """Renew the Lease until canceled or until another process has taken it over."""
         while True:
             await asyncio.sleep(self._duration.total_seconds() / 3)
             with suppress(ApiError):
@@ -119,10 +117,10 @@ class LeaseTurns:
 
     async def _give_back(self, name: str, note: str) -> None:
         try:
-            # Later than that it has ended by itself.
+            # After this time the Lease has expired anyway.
             async with asyncio.timeout(self._duration.total_seconds()):
                 while (lease := await self._read(name)) is not None and self._is_ours(lease):
-                    # The latest renewal may arrive in between, although it was given up.
+                    # A canceled renewal may still reach the server between the read and the write.
                     with suppress(Conflict):
                         await self._write(lease, {**lease.spec, "holderIdentity": ""}, note)
                         return
@@ -170,5 +168,5 @@ def _note(lease: Object | None) -> str:
 
 
 def _renewed(lease: Object) -> datetime:
-    """When its holder was last there; a Lease that doesn't tell, as nobody of us leaves it, is of no use since ever."""
+    """Return the time of the last renewal. Freehold always sets it, so a Lease without one counts as long expired."""
     return datetime.fromisoformat(str(lease.spec.get("renewTime") or "1970-01-01T00:00:00Z"))

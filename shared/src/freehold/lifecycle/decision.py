@@ -1,8 +1,7 @@
-"""The words of the reconciler's decisions: what is known of a resource, what Snowflake shows, and what to do about it.
+"""Inputs and outputs of the reconcile decision functions, and the annotations that affect them.
 
-`upkeep` decides about resources that stay, `removal` about those that go. Both are asked again after each new fact, so
-that a decision never rests on more than was seen: before anything was looked at (view None), after a look, and after a
-CREATE that was refused because the name is taken.
+`decide` and `decide_deletion` are called again whenever new information is available: before any observation, after an
+observation, and after a CREATE fails because the name is taken. A decision is therefore based only on observed facts.
 """
 
 from __future__ import annotations
@@ -22,21 +21,21 @@ from freehold.lifecycle.reasons import Reason
 from freehold.observation import UNKNOWN, Observation
 
 PASSES = 3
-"""Updates in a row after which a field that still differs is reported and left alone."""
+"""Number of consecutive updates after which a field that still differs is reported instead of retried."""
 
 
 class Absence(Enum):
-    """SHOW has no row of the object."""
+    """SHOW returned no row for the object."""
 
     PROVED = "proved"
-    """The role sees everything, SHOW ... HISTORY tells of its end, or our own DROP has just succeeded."""
+    """The role can see every object, SHOW ... HISTORY records the drop, or our own DROP just succeeded."""
     UNPROVED = "unproved"
-    """It is absent or invisible; Snowflake shows no difference."""
+    """The object is absent or invisible. Snowflake does not distinguish the two."""
 
 
 @dataclass(frozen=True, slots=True)
 class Hidden:
-    """CREATE was refused because the name is taken, yet SHOW has no row of it."""
+    """CREATE failed because the name is taken, but SHOW returns no row for it."""
 
 
 View = Observation | Absence | Hidden
@@ -44,11 +43,10 @@ View = Observation | Absence | Hidden
 
 @dataclass(frozen=True, slots=True)
 class Heir:
-    """The resource that the user wants to have the object when this one goes.
+    """The resource that should receive the object when its current holder is deleted.
 
     Attributes:
-        holder: who that is.
-        ready: whether it is there and stands for the object.
+        ready: The resource exists and declares the same object.
     """
 
     holder: Holder
@@ -57,26 +55,24 @@ class Heir:
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """What is known of a resource before Snowflake is looked at.
+    """The state of a resource that is known before Snowflake is queried.
 
     Attributes:
-        kind: its kind.
-        spec: what it asks for.
-        target: its object, as its claim names it.
-        claim: its claim; None for resources that claim nothing.
-        role: role of the session, which owns what is created.
-        tracked: names of the fields that were ever sent.
-        changed: names of the fields whose difference is the user's doing and no drift, as `fingerprint.changed` tells.
-        unsent: names of the fields whose value may not have been sent yet, which counts where nothing else tells.
-        order: hash that orders the object's recreation; None when the user has ordered none.
-        spec_hash: hash of the spec as written, which such an order must name.
-        lacking: whether the account has no CREATE OR ALTER of the kind.
-        passes: updates in a row that left something different.
-        abandoned: whether the user has asked to leave the object behind.
-        unclear: what of the annotations may mean that the object is to stay, and can't be read; for people.
-        orphaned: whether the ProviderConfig has objects stay whose resources don't say what becomes of them.
-        under_way: the statement which may still be under way, since no answer to it is known.
-        heir: who is to have the object when this resource goes.
+        target: The object, as named by the claim.
+        claim: None for a resource that claims nothing.
+        role: The session role, which owns created objects.
+        tracked: Names of the fields that have been applied.
+        changed: Names of the fields that the user changed. Their diffs are not drift.
+        unsent: Names of the fields whose value may not have been applied yet. Used if the value cannot be observed.
+        force_new_hash: Value of the force-new annotation, or None.
+        spec_hash: Hash of the spec as written, which `force_new_hash` must match.
+        create_or_alter_unsupported: The account does not support CREATE OR ALTER for this kind.
+        update_attempts: Number of consecutive updates that did not converge.
+        abandoned: An annotation requests that the object be left in Snowflake.
+        invalid_annotation: Error message for a malformed annotation that may be meant to retain the object.
+        orphan_by_default: The ProviderConfig's default deletion policy is Orphan.
+        in_flight: A statement that may still be running, because no response was received.
+        transfer_target: The resource that receives the object when this one is deleted.
     """
 
     kind: Kind
@@ -103,20 +99,20 @@ class Subject:
 
 @dataclass(frozen=True, slots=True)
 class Look:
-    """Observe, then decide."""
+    """Observe the object, then decide again."""
 
 
 @dataclass(frozen=True, slots=True)
 class Create:
-    """Send the plain CREATE: Snowflake decides who comes first."""
+    """Send a plain CREATE. Snowflake decides which of two competing creators wins."""
 
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """The object is ours: write the evidence, then decide again.
+    """Record the proof of ownership in the claim, then decide again.
 
     Attributes:
-        how: made by an earlier attempt of ours whose outcome wasn't known, or taken over.
+        origin: Whether the object was created by an earlier attempt with an unknown outcome, or is adopted.
     """
 
     how: Literal["created", "adopted"]
@@ -124,12 +120,12 @@ class Record:
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """Alter what differs.
+    """Alter the object.
 
     Attributes:
-        differences: what is to be altered.
-        drift: those of them that were changed from outside, and not by the user's manifest.
-        whole: whether nothing else differs, which is to be left as it is.
+        diffs: The diffs to correct.
+        drift: The subset of `diffs` caused by external changes.
+        covers_all_diffs: There are no other diffs that must be left uncorrected.
     """
 
     differences: tuple[Difference, ...]
@@ -139,10 +135,10 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Recreate:
-    """Drop the object, unless something is in the way, and create it again: the user has ordered exactly that.
+    """Drop the object, unless that is blocked, and create it again. The user requested this with force-new.
 
     Attributes:
-        differences: what no statement leads to.
+        diffs: The diffs that cannot be corrected in place.
     """
 
     differences: tuple[Difference, ...]
@@ -150,48 +146,40 @@ class Recreate:
 
 @dataclass(frozen=True, slots=True)
 class Withdraw:
-    """Write that a DROP which was intended has had no effect, then decide again."""
+    """Clear the intent of a DROP that had no effect, then decide again."""
 
 
 @dataclass(frozen=True, slots=True)
 class Tell:
-    """The object isn't as declared, by nobody's wish that we may carry out; say so and leave it.
-
-    Attributes:
-        differences: what differs.
-    """
+    """Report diffs that must not be corrected."""
 
     differences: tuple[Difference, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class InSync:
-    """The object is as declared; or it is only watched."""
+    """The object matches the spec, or the resource is observe-only."""
 
 
 @dataclass(frozen=True, slots=True)
 class Drop:
-    """Drop the object, unless `hindrance` finds something in the way."""
+    """Drop the object, unless `drop_blocker` prevents it."""
 
 
 @dataclass(frozen=True, slots=True)
 class HandOver:
-    """Give the claim to the heir, without a statement.
-
-    Attributes:
-        to: the heir.
-    """
+    """Transfer the claim to another resource without sending a statement."""
 
     to: Holder
 
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """Let the resource go without a statement: claim, then finalizer.
+    """Release the claim and then remove the finalizer, without sending a statement.
 
     Attributes:
-        left: the object is ours and stays behind.
-        why: for people.
+        retained: The object is ours and stays in Snowflake.
+        message: Explanation for the user.
     """
 
     left: bool
@@ -200,18 +188,18 @@ class Release:
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """Send nothing and say why.
+    """Send nothing and report the reason.
 
     Attributes:
-        reason: of the condition.
-        message: what is the matter and what to do.
-        passing: the cause says nothing of the object, which may be as ready as it was.
-        soon: it may go by itself, whatever else the reason means.
-        slowly: the first try, too, is to wait.
-        brief: somebody is at it already, so that there is nothing to warn of.
-        condition: type of a further condition that it turns False.
-        trace: ids for Event and log that differ each time.
-        plan: statements, as people may see them, that mode ReadOnly keeps from being sent.
+        reason: Condition reason.
+        message: The problem and its remedy.
+        keeps_ready: The cause is unrelated to the object, so its readiness is unchanged.
+        retryable: The cause may resolve itself, regardless of `reason`.
+        delay_first_retry: Back off before the first retry as well.
+        suppress_event: The cause is already being handled, so no warning Event is needed.
+        condition: Type of an additional condition to set to False.
+        trace: IDs that differ on each attempt, for the Event and the log.
+        plan: Redacted statements that were not sent because of ReadOnly mode.
     """
 
     reason: Reason
@@ -226,13 +214,15 @@ class Stop:
 
 
 def awaited(subject: Subject) -> Stop:
-    """A statement may still be under way, and would hit whatever has the name when it arrives."""
+    """Wait for an in-flight statement, which would affect whichever object has the name when it arrives."""
     return Stop(Reason.DELETING, f"a {subject.under_way} of {subject} may still be under way, which must be over first")
 
 
 def is_users(subject: Subject, difference: Difference) -> bool:
-    """Whether a difference is a user's doing, and no drift. A part of an item that isn't followed by itself counts with
-    the item."""
+    """Return True if the diff results from a spec change instead of drift.
+
+    An item attribute that is not tracked separately counts as changed if its item changed.
+    """
     name = difference.name
     item, bracket, _ = name.partition("]")
     if not subject.changed.isdisjoint((name, *difference.causes)):
@@ -243,7 +233,7 @@ def is_users(subject: Subject, difference: Difference) -> bool:
 
 
 def speaks_of(evidence: Evidence | None, kind: Kind, view: Observation) -> bool:
-    """Whether evidence is of what is seen: this incarnation of an object, or in a slot what we have put there."""
+    """Return True if the proof of ownership matches the observed object instance or binding value."""
     if evidence is None or evidence.created_on != view.created_on:
         return False
     return evidence.holds is None or fingerprint.held(kind, view) in evidence.holds
@@ -254,25 +244,30 @@ def attempt_unknown(claim: ClaimSpec) -> bool:
 
 
 def made_by_unknown_attempt(subject: Subject, view: Observation) -> bool:
-    """Whether an attempt of ours whose outcome wasn't known may have made the object, and not one of another kind."""
+    """Return True if our create attempt with an unknown outcome may have created the observed object.
+
+    An object that could not be adopted, such as one of another kind, does not qualify.
+    """
     mark, kind = subject.claim.mark if subject.claim else None, subject.kind
     if mark is None or mark.since is None:
         return False
     if held := fingerprint.held(kind, view):
-        # The slot was empty before the attempt, and it is filled with what that was to fill it with.
+        # The binding was unbound before the attempt, so a matching value is attributed to the attempt.
         return held in (mark.holds or ())
     late = mark.until is not None and view.created_on > mark.until
     return view.created_on >= mark.since and not late and kind.adoptable(view) is None
 
 
 def is_roles_own(subject: Subject, view: Observation) -> bool:
-    """Whether an object belongs to the role of the session, as all does that it creates. What is in a slot has no
-    owner. Where Snowflake doesn't tell, that isn't proved."""
+    """Return True if the session role owns the object, or the target is a binding, which has no owner.
+
+    An owner that Snowflake does not report counts as a mismatch.
+    """
     return subject.target.slot is not None or view.owner == subject.role
 
 
 def told(differences: Sequence[Difference]) -> str:
-    """Differences for people: each field with both values."""
+    """Format diffs for a message, each with its observed and desired value."""
     return "; ".join(str(each) for each in differences)
 
 

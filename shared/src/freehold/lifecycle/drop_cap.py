@@ -1,5 +1,3 @@
-"""How many objects that hold data may be dropped in an hour through a ProviderConfig. Pure."""
-
 from __future__ import annotations
 
 from datetime import datetime, timedelta
@@ -14,17 +12,16 @@ _HOUR = timedelta(hours=1)
 
 
 def cap_of(config: Object) -> int | None:
-    """Most DROPs an hour; None for any number."""
+    """Return the maximum number of drops per hour of objects that hold data, or None for no limit."""
     return Deletion.model_validate(config.spec.get("deletion") or {}).max_per_hour
 
 
 def refusal(config: Object, now: datetime, *, before: int = 0) -> Stop | None:
-    """Why nothing may be dropped now, and what to do about it; None when there is room.
+    """Return a blocker if the ProviderConfig's hourly drop limit is reached and not overridden, or None.
 
     Args:
-        config: the ProviderConfig.
-        now: API server's time.
-        before: DROPs to come that go first.
+        now: The API server's time.
+        pending: Number of planned drops that precede this one.
     """
     cap, until = cap_of(config), confirmation.until(config.annotations)
     if cap is None or len(recent(config, now)) + before < cap or (until is not None and now < until):
@@ -45,6 +42,6 @@ def refusal(config: Object, now: datetime, *, before: int = 0) -> Stop | None:
 
 
 def recent(config: Object, now: datetime) -> list[datetime]:
-    """The DROPs of the past hour, earliest first."""
+    """Return the times of the drops in the past hour, oldest first."""
     told = map(datetime.fromisoformat, config.status.get("recentDrops") or ())
     return [each for each in told if now - each < _HOUR]

@@ -1,4 +1,4 @@
-"""What a pass over a resource would come to, found by deciding as if claims had been written. Pure."""
+"""Pure simulation of a reconcile, which applies claim updates in memory instead of writing them."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ from freehold.observation import Observation, Unknown
 from freehold.sql import Sql
 
 Foreseen = Create | Update | Recreate | Tell | InSync | Stop
-"""What is decided in the end."""
+"""A decision that needs no further observation or claim update."""
 
 
 def foreseen(subject: Subject, view: Observation | Absence) -> tuple[Subject, Foreseen]:
-    """What a pass decides once it has written to the claim what it sees, and that claim. Pure."""
+    """Decide repeatedly, applying claim updates in memory. Return the updated input and the final decision."""
     decision, claim = decide(subject, view), subject.claim
     if isinstance(decision, Withdraw) and claim is not None:
         return foreseen(replace(subject, claim=claim.model_copy(update={"intent": None})), view)
     if isinstance(decision, Record) and claim is not None and isinstance(view, Observation):
         evidence = Evidence(how=decision.how, created_on=view.created_on, role=subject.role, time=view.created_on)
         ours = claim.model_copy(update={"evidence": evidence, "mark": None, "intent": None})
-        # As in a pass that has just adopted it: nothing is drift.
+        # As in a real reconcile, no diff counts as drift right after adoption.
         everything = frozenset({*subject.tracked, *fingerprint.applied(subject.kind, subject.spec)})
         return foreseen(replace(subject, claim=ours, changed=everything, unsent=everything), view)
     if isinstance(decision, Look | Record | Withdraw):
@@ -56,14 +56,11 @@ def planned(
     force: bool = False,
     dropped: Sequence[Sql] = (),
 ) -> Sequence[Sql]:
-    """The statements by which a decision is carried out. Pure.
+    """Return the statements that implement a decision.
 
     Args:
-        subject: the resource.
-        decision: what is decided.
-        view: what there is.
-        force: whether the user wants an object dropped with all that is inside.
-        dropped: the statements by which an object is dropped, where they take more looks; else the plain DROP.
+        force: Drop the object with all its contents.
+        drop_statements: Statements that drop the object, if planning them needs queries. Defaults to a plain DROP.
     """
     kind, target, spec = subject.kind, subject.target, subject.spec
     match decision, view:
@@ -81,13 +78,13 @@ def planned(
 
 
 def creation(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:
-    """CREATE and the statements that follow it, as far as a spec tells. Pure.
+    """Return CREATE and the statements that follow it, based only on the spec.
 
-    What depends on other objects isn't foreseen: that a parameter is inherited with the wanted value and needs no
-    statement, or that the root of a graph is suspended while a task joins it.
+    Effects of other objects are not predicted, such as a parameter that already inherits the desired value, or the
+    suspension of a root task while a task joins its graph.
 
     Raises:
-        InvalidName: a field holds a name that can't be one.
+        InvalidName: A field contains an invalid name.
     """
     steps = kind.after_create(target, spec) if kind.after_create else ()
     if target.slot is None:
@@ -111,8 +108,10 @@ def _left_by_create(kind: Kind, spec: SnowflakeSpec, new: Observation) -> Iterat
 
 
 def as_a_whole(kind: Kind, target: Target, spec: SnowflakeSpec, seen: Observation, decided: Update) -> Sql | None:
-    """The CREATE OR ALTER that the user wants in place of ALTER, or that nothing else does the work of; None where it
-    isn't wanted, or would say more than was decided, such as drift that is only to be told. Pure."""
+    """Return the CREATE OR ALTER statement for an update if the user prefers it or a field requires it.
+
+    Return None if it is not wanted or would change more than was decided, such as drift that is only reported.
+    """
     wanted = spec.management_policies.create_or_alter and decided.whole
     if not (wanted or create_or_alter.redefines(decided.differences)):
         return None

@@ -1,5 +1,3 @@
-"""What would keep Freehold itself from logging in. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Container, Iterable
@@ -14,14 +12,11 @@ from freehold.lifecycle.reasons import Reason
 def by_update(
     kind: Kind, target: Target, differences: Iterable[Difference], user: str, fingerprint: str | None
 ) -> Stop | None:
-    """What of an update would shut us out of the account, and with it out of mending that.
+    """Block an update that would lock Freehold out of the account.
 
     Args:
-        kind: the object's kind.
-        target: the object.
-        differences: what would be altered.
-        user: stored name of the user whom its ProviderConfig logs in as.
-        fingerprint: of the key that it does so with; None where it has none.
+        user: Exact name of the user that the ProviderConfig logs in as.
+        fingerprint: Fingerprint of the login key, or None if no key is used.
     """
     if kind.locks_out is None or target.parts[-1] != user:
         return None
@@ -34,13 +29,7 @@ def by_update(
 
 
 def by_drop(kind: Kind, target: Target, users: Container[str | None]) -> Stop | None:
-    """A user that a ProviderConfig of its account logs in as is still needed, whoever's that is.
-
-    Args:
-        kind: the object's kind.
-        target: the object.
-        users: stored names of these users.
-    """
+    """Block the drop of a user that any ProviderConfig of the account logs in as. `users` has their exact names."""
     if kind.locks_out is None or target.parts[-1] not in users:
         return None
     message = f"a ProviderConfig logs in as {target}: have it log in as another user first, or delete it"

@@ -1,4 +1,4 @@
-"""Reasons of conditions and events, and which of them may go by themselves."""
+"""Reasons used in conditions and Events, and their retry categories."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from enum import StrEnum
 
 
 class Reason(StrEnum):
-    """Word for programs in a condition or event; stable. The text under each is its entry in the reference."""
+    """Stable, machine-readable reason of a condition or Event. Member docstrings generate the reference page."""
 
     AVAILABLE = "Available"
     """The object matches the spec, the ProviderConfig can log in, or all references are ready."""
@@ -52,11 +52,13 @@ class Reason(StrEnum):
     """Some schemas have their own future grants on this object type, which override the database's. Remedy: Add the
     same future grant to the schemas named in the message."""
     STILL_NAMED = "StillNamed"
-    """A sequence was dropped that Tables name as a column's default, so inserts that need it fail. Remedy: Give those
-    columns another sequence."""
+    """A dropped sequence is still the default of Table columns, so inserts that use the default fail. Remedy: Set
+    another sequence on those columns.
+    """
     OWNERS_DISAGREE = "OwnersDisagree"
-    """A GrantOwnership gives an object to another role than the `useRole` of the resource that declares it. Remedy:
-    Name the same role in both, or grant the new owner to that role."""
+    """A GrantOwnership transfers an object to a role other than the `useRole` of the resource that manages it. Remedy:
+    Use the same role in both, or grant the new owner to that role.
+    """
     NOT_HELD = "NotHeld"
     """The ProviderConfig's Secret is not protected from deletion. Remedy: Create the RoleBinding given in the
     message."""
@@ -65,11 +67,13 @@ class Reason(StrEnum):
     """The ProviderConfig, a referenced resource, or the parent database or schema is missing or not ready. Remedy:
     Create or fix the dependency named in the message."""
     CONFLICT_DETECTED = "ConflictDetected"
-    """Another resource owns the object. Remedy: Choose another name, or have the owner hand it over. `freehold whoowns`
-    finds the owner."""
+    """Another resource owns the object. Remedy: Choose another name, or have the owner transfer it. `freehold whoowns`
+    finds the owner.
+    """
     AWAITING_HAND_OVER = "AwaitingHandOver"
-    """The current owner will hand the object over to this resource. Remedy: Delete the current owner. The object is not
-    dropped."""
+    """The current owner will transfer the object to this resource. Remedy: Delete the current owner. The object is not
+    dropped.
+    """
     RESOURCE_ALREADY_EXISTS = "ResourceAlreadyExists"
     """The object exists, and Freehold did not create it. Remedy: Choose another name, or set
     `managementPolicies.adoptionPolicy: adopt`. If you drop the object instead, `freehold.dev/reconcile-now` retries at
@@ -148,7 +152,7 @@ class Reason(StrEnum):
     PING_FAILED = "PingFailed"
     """The ProviderConfig's host does not respond. Remedy: Check `account`, `host`, DNS, proxies and network
     policies."""
-    SECRET_NOT_FOUND = "SecretNotFound"  # noqa: S105  # a word
+    SECRET_NOT_FOUND = "SecretNotFound"  # noqa: S105  # not a secret
     """The Secret or its key is missing, or Freehold may not read it. Remedy: Create the Secret and the RoleBinding
     `freehold-secrets` in that namespace."""
     WORKLOAD_IDENTITY_NOT_ALLOWED = "WorkloadIdentityNotAllowed"
@@ -166,16 +170,17 @@ PASSING = frozenset(
         Reason.CIRCUIT_OPEN,
     }
 )
-"""Reasons whose cause may go by itself, so that they are tried again soon, then ever later. For all others somebody has
-to change something, and most of what they can change wakes us: these are tried again rarely."""
+"""Reasons that may be temporary and are retried with backoff. All others need a user action, which usually triggers a
+watch event, so they are retried rarely.
+"""
 
 _GONE = frozenset({Reason.VANISHED, Reason.NOT_VISIBLE, Reason.REPLACED, Reason.OWNED_BY_OTHER, Reason.OBSERVE_ONLY})
 
 LOST = _GONE | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECTED, Reason.IDENTITY_CHANGED}
-"""Reasons that tell of an object that it isn't there, or is another's: what refers to it isn't as it was either."""
+"""Reasons that mean the object is missing or has another owner. They also affect resources that refer to it."""
 
 OBSERVED = _GONE | {Reason.READ_ONLY, Reason.UNUSABLE}
-"""Reasons that rest on what was seen in Snowflake, of whose end nothing tells us."""
+"""Reasons based on state in Snowflake. No watch event reports when they end."""
 
 AWAITED = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.AWAITING_HAND_OVER})
-"""Reasons that are no failure although nothing goes on: somebody wants it so, or another's next step is awaited."""
+"""Reasons for which no progress is expected, because a user chose so or must act next. They are not failures."""

@@ -1,4 +1,4 @@
-"""What to do about the object of a resource that goes. Pure."""
+"""Pure decision logic for resources that are being deleted, including the drop limit and lockout protection."""
 
 from __future__ import annotations
 
@@ -35,13 +35,10 @@ from freehold.observation import Observation
 
 
 def decide_deletion(subject: Subject, view: View | None) -> Look | Record | Drop | HandOver | Release | Stop:
-    """What to do about the object of a resource that is being deleted.
+    """Decide the next action for a resource that is being deleted.
 
-    Nothing but the claim counts here: references, provider and permissions may be gone.
-
-    Args:
-        subject: the resource; its claim may be None.
-        view: what Snowflake shows; None when it wasn't asked yet.
+    Ownership is determined by the claim alone, which may be None. References, the ProviderConfig and permissions may no
+    longer exist. `observed` is None if Snowflake has not been queried yet.
     """
     claim, spec = subject.claim, subject.spec
     if claim is None or (claim.evidence is None and not attempt_unknown(claim)):
@@ -62,7 +59,7 @@ def decide_deletion(subject: Subject, view: View | None) -> Look | Record | Drop
 
 
 def _by_view(subject: Subject, claim: ClaimSpec, view: View) -> Record | Drop | Release | Stop:
-    """What becomes of what the user wants dropped."""
+    """Decide about an object that should be dropped, given its observed state."""
     if isinstance(view, Observation) and not view.dated:
         view = Absence.UNPROVED
     if isinstance(view, Observation):
@@ -90,7 +87,7 @@ def _by_view(subject: Subject, claim: ClaimSpec, view: View) -> Record | Drop | 
 def _to_heir(subject: Subject, heir: Heir) -> HandOver | Stop:
     if heir.ready:
         return HandOver(heir.holder)
-    # Nobody is told what others have in their namespaces, so it stays open which of the two it is.
+    # The message does not say which cause applies, to avoid revealing resources in other namespaces.
     return Stop(
         Reason.DELETE_BLOCKED,
         f"{subject} is to be handed over to {heir.holder}, which isn't there, or doesn't stand for the same object: "
@@ -100,12 +97,7 @@ def _to_heir(subject: Subject, heir: Heir) -> HandOver | Stop:
 
 
 def waits_for(subject: Subject, children: Sequence[str]) -> Stop | None:
-    """What must go before an object that is to be dropped.
-
-    Args:
-        subject: the resource.
-        children: resources whose objects lie inside.
-    """
+    """Block the drop while `children`, the resources whose objects are inside this one, still exist."""
     if not children:
         return None
     return Stop(
@@ -115,33 +107,17 @@ def waits_for(subject: Subject, children: Sequence[str]) -> Stop | None:
 
 
 def in_the_way(kind: Kind, *, force: bool) -> tuple[Content, ...]:
-    """What is to be looked for before a DROP.
-
-    Args:
-        kind: the object's kind.
-        force: whether the user wants it dropped with all that is inside.
-    """
+    """Return the drop blockers to check before a DROP. `force` omits the forceable ones."""
     return tuple(each for each in kind.content if not (each.refused or (force and each.forced)))
 
 
 def in_use(target: Target, content: Content, names: Sequence[str]) -> Stop:
-    """What to do about an object that Snowflake keeps from being dropped.
-
-    Args:
-        target: the object.
-        content: what was looked for.
-        names: of what was found.
-    """
+    """Return the blocker for a DROP that Snowflake rejects because the named objects use the target."""
     return Stop(Reason.DELETE_BLOCKED, f"{target} is in use by {listed(names)}: {content.remedy}", soon=True)
 
 
 def kept_by_others(subject: Subject, names: Sequence[str]) -> Stop:
-    """What to do about an object that others have put something on, without which Snowflake alone drops it.
-
-    Args:
-        subject: the resource.
-        names: of what they have put there.
-    """
+    """Return the blocker for an object that cannot be dropped until others remove the named attachments."""
     return Stop(
         Reason.DELETE_BLOCKED,
         f"{subject} has {listed(names)} on it, which others have set: take it off, then it is dropped",
@@ -150,12 +126,11 @@ def kept_by_others(subject: Subject, names: Sequence[str]) -> Stop:
 
 
 def hindrance(subject: Subject, found: Sequence[tuple[Content, Sequence[str]]], *, complete: bool) -> Stop | None:
-    """What stands in the way of a DROP that is decided.
+    """Return the reason the object cannot be dropped, or None.
 
     Args:
-        subject: the resource.
-        found: each thing that was looked for (`in_the_way`), with the names of what counts.
-        complete: whether these are all, since the role sees everything.
+        results: Each checked blocker with the names of the objects that it found.
+        complete: The role can see every object, so the results are exhaustive.
     """
     go_ahead = f', or set the annotation freehold.dev/force-destroy: "true" to drop {subject} with all that is inside'
     for content, names in found:
@@ -175,13 +150,7 @@ def hindrance(subject: Subject, found: Sequence[tuple[Content, Sequence[str]]], 
 
 
 def not_taken_back(target: Target, role: str, view: Observation) -> Stop:
-    """What to do about a grant that a REVOKE of ours leaves.
-
-    Args:
-        target: its slot.
-        role: ours.
-        view: what is there.
-    """
+    """Return the blocker for a grant that still exists after our role revoked it."""
     return Stop(
         Reason.DELETE_BLOCKED,
         f"{target} is still there after its REVOKE{granted_by(view)}: role {role} takes back only what it has granted "
@@ -190,13 +159,7 @@ def not_taken_back(target: Target, role: str, view: Observation) -> Stop:
 
 
 def taken_along(role: str, view: Observation, *, manages_grants: bool) -> str:
-    """What a REVOKE takes back besides what our role has granted, for people: with MANAGE GRANTS the grants of all.
-
-    Args:
-        role: ours.
-        view: what fills the slot.
-        manages_grants: whether the role has that privilege on the account.
-    """
+    """Return a message suffix if a REVOKE also removes grants made by other roles, as it does with MANAGE GRANTS."""
     grantors = view.row.get("granted_by")
     if not grantors or grantors == role or not manages_grants:
         return ""
@@ -204,13 +167,13 @@ def taken_along(role: str, view: Observation, *, manages_grants: bool) -> str:
 
 
 def granted_by(view: Observation) -> str:
-    """Who has granted what fills a slot, for people: a role with MANAGE GRANTS revokes what all have granted."""
+    """Return a message suffix that lists the grantors, or an empty string."""
     grantors = view.row.get("granted_by")
     return f", granted by {grantors}" if grantors else ""
 
 
 def kept_on_purpose(subject: Subject) -> str | None:
-    """Why the user wants the object to stay."""
+    """Return the reason the object must stay in Snowflake, or None."""
     claim, spec = subject.claim, subject.spec
     filling, slot = subject.kind.filling, subject.target.slot
     if filling and slot and filling.empty(slot, False) is None and not filling.takes_back(spec):

@@ -1,5 +1,3 @@
-"""What a resource holds of what it doesn't stand for any more. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
@@ -11,12 +9,12 @@ from freehold.identity import Identity, Slot
 
 @dataclass(frozen=True, slots=True)
 class Surplus:
-    """The claims of a resource to what it doesn't stand for.
+    """Claims of a resource for identities that it no longer resolves to.
 
     Attributes:
-        idle: nothing is known of their objects: they are given up.
-        filled: slots that may be filled: they are taken away.
-        pinned: objects, or slots in another account: they keep it from standing for anything else.
+        unused: Claims with no recorded object. They are released.
+        bound: Bindings that may be set. They are unbound.
+        pinned: Objects, or bindings in another account. They block the resource from managing anything else.
     """
 
     idle: tuple[Claim, ...]
@@ -25,11 +23,11 @@ class Surplus:
 
 
 def surplus_of(held: Sequence[Claim], identities: Sequence[Identity]) -> Surplus:
-    """Sort the claims of a resource that are to none of its identities. Pure.
+    """Classify the claims of a resource that match none of its current identities.
 
     Args:
-        held: all its claims.
-        identities: what it stands for, in one account.
+        held: All claims of the resource.
+        identities: Current identities of the resource, all in one account.
     """
     wanted, accounts = {each.hash for each in identities}, {each.account for each in identities}
     others = [each for each in held if each.name not in wanted]

@@ -1,4 +1,4 @@
-"""What to do about the object of a resource that stays. Pure."""
+"""Pure decision logic for resources that are not being deleted."""
 
 from __future__ import annotations
 
@@ -47,12 +47,7 @@ Decision = Look | Create | Record | Update | Recreate | Withdraw | Tell | InSync
 
 
 def decide(subject: Subject, view: View | None) -> Decision:
-    """What to do about the object of a resource that isn't being deleted.
-
-    Args:
-        subject: the resource.
-        view: what Snowflake shows; None when it wasn't asked yet.
-    """
+    """Decide the next action for a resource. `observed` is None if Snowflake has not been queried yet."""
     if stop := paused(subject.spec):
         return stop
     evidence = subject.claim.evidence if subject.claim else None
@@ -60,8 +55,8 @@ def decide(subject: Subject, view: View | None) -> Decision:
     if subject.under_way == "DROP":
         return awaited(subject)
     if view is None:
-        # A first CREATE needs no look: it is answered by what is there. What an earlier one may have made, or was
-        # refused for, is seen, and a slot takes anything without a word of what was in it.
+        # The first CREATE needs no observation, because it fails if the name is taken. After an earlier attempt the
+        # object may exist. A binding must be observed because binding silently overwrites it.
         tried = subject.claim is not None and subject.claim.mark is not None
         return Look() if evidence or observe_only or tried or subject.target.slot else Create()
     if observe_only:
@@ -74,14 +69,14 @@ def decide(subject: Subject, view: View | None) -> Decision:
         return _unreadable(subject, view)
     if speaks_of(evidence, subject.kind, view):
         if subject.claim and subject.claim.intent:
-            # It is still there, and nothing is under way any more.
+            # The object still exists and no statement is in flight.
             return Withdraw()
         return _unreadable(subject, view) if view.unreadable else _compare(subject, view)
     return _ours_or_a_strangers(subject, view)
 
 
 def paused(spec: SnowflakeSpec) -> Stop | None:
-    """Whether the user has stopped everything."""
+    """Return a blocker if `spec.paused` is true, or None."""
     return Stop(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent") if spec.paused else None
 
 
@@ -126,7 +121,7 @@ def _in_use(subject: Subject, view: Observation) -> InSync | Stop:
 
 
 def drifted(subject: Subject, view: View | None) -> tuple[Difference, ...]:
-    """What was changed from outside on an object that is ours."""
+    """Return the external changes to an object that we own."""
     evidence = subject.claim.evidence if subject.claim else None
     if not isinstance(view, Observation) or view.unreadable or not view.dated:
         return ()
@@ -137,15 +132,17 @@ def drifted(subject: Subject, view: View | None) -> tuple[Difference, ...]:
 
 
 def _found(subject: Subject, view: Observation) -> tuple[Difference, ...]:
-    """What differs, and what it takes in this account."""
+    """Return the diffs, each with the operation that it needs in this account."""
     kind, target, spec = subject.kind, subject.target, subject.spec
     found = planning.differences(kind, spec, view, subject.tracked, subject.unsent)
     return create_or_alter.settled(kind, target, spec, view, found, lacking=subject.lacking)
 
 
 def _recreation_ordered(subject: Subject) -> bool:
-    """Whether the user wants another object for exactly this spec. An order that the object was made for is carried
-    out: it stays in the manifest, and must not cost the object when somebody else changes that."""
+    """Return True if force-new names this spec and has not been applied yet.
+
+    The annotation stays in the manifest, so later drift must not recreate the object a second time.
+    """
     return subject.order == subject.spec_hash and not _carried_out(subject)
 
 
@@ -161,7 +158,7 @@ def _recreate(subject: Subject, beyond: tuple[Difference, ...], ailment: str | N
 
 
 def _refuse(subject: Subject, refused: tuple[Difference, ...]) -> Stop:
-    """The user wants what no statement leads to, or only one that loses data."""
+    """Block a spec change that requires recreation or loses data."""
     if any(each.change is Change.RECREATE for each in refused):
         message = recreation.refusal(
             (each.advised for each in refused), subject.spec_hash, carried_out=_carried_out(subject)
@@ -174,7 +171,7 @@ def _refuse(subject: Subject, refused: tuple[Difference, ...]) -> Stop:
 
 
 def _ours_or_a_strangers(subject: Subject, view: Observation) -> Record | Stop:
-    """The object isn't the one that the evidence speaks of, or there is no evidence."""
+    """Decide about an existing object that the proof of ownership, if any, does not match."""
     if made_by_unknown_attempt(subject, view):
         if is_roles_own(subject, view):
             return Record("created")
@@ -240,8 +237,8 @@ def _taken_by_something_invisible(subject: Subject) -> Stop:
 def _vanished(subject: Subject, view: Absence) -> Create | Stop:
     policies, spec = subject.spec.management_policies, subject.spec
     if subject.claim and subject.claim.intent:
-        # By our own hand, or by another's while we were at it: its recreation was cut short, or its resource went and
-        # came back.
+        # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
+        # deleted and created again.
         return Create()
     stop = spec.vanished_policy == "Stop" or (
         spec.vanished_policy is None and (subject.kind.holds_data or policies.drift_policy == "detect-only")
@@ -261,16 +258,16 @@ def _vanished(subject: Subject, view: Absence) -> Create | Stop:
 
 
 def _is_free(subject: Subject, view: Observation) -> bool:
-    """Whether what fills a slot is our role's own, which it may put something else in the place of."""
+    """Return True if the binding currently points to our role, which may therefore replace it."""
     filling, policies = subject.kind.filling, subject.spec.management_policies
     if subject.claim and subject.claim.evidence and policies.drift_policy == "detect-only":
-        # Somebody has given it back to us since, which is drift.
+        # It was transferred back to us externally, which is drift.
         return False
     return filling is not None and filling.free(view.row, subject.role)
 
 
 def _adopts(subject: Subject) -> bool:
-    # Once: what replaced an object that was ours is somebody else's, whatever its name.
+    # A built-in name is adopted only once. An object that replaced ours is foreign, regardless of its name.
     owned = subject.claim is not None and subject.claim.evidence is not None
     named = not subject.kind.adopts.isdisjoint(subject.target.parts[-1:]) and not owned
     return named or subject.spec.management_policies.adoption_policy == "adopt"

@@ -1,5 +1,3 @@
-"""What the annotations of a resource, and its ProviderConfig, say of its object. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -17,24 +15,19 @@ RECONCILE_NOW = "freehold.dev/reconcile-now"
 
 
 def abandoned(annotations: Mapping[str, str]) -> bool:
-    """Whether the object is to be left behind."""
+    """Return True if the abandon-on-delete annotation requests that the object be left in Snowflake."""
     return annotations.get(ABANDON) == "true"
 
 
 def force_destroyed(annotations: Mapping[str, str]) -> bool:
-    """Whether the object is to be dropped with all that is inside."""
+    """Return True if the force-destroy annotation allows dropping the object with all its contents."""
     return annotations.get(FORCE_DESTROY) == "true"
 
 
 def with_wishes(subject: Subject, holder: Holder, annotations: Mapping[str, str], config: Object | None) -> Subject:
-    """What is known of a resource, with what is said of whether its object is to stay; whether anybody can log in
-    doesn't matter.
+    """Return the reconcile input with the retention settings of the resource and its ProviderConfig.
 
-    Args:
-        subject: the resource.
-        holder: who it is.
-        annotations: its own.
-        config: its ProviderConfig, if there is one.
+    This does not require a working login. `config` is None if the ProviderConfig does not exist.
     """
     provider = config or Object({})
     return replace(
@@ -46,7 +39,7 @@ def with_wishes(subject: Subject, holder: Holder, annotations: Mapping[str, str]
 
 
 def _unclear(holder: Holder, annotations: Mapping[str, str], provider: Mapping[str, str]) -> str | None:
-    """The annotation that may ask to spare the object, in words that aren't understood."""
+    """Return an error message for a malformed annotation that may be meant to retain the object, or None."""
     switches = {ABANDON: annotations.get(ABANDON), ABANDON_DEPENDENTS: provider.get(ABANDON_DEPENDENTS)}
     for name, value in switches.items():
         if value not in (None, "true", "false"):

@@ -1,7 +1,7 @@
-"""Who may do what in a database: what is declared, held against the catalogue, and the statements that mend it.
+"""Compare the declared privileges of a database with the catalog and build the statements that correct them.
 
-The owner does what it likes. The role for applications reads and writes data, and has what others grant it beside. The
-role that only reads has nothing more. Nobody else may connect. Nothing is sent when nothing differs.
+The owner is unrestricted. The read-write role can read and write data, and keeps additional grants. The read-only role
+is limited to reading. PUBLIC cannot connect.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from freehold.postgres.database import DatabaseDefinition
 from freehold.sql import Sql, identifier, words
 
 _DATABASE_OWNER = "pg_database_owner"
-"""Whoever owns the database has this role, which owns schema public ("Predefined Roles")."""
+"""Implicit role of the database owner. It owns the schema public (see "Predefined Roles")."""
 
 _READS, _WRITES = frozenset({"SELECT"}), frozenset({"SELECT", "INSERT", "UPDATE", "DELETE"})
 _CONNECT, _USAGE = frozenset({"CONNECT"}), frozenset({"USAGE"})
@@ -24,14 +24,13 @@ _NOTHING: frozenset[str] = frozenset()
 
 @dataclass(frozen=True, slots=True)
 class Access:
-    """Who may do what in a database, as declared.
+    """The declared roles and schemas of a database.
 
     Attributes:
-        database: its name.
-        admin: the role that owns it.
-        rw: the role for applications.
-        ro: the role that only reads; None where there is none.
-        schemas: those that the roles may use beside public.
+        admin: The owner role.
+        rw: The read-write role.
+        ro: The read-only role, or None.
+        schemas: Schemas that the roles may use in addition to public.
     """
 
     database: str
@@ -42,19 +41,15 @@ class Access:
 
     @classmethod
     def of(cls, entry: DatabaseDefinition) -> Access:
-        """What is declared of a database."""
+        """Build the access declaration from a spec entry."""
         return cls(entry.name, entry.admin_role, entry.rw_role, entry.ro_role, tuple(entry.schemas or ()))
 
     def awaited(self, found: Catalogue) -> tuple[str, ...]:
-        """Declared schemas that aren't there yet: CloudNativePG makes them."""
+        """Return the declared schemas that do not exist. CloudNativePG creates them."""
         return tuple(each for each in self.schemas if found.owner(each) is None)
 
     def mending(self, found: Catalogue) -> tuple[Sql, ...]:
-        """The statements that make the database as declared, for one transaction; none where it is.
-
-        Args:
-            found: what is there.
-        """
+        """Return the statements that correct the privileges, to be run in one transaction. Empty if there is no drift."""
         return tuple(statement for rule in self._rules(found) for statement in rule.statements(self.database, found))
 
     def _rules(self, found: Catalogue) -> Iterator[_Rule]:
@@ -74,7 +69,7 @@ class Access:
     def _in_schema(self, schema: str, owner: str) -> Iterator[_Rule]:
         place = Place(Scope.SCHEMA, schema)
         yield _Rule(place, PUBLIC, _NOTHING, most=_USAGE)
-        # Before PostgreSQL 15, everybody made tables in public; a database that was upgraded still has it so.
+        # Before PostgreSQL 15, all roles could create tables in public. Upgraded databases keep that setup.
         if owner not in (self.admin, _DATABASE_OWNER):
             yield _Rule(place, self.admin, _USAGE | {"CREATE"})
         yield _Rule(place, self.rw, _USAGE)
@@ -101,13 +96,10 @@ _FUTURE = {Scope.FUTURE_TABLES: "TABLES", Scope.FUTURE_SEQUENCES: "SEQUENCES"}
 
 @dataclass(frozen=True, slots=True)
 class _Rule:
-    """What a role has in a place.
+    """The privileges that a role must and may have on a target.
 
     Attributes:
-        place: where.
-        role: who.
-        least: privileges that it has.
-        most: privileges that it may have; None for any.
+        allowed: Upper bound on the privileges, or None for no limit.
     """
 
     place: Place
@@ -118,7 +110,7 @@ class _Rule:
     def statements(self, database: str, found: Catalogue) -> Iterator[Sql]:
         held = found.on_all(self.place, self.role)
         if held is None:
-            # Where there is no table, there is nothing to grant; what is still to be made is another matter.
+            # Without objects there is nothing to grant, except for default privileges.
             held = _NOTHING if self.place.scope in _FUTURE else self.least
         if missing := self.least - held:
             yield self._statement("GRANT", missing, "TO", database)
@@ -154,26 +146,23 @@ END_SESSIONS: Sql = words(
     "WHERE datname = pg_catalog.current_database() "
     "AND NOT pg_catalog.has_database_privilege(usesysid, datid, 'CONNECT')"
 )
-"""Ends the sessions of those who may no longer connect to the database: PostgreSQL asks at their start alone."""
+"""Terminates the sessions of roles that lack CONNECT. PostgreSQL checks it only when a session starts."""
 
 
 def locking_out(role: str, database: str) -> Sql:
-    """The statement after which a role gets no new session in a database. It is committed before `leaving`."""
+    """Return the statement that blocks new sessions of a role. Commit it before `role_cleanup_statements`."""
     return sql.sql(
         "REVOKE CONNECT ON DATABASE {name} FROM {role} CASCADE", name=identifier(database), role=identifier(role)
     )
 
 
 def leaving(role: str, admin: str) -> tuple[Sql, ...]:
-    """The statements, for each database that a role has to do with, without which PostgreSQL refuses to drop it.
-    What it owns becomes the owner's: nothing is lost.
+    """Return the statements that must run in each database that a role uses before the role can be dropped.
 
-    Args:
-        role: a role of ours that is to be dropped while its database stays.
-        admin: the role that owns the database.
+    The role's objects are reassigned to `admin`, the database owner, so no data is lost.
     """
     return (
-        # A session's temporary views and SECURITY DEFINER functions would be reassigned, too, and act as the owner.
+        # Otherwise a session's temporary views and SECURITY DEFINER functions would be reassigned and run as the owner.
         END_SESSIONS,
         sql.sql("REASSIGN OWNED BY {role} TO {admin}", role=identifier(role), admin=identifier(admin)),
         sql.sql("DROP OWNED BY {role}", role=identifier(role)),

@@ -1,8 +1,8 @@
-"""What people ask for once, by an annotation of the PostgresCluster: a restart, a switchover, a backup.
+"""One-time operations requested by annotations on a PostgresCluster: restart, switchover and backup.
 
-An annotation of the same name on the CloudNativePG Cluster has the value that was last seen to. Whenever the two differ
-the thing is done. Another restart or backup takes another value; for another switchover to the same server the
-annotation is taken away before.
+The same annotation on the CloudNativePG Cluster records the last handled value. An operation runs when the two differ.
+To repeat a restart or backup, change the value. To repeat a switchover to the same instance, remove the annotation
+first.
 """
 
 from __future__ import annotations
@@ -21,11 +21,11 @@ from freehold.postgres.objects import BACKUPS, CNPG_CLUSTERS, Owner, made
 from freehold.postgres.phases import HEALTHY, RESTARTED_AT
 
 RESTART = "freehold.dev/restart"
-"""Any text: all servers are restarted, one by one, the primary last."""
+"""Any new value triggers a rolling restart, with the primary last."""
 SWITCHOVER = "freehold.dev/switchover-to"
-"""Name of the server that becomes the primary."""
+"""The value names the instance to promote."""
 BACKUP = "freehold.dev/backup"
-"""Any text: a backup is taken."""
+"""Any new value triggers a backup."""
 
 ACTIONS = (RESTART, SWITCHOVER, BACKUP)
 
@@ -33,23 +33,20 @@ _SWITCHING = "Switchover in progress"
 
 
 def asked(annotations: Mapping[str, str], live: Object) -> dict[str, str | None]:
-    """What is asked for, or no longer, since it was last seen to: by annotation, the value.
+    """Return the annotations whose value differs from the last handled one. A removed annotation maps to None.
 
     Args:
-        annotations: of the PostgresCluster.
-        live: the CloudNativePG Cluster.
+        annotations: Annotations of the PostgresCluster.
+        live: The CloudNativePG Cluster.
     """
     found = {name: annotations.get(name) for name in ACTIONS}
     return {name: value for name, value in found.items() if value != live.annotations.get(name)}
 
 
 def seen_to(name: str, value: str | None, live: Object) -> dict[str, Any]:
-    """The merge patch that keeps what was seen to; for a restart it is what has it done.
+    """Return the Cluster patch that records an annotation value as handled. For a restart, it also triggers it.
 
-    Args:
-        name: the annotation.
-        value: its value; None where it is gone.
-        live: the CloudNativePG Cluster.
+    A value of None removes the record.
     """
     annotations = {name: value}
     if name == RESTART and value is not None:
@@ -58,12 +55,7 @@ def seen_to(name: str, value: str | None, live: Object) -> dict[str, Any]:
 
 
 def switchover_fault(live: Object, server: str) -> str | None:
-    """Why a server can't become the primary, for people; None where it can.
-
-    Args:
-        live: the CloudNativePG Cluster.
-        server: name of the server.
-    """
+    """Return the reason an instance cannot be promoted now, or None."""
     healthy = (live.status.get("instancesStatus") or {}).get("healthy") or ()
     if server not in healthy:
         names = ", ".join(sorted(healthy)) or "none now"
@@ -74,13 +66,9 @@ def switchover_fault(live: Object, server: str) -> str | None:
 
 
 def switchover(live: Object, server: str, now: datetime) -> dict[str, Any] | None:
-    """The merge patch of the status by which a server becomes the primary, as CloudNativePG's own command line has it;
-    None where it is that already.
+    """Return the status patch that promotes an instance, as `kubectl cnpg promote` does.
 
-    Args:
-        live: the CloudNativePG Cluster.
-        server: name of the server.
-        now: the time.
+    Returns None if the instance is already the current or target primary.
     """
     if server in (live.status.get("targetPrimary"), live.status.get("currentPrimary")):
         return None
@@ -96,13 +84,11 @@ def switchover(live: Object, server: str, now: datetime) -> dict[str, Any] | Non
 
 
 def backups(effective: Effective, owner: Owner, live: Object, value: str) -> tuple[dict[str, Any], ...]:
-    """The Backups that are asked for: one for each place that backups go to. They outlive whoever asked.
+    """Build one on-demand Backup for each enabled method. The Backups are not owned by the PostgresCluster.
 
     Args:
-        effective: what the PostgresCluster comes to.
-        owner: the PostgresCluster.
-        live: the CloudNativePG Cluster.
-        value: of the annotation, by which a Backup is told from others.
+        live: The CloudNativePG Cluster.
+        value: Annotation value, which makes the Backup names unique.
     """
     names = ClusterNames(owner.namespace, owner.name)
     cluster = {"apiVersion": CNPG_CLUSTERS.api_version, "kind": CNPG_CLUSTERS.kind, "name": live.name, "uid": live.uid}
@@ -110,7 +96,7 @@ def backups(effective: Effective, owner: Owner, live: Object, value: str) -> tup
     for backend in backup_backends.used(effective, names):
         name = f"{owner.name}-{digest(f'{live.uid} {backend.name} {value}')[:10]}"
         backup = made(BACKUPS, name, owner, spec=backend.backup(effective, names))
-        # As those that are taken by a schedule: with the Cluster they go, and stay where that is retained.
+        # Like scheduled backups, these are deleted or retained with the CloudNativePG Cluster.
         metadata = {**backup["metadata"], "ownerReferences": [cluster]}
         found.append({**backup, "metadata": metadata})
     return tuple(found)

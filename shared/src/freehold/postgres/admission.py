@@ -1,7 +1,3 @@
-"""What a spec of PostgreSQL's kinds is held to in the light of what it rests on: a cluster on its class, databases on
-their cluster. Admission, the command line and the reconcilers ask the same functions.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
@@ -26,17 +22,19 @@ def _nothing(*_: object) -> tuple[str, ...]:
 
 @dataclass(frozen=True, slots=True)
 class Basis:
-    """What a resource rests on. All but the first two attributes take the spec, what the resource is called, and that
-    resource, and tell people one thing a sentence; they raise `pydantic.ValidationError` where it has a spec that can't
-    be read.
+    """Checks of a PostgreSQL spec against its parent: a cluster's class, or a database's cluster.
+
+    Admission, the CLI and the reconcilers share these checks. `validate`, `warnings` and `validate_update` take the
+    spec, the key of the resource and the parent, and return one message per problem. They raise
+    `pydantic.ValidationError` if the parent's spec is unreadable.
 
     Attributes:
-        path: its type.
-        of: (spec, namespace) to the reference.
-        required: whether a resource can't be made before it is there. Otherwise it waits.
-        faults: why a spec can't be had.
-        advice: what is legal in a spec but likely wrong.
-        refused_change: takes the old spec first: why the one can't become the other.
+        path: Resource type of the parent.
+        reference: Returns the reference to the parent, given the spec and its namespace.
+        required: If true, the resource cannot be created before its parent. Otherwise it waits for the parent.
+        validate: Returns validation errors.
+        warnings: Returns warnings about settings that are valid but probably wrong.
+        validate_update: Returns errors for forbidden updates. Takes the old spec as an additional first argument.
     """
 
     path: GroupResource
@@ -48,12 +46,12 @@ class Basis:
 
 
 def missing(requested: Requested) -> str:
-    """Why a resource can't be made without what it rests on, for people."""
+    """Format the denial for a resource whose parent does not exist."""
     return f"spec.{requested.field}: there is no {requested.what}: apply that first, or name another one"
 
 
 def going(requested: Requested) -> str:
-    """Why a resource can't be made on what is being deleted, for people."""
+    """Format the denial for a resource whose parent is being deleted."""
     return f"spec.{requested.field}: {requested.what} is being deleted: name another one, or wait until it is gone"
 
 

@@ -1,5 +1,3 @@
-"""The ways of taking backups, each an adapter: schedules, backups on demand and the Cluster know none by name."""
-
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
@@ -14,13 +12,13 @@ from freehold.postgres.objects import present
 
 @dataclass(frozen=True, slots=True)
 class Backend:
-    """A way of taking backups.
+    """Adapter for one backup method, so that other code does not depend on specific methods.
 
     Attributes:
-        name: its field in `status.backupStatus`.
-        schedule: the name of its ScheduledBackup.
-        method: fields of a Backup or ScheduledBackup that choose it.
-        cluster: fields of the Cluster that set it up; empty for a cluster that doesn't use it.
+        name: Field name in `status.backupStatus`.
+        schedule_name: Returns the name of the ScheduledBackup.
+        method: Fields that select this method in a Backup or ScheduledBackup.
+        cluster_fields: Returns the Cluster fields that configure the method. Empty if the cluster does not use it.
     """
 
     name: str
@@ -29,7 +27,7 @@ class Backend:
     cluster: Callable[[Effective, ClusterNames], dict[str, Any]]
 
     def backup(self, effective: Effective, names: ClusterNames) -> dict[str, Any]:
-        """The spec of a Backup, which is part of a ScheduledBackup's."""
+        """Return the spec of a Backup, which is also part of the spec of a ScheduledBackup."""
         return {"cluster": {"name": names.cluster}, **_target(effective), **self.method}
 
 
@@ -63,5 +61,5 @@ BACKENDS = (
 
 
 def used(effective: Effective, names: ClusterNames) -> tuple[Backend, ...]:
-    """The ways in which a cluster takes backups."""
+    """Return the backup methods that a cluster uses."""
     return tuple(each for each in BACKENDS if each.cluster(effective, names))

@@ -1,5 +1,3 @@
-"""Where a class has the backups of its clusters go: snapshots of volumes, and object storage."""
-
 from __future__ import annotations
 
 from typing import Annotated, Literal
@@ -12,7 +10,7 @@ from freehold.postgres.common import KeySelector, StringMap, Text
 
 
 class VolumeSnapshots(Model):
-    """Snapshots of the servers' volumes."""
+    """Settings for volume snapshot backups."""
 
     class_name: ObjectName | None = None
     """VolumeSnapshotClass of the data; by default the storage driver's own."""
@@ -29,7 +27,7 @@ class VolumeSnapshots(Model):
 
 
 class S3Credentials(Model):
-    """Keys for the object storage."""
+    """Credentials for S3-compatible object storage."""
 
     access_key_id: KeySelector
     """The access key's id."""
@@ -47,7 +45,7 @@ class WalArchive(Model):
 
 
 class BarmanObjectStore(Model):
-    """Object storage that speaks S3, by the Barman Cloud plugin of CloudNativePG."""
+    """S3-compatible object storage, accessed through CloudNativePG's Barman Cloud plugin."""
 
     destination_path: Text
     """Where backups lie, as s3://bucket/path. Each cluster has the folder namespace/name below it."""
@@ -62,7 +60,7 @@ class BarmanObjectStore(Model):
 
 
 class BackupStorage(Model):
-    """Where backups go. With both, two backups are taken each time."""
+    """Backup destinations. If both are set, each run takes two backups."""
 
     target: Literal["primary", "prefer-standby"] = "prefer-standby"
     """Which server backups are taken from."""

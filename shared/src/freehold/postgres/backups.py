@@ -1,4 +1,4 @@
-"""Backups of a cluster: ScheduledBackups, and the ObjectStore that they go to or are read from."""
+"""Backup methods of a cluster, and the manifests of its ScheduledBackups and ObjectStore."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ SCHEDULE_FIELDS = Struct(
         ),
     }
 )
-"""What is compared, and may be written, of a ScheduledBackup that is there. Its cluster can't be changed."""
+"""Managed fields of an existing ScheduledBackup. `spec.cluster` is immutable."""
 
 STORE_FIELDS = Struct(
     {
@@ -47,21 +47,16 @@ STORE_FIELDS = Struct(
         ),
     }
 )
-"""What is compared, and may be written, of an ObjectStore that is there."""
+"""Managed fields of an existing ObjectStore."""
 
 
 def schedules(effective: Effective, owner: Owner) -> tuple[dict[str, Any], ...]:
-    """The ScheduledBackups as they are to be; others of ours are to go.
-
-    Args:
-        effective: what the PostgresCluster comes to.
-        owner: the PostgresCluster.
-    """
+    """Build one ScheduledBackup for each enabled backup method."""
     names = ClusterNames(owner.namespace, owner.name)
     timing = present(
-        # CloudNativePG wants seconds first.
+        # CloudNativePG's cron format starts with a seconds field.
         schedule=effective.settings.backup and f"0 {effective.settings.backup.schedule}",
-        # Each backup of a hibernated cluster would fail.
+        # Backups of a hibernated cluster would fail.
         suspend=effective.spec.hibernated or None,
         backupOwnerReference="cluster",
     )
@@ -72,17 +67,12 @@ def schedules(effective: Effective, owner: Owner) -> tuple[dict[str, Any], ...]:
 
 
 def object_store(effective: Effective, owner: Owner) -> dict[str, Any] | None:
-    """The ObjectStore as it is to be; None where none is written to or read from.
-
-    Args:
-        effective: what the PostgresCluster comes to.
-        owner: the PostgresCluster.
-    """
+    """Build the ObjectStore, or return None if neither backups nor the bootstrap use one."""
     store = effective.object_store
     if store is None:
         return None
     configuration = store.model_dump(by_alias=True, exclude_none=True, exclude={"retention_policy"})
-    # Barman knows a cluster by its name alone, which is unique only within a namespace.
+    # Barman identifies a cluster only by name, which is not unique across namespaces.
     configuration["destinationPath"] = f"{store.destination_path.rstrip('/')}/{owner.namespace}"
     spec = present(configuration=configuration, retentionPolicy=store.retention_policy)
     return made(OBJECT_STORES, ClusterNames(owner.namespace, owner.name).object_store, owner, spec=spec)

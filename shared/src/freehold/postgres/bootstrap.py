@@ -1,5 +1,3 @@
-"""What a CloudNativePG Cluster is made from: nothing, a backup, or another Cluster that runs."""
-
 from __future__ import annotations
 
 from typing import Any
@@ -11,7 +9,7 @@ from freehold.postgres.objects import present
 from freehold.postgres.recovery import BootstrapFrom, RecoveryTarget, SnapshotSource
 
 ORIGIN = "origin"
-"""Name that a Cluster knows its source by."""
+"""Name of the bootstrap source in `externalClusters`."""
 
 ARCHIVE_PLUGIN = "barman-cloud.cloudnative-pg.io"
 """CloudNativePG's plugin for backups in object storage."""
@@ -20,15 +18,10 @@ _TARGETS = {"time": "targetTime", "lsn": "targetLSN", "xid": "targetXID", "name"
 
 
 def sources(effective: Effective, names: ClusterNames, superuser_secret: str) -> dict[str, Any]:
-    """`bootstrap` and `externalClusters` of the Cluster.
+    """Build the `bootstrap` and `externalClusters` fields of the Cluster.
 
-    Without a database of its own, CloudNativePG would make one named app, with a role and a Secret. `postgres` is there
-    already, and belongs to the superuser, whose Secret is ours.
-
-    Args:
-        effective: what the PostgresCluster comes to.
-        names: of what is made for it.
-        superuser_secret: name of the Secret with the superuser's password.
+    By default CloudNativePG creates a database named app, with a role and a Secret. To prevent that, the application
+    database is set to the existing `postgres`, with the superuser and its Secret.
     """
     application = {"database": "postgres", "owner": SUPERUSER, "secret": {"name": superuser_secret}}
     source = effective.spec.bootstrap_from
@@ -73,7 +66,7 @@ def _archive(names: ClusterNames, server: str) -> dict[str, Any]:
 
 
 def _streaming(origin: ClusterNames) -> dict[str, Any]:
-    """A Cluster that is copied while it runs, by the certificate that its own standbys have."""
+    """Build the external cluster for cloning a running Cluster, using the client certificate of its standbys."""
     client = f"{origin.cluster}-replication"
     return {
         "name": ORIGIN,

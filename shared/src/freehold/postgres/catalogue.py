@@ -1,7 +1,10 @@
-"""What PostgreSQL's catalogue says of a database's privileges, by one query.
+"""Read privileges, databases and roles from the PostgreSQL catalog, and determine their ownership.
 
-Privileges count per schema, not per table, so that the answer is small however many tables there are. Those that
-somebody else than an object's owner has granted are left out: revoking doesn't reach them.
+Privileges are aggregated per schema, so the result stays small for any number of tables. Grants made by a role other
+than the object's owner are ignored, because our REVOKE does not affect them.
+
+The proof of ownership of a database or role is its OID plus the UID of the provisioner's cluster, because every new
+server starts with the same OIDs. These OIDs survive failovers and pg_upgrade.
 """
 
 from __future__ import annotations
@@ -14,7 +17,7 @@ from freehold.sql import Sql, join, literal, sql
 
 
 class Scope(StrEnum):
-    """What privileges are on."""
+    """Type of object that a privilege applies to."""
 
     DATABASE = "DATABASE"
     SCHEMA = "SCHEMA"
@@ -23,16 +26,16 @@ class Scope(StrEnum):
     FUTURE_TABLES = "FUTURE TABLES"
     FUTURE_SEQUENCES = "FUTURE SEQUENCES"
     ROLE = "ROLE"
-    """No privileges: the role is there."""
+    """The row only shows that a role exists."""
     EXTENSION = "EXTENSION"
-    """No privileges: the extension is there."""
+    """The row only shows that an extension is installed."""
 
 
 METRICS_ROLE = "cnpg_metrics_exporter"
-"""Role by which CloudNativePG measures databases that its queries name."""
+"""Role that CloudNativePG uses to run metrics queries in their target databases."""
 
 PUBLIC = ""
-"""All roles together, which no role can be named."""
+"""Grantee value for PUBLIC. No role can have an empty name."""
 
 _QUERY = """
 WITH objects AS (
@@ -72,29 +75,27 @@ SELECT 'EXTENSION', '', '', extname, NULL, false, 1 FROM pg_catalog.pg_extension
 
 
 def query(schemas: Iterable[str]) -> Sql:
-    """The query, which answers with the columns of `Row`.
+    """Build the query that returns `PrivilegeRow` columns.
 
     Args:
-        schemas: those that it tells of beside public. An owner can make any number of others, and would fill the memory
-            of the process that serves all clusters.
+        schemas: Schemas to include in addition to public. Others are excluded, because an owner could create enough of
+            them to exhaust the controller's memory.
     """
-    # With E, a backslash is an escape whatever the database's owner has preset.
+    # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
     names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
     return sql(_QUERY, schemas=join(names, ", "))
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A line of the answer.
+    """A row of the privileges query.
 
     Attributes:
-        scope: what the privilege is on.
-        schema: the schema; empty for the database.
-        owned_by: whose it is; empty for tables and sequences. Of what is still to be made: who makes it.
-        grantee: who has the privilege; `PUBLIC`; None where the line says how many objects there are.
-        privilege: which.
-        own: whether the grantee has it as the owner.
-        objects: on how many objects.
+        schema: Schema name, or empty for the database.
+        owned_by: Owner of the object, or the creating role for default privileges. Empty for tables and sequences.
+        grantee: Role name or `PUBLIC`. None if the row holds the total number of objects.
+        grantee_is_owner: True if the grantee has the privilege as the object's owner.
+        objects: Number of objects that the row covers.
     """
 
     scope: str
@@ -108,12 +109,11 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """What privileges are on.
+    """The objects that a grant applies to.
 
     Attributes:
-        scope: what.
-        schema: in, or being, which schema; empty for the database.
-        maker: who makes what is still to be made; empty for all else.
+        schema: The schema itself or the one containing the objects. Empty for the database.
+        creator: The creating role for default privileges, otherwise empty.
     """
 
     scope: Scope
@@ -125,26 +125,23 @@ class Catalogue:
     """What is there."""
 
     def __init__(self, rows: Iterable[Row]) -> None:
-        """Args:
-        rows: the answer to `query`.
-        """
         self._rows = tuple(rows)
 
     def owner(self, schema: str) -> str | None:
-        """Whose a schema is; None where there is no such schema."""
+        """Return the owner of a schema, or None if the schema does not exist."""
         found = (each for each in self._rows if each.scope == Scope.SCHEMA and each.schema == schema)
         return next((each.owned_by for each in found), None)
 
     def has_role(self, role: str) -> bool:
-        """Whether there is a role of CloudNativePG's own."""
+        """Return True if the role exists. The query covers only `METRICS_ROLE`."""
         return any(each.scope == Scope.ROLE and each.grantee == role for each in self._rows)
 
     def has_extension(self, name: str) -> bool:
-        """Whether an extension is there."""
+        """Return True if the extension is installed."""
         return any(each.scope == Scope.EXTENSION and each.grantee == name for each in self._rows)
 
     def on_all(self, place: Place, grantee: str) -> frozenset[str] | None:
-        """The privileges that a role has on each object of a place; None where there is no object."""
+        """Return the privileges that a role has on every object of the target, or None if there are no objects."""
         lines = self._at(place)
         total = sum(each.objects for each in lines if each.grantee is None)
         if total == 0:
@@ -156,7 +153,7 @@ class Catalogue:
         )
 
     def granted(self, place: Place, grantee: str) -> frozenset[str]:
-        """The privileges that a role was granted on any object of a place; an owner's own are none of them."""
+        """Return the privileges granted to a role on any object of the target, excluding those it has as the owner."""
         lines = (each for each in self._at(place) if each.grantee == grantee and not each.own)
         return frozenset(each.privilege for each in lines if each.privilege)
 

@@ -1,4 +1,4 @@
-"""PostgresCluster: a PostgreSQL server with its standbys, poolers and backups."""
+"""The PostgresCluster kind: a PostgreSQL primary with its standbys, poolers and backups."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from freehold.postgres.settings import SETTINGS_RULES, Settings
 
 
 class ClusterMonitoring(Model):
-    """What is scraped by Prometheus. Each field is taken from the class where it isn't set."""
+    """Prometheus scraping for a cluster. Unset fields are inherited from the class."""
 
     postgresql_metrics: bool | None = None
     """Whether the servers are."""
@@ -46,7 +46,7 @@ class ClusterMonitoring(Model):
 
 
 class PasswordConfig(Model):
-    """Whose passwords are used in place of generated ones."""
+    """Reference to a user-provided superuser password."""
 
     superuser_external_secret_ref: LocalReference
     """Secret with the keys username (postgres) and password, and the label cnpg.io/reload=true."""
@@ -109,24 +109,12 @@ class PostgresClusterSpec(Settings):
 
 
 def admits(spec: PostgresClusterSpec, own: str, namespace: str) -> bool:
-    """Whether PostgresDatabases of a namespace may be on a cluster.
-
-    Args:
-        spec: of the cluster.
-        own: the cluster's namespace.
-        namespace: theirs.
-    """
+    """Return True if PostgresDatabases in `namespace` may use the cluster."""
     return namespace == own or not {namespace, "*"}.isdisjoint(spec.allowed_namespaces or ())
 
 
 def not_admitted(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> str | None:
-    """Why PostgresDatabases of a namespace may not be on a cluster, for people; None where they may.
-
-    Args:
-        spec: of the cluster.
-        cluster: what it is called.
-        namespace: theirs.
-    """
+    """Return the reason PostgresDatabases in `namespace` may not use the cluster, or None."""
     if admits(spec, cluster.namespace, namespace):
         return None
     return (
@@ -136,8 +124,10 @@ def not_admitted(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> str
 
 
 def identity(namespace: str, name: str) -> Identity:
-    """What a cluster claims: the CloudNativePG Cluster of its own name, which nobody else asks for. Its uid is the
-    evidence."""
+    """Return the identity that a PostgresCluster claims: the CloudNativePG Cluster with the same name.
+
+    No other resource claims this identity. The Cluster's UID is the proof of ownership.
+    """
     return Identity(KUBERNETES, "POSTGRESCLUSTER", Name((namespace, name)))
 
 

@@ -1,5 +1,3 @@
-"""What is known of a PostgresCluster."""
-
 from __future__ import annotations
 
 from datetime import datetime
@@ -10,7 +8,7 @@ from freehold.postgres.recovery import RecoveryTarget
 
 
 class PoolerStatus(Told):
-    """Which connection poolers there are."""
+    """Status of the connection poolers."""
 
     enabled: bool
     """Whether there are any."""
@@ -43,7 +41,7 @@ class RoleConflict(Told):
 
 
 class ManagedRolesStatus(Told):
-    """The roles of all databases."""
+    """Status of the roles of all PostgresDatabases on the cluster."""
 
     reconciled: list[str] | None = None
     """Roles that are as declared."""
@@ -67,7 +65,7 @@ class ClusterResources(Told):
 
 
 class ScheduleStatus(Told):
-    """Backups of one sort."""
+    """Status of a backup schedule."""
 
     enabled: bool
     """Whether they are taken."""
@@ -87,7 +85,7 @@ class BackupStatus(Told):
 
 
 class RestoreSource(Told):
-    """What the cluster was made from."""
+    """Source of a restored cluster."""
 
     volume_snapshot: str | None = None
     """The VolumeSnapshot of the data."""
@@ -100,7 +98,7 @@ class RestoreSource(Told):
 
 
 class CredentialSweep(Told):
-    """How far the roles that came with the data have lost their passwords."""
+    """Progress of removing the passwords of restored roles."""
 
     completed: bool = False
     """Whether all have."""
@@ -109,7 +107,7 @@ class CredentialSweep(Told):
 
 
 class RestoreStatus(Told):
-    """A cluster that was made from another's data."""
+    """Status of a cluster that was restored from a backup or cloned."""
 
     source: RestoreSource
     """What it was made from."""
@@ -118,7 +116,7 @@ class RestoreStatus(Told):
 
 
 class ProvisionerWrite(Told):
-    """The last change of what CloudNativePG is asked for."""
+    """The last change to the CloudNativePG Cluster."""
 
     generation: int
     """Generation of the CloudNativePG Cluster since."""

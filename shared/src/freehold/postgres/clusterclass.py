@@ -1,4 +1,4 @@
-"""PostgresClusterClass: what a platform team sets up for clusters, and where they run."""
+"""The PostgresClusterClass kind: defaults, placement and backup storage that a platform team defines."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from freehold.postgres.settings import Settings, Version, with_rules
 
 
 class Metrics(Model):
-    """Whether there are annotations that have Prometheus scrape pods."""
+    """Prometheus scrape annotations on pods."""
 
     enabled: bool = False
     """Whether there are."""
@@ -66,7 +66,7 @@ class ClassConfig(Settings):
 
 
 class PoolerSetup(Model):
-    """How connection poolers (PgBouncer) are set up."""
+    """Configuration of the PgBouncer connection poolers."""
 
     instances: int = Field(default=3, ge=1, le=10)
     """Number of poolers of each sort."""
@@ -77,7 +77,7 @@ class PoolerSetup(Model):
 
 
 class Cnpg(Model):
-    """How CloudNativePG runs clusters. Clusters can't override it; changes reach all of them."""
+    """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
 
     primary_update_method: Literal["restart", "switchover"] = "restart"
     """How the primary is updated: restarted, or after a standby has taken over, which needs one."""

@@ -1,7 +1,7 @@
-"""The CloudNativePG Cluster of a PostgresCluster: as it is to be, and what is compared of it.
+"""Manifest and managed fields of the CloudNativePG Cluster of a PostgresCluster.
 
-Parameters of PostgreSQL are applied apart (`parameters`), roles are the arbiter's. What the cluster is made from counts
-once, and is neither compared nor written later.
+PostgreSQL parameters and roles are written separately. The bootstrap source is set on creation and is never compared or
+updated.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ SERVER_METRICS, POOLER_METRICS = 9187, 9127
 """Ports."""
 
 SCRAPE = frozenset({"prometheus.io/scrape", "prometheus.io/path", "prometheus.io/port"})
-"""Annotations of pods that Prometheus scrapes."""
+"""Pod annotations that enable Prometheus scraping."""
 
 _DEFAULT_QUERIES = "cnpg-default-monitoring"
 _VOLUME = Struct({"size": Grown(), "storageClass": Leaf()}, absent=Absent.KEPT)
@@ -106,7 +106,7 @@ FIELDS = Struct(
         ),
     }
 )
-"""What is compared, and may be written, of a Cluster that is there."""
+"""Managed fields of an existing Cluster."""
 
 ROLES = Struct(
     {
@@ -140,17 +140,15 @@ ROLES = Struct(
         )
     }
 )
-"""What is compared of its roles. The list is written as a whole, by the arbiter alone."""
+"""Compared fields of the role list. The list is replaced as a whole, and only with the result of `merge_roles`."""
 
 
 def desired(effective: Effective, owner: Owner, superuser_secret: str, live: Object | None = None) -> dict[str, Any]:
-    """The Cluster as it is to be.
+    """Build the Cluster manifest.
 
     Args:
-        effective: what the PostgresCluster comes to.
-        owner: the PostgresCluster.
-        superuser_secret: name of the Secret with the superuser's password.
-        live: the Cluster as it is; None before there is one. One whose major version is held keeps its image.
+        superuser_secret: Name of the Secret with the superuser password.
+        live: The existing Cluster, if any. Its image is kept while a major version change is blocked.
     """
     names = ClusterNames(owner.namespace, owner.name)
     settings, cnpg = effective.settings, effective.cnpg
@@ -183,25 +181,20 @@ def desired(effective: Effective, owner: Owner, superuser_secret: str, live: Obj
 
 
 def major(live: Object) -> int | None:
-    """Major version that the data of a Cluster has; None before there is any."""
+    """Return the major version of the Cluster's data, or None if there is no data yet."""
     found = (live.status.get("pgDataImageInfo") or {}).get("majorVersion")
     return int(found) if found else None
 
 
 def upgrade(effective: Effective, live: Object) -> Upgrade | None:
-    """What becomes of another major version than the Cluster has; None where it has that one."""
+    """Return the major version change that the spec requests, or None."""
     found = major(live) or images.major(str(live.spec.get("imageName", "")))
     config = effective.spec.postgres_major_upgrade_config
     return versions.upgrade(found, versions.major(effective.version), allowed=bool(config and config.allow))
 
 
 def larger_than_wanted(wanted: Mapping[str, Any], live: Object) -> tuple[str, ...]:
-    """What can't be as declared since volumes only grow, for people.
-
-    Args:
-        wanted: the Cluster as it is to be.
-        live: the Cluster as it is.
-    """
+    """Return an error for each volume that `desired` would shrink or remove."""
     return tuple(_larger(wanted["spec"], live.spec))
 
 
@@ -215,24 +208,24 @@ def _larger(wanted: Mapping[str, Any], live: Mapping[str, Any]) -> Iterator[str]
 
 
 def archives(live: Object) -> bool:
-    """Whether a Cluster has its write-ahead log go to object storage."""
+    """Return True if the Cluster archives its WAL to object storage."""
     return any(each.get("name") == ARCHIVE_PLUGIN for each in live.spec.get("plugins") or ())
 
 
 def archiving_fault(live: Object) -> str | None:
-    """Why its log doesn't reach the object storage, in CloudNativePG's words; None while nothing says so."""
+    """Return CloudNativePG's message if WAL archiving is failing, otherwise None."""
     failed = {each["type"]: each for each in live.status.get("conditions") or () if each["status"] == "False"}
     return str(failed["ContinuousArchiving"].get("message")) if "ContinuousArchiving" in failed else None
 
 
 def certifies_poolers(effective: Effective, live: Object) -> bool:
-    """Whether the server's certificate has the names of the poolers, without which clients that check it refuse."""
+    """Return True if the server certificate has the pooler names, which verifying clients require."""
     there = (live.status.get("certificates") or {}).get("serverAltDNSNames") or ()
     return set(_pooler_hosts(effective, ClusterNames(live.namespace, live.name))).issubset(there)
 
 
 def scraped(port: int) -> dict[str, Any]:
-    """Metadata of pods that Prometheus scrapes."""
+    """Return pod metadata that enables Prometheus scraping on a port."""
     values = {"scrape": "true", "path": "/metrics", "port": str(port)}
     return {"annotations": {f"prometheus.io/{name}": value for name, value in values.items()}}
 
@@ -243,7 +236,7 @@ def _image(effective: Effective, live: Object | None) -> str | None:
 
 
 def _pooler_hosts(effective: Effective, names: ClusterNames) -> Iterator[str]:
-    """Names that clients reach poolers by, which the server's certificate has to hold, since poolers show it."""
+    """Yield the DNS names of the poolers. Poolers present the server certificate, so it must include them."""
     for access in effective.poolers:
         pooler = names.pooler(access)
         yield from (pooler, f"{pooler}.{names.namespace}", f"{pooler}.{names.namespace}.svc", names.host(pooler))

@@ -1,4 +1,4 @@
-"""The CloudNativePG Database of a database: as it is to be, what is compared of it, and whether it is done."""
+"""Manifest, managed fields and progress of a CloudNativePG Database."""
 
 from __future__ import annotations
 
@@ -14,19 +14,15 @@ from freehold.postgres.objects import CNPG_DATABASES, Owner, present
 from freehold.postgres.placing import placed
 
 EXTENSIONS, SCHEMAS = "freehold.dev/extensions", "freehold.dev/schemas"
-"""Annotations with the items that we have listed, written with them: what others have listed is left alone."""
+"""Annotations that record the list items we manage. They are written with the lists. Other items are preserved."""
 
 EMPTY = "template0"
-"""The template that holds nobody's data."""
+"""The template that contains no user data."""
 
 
 @dataclass(frozen=True, slots=True)
 class Returning:
-    """A value that goes back to PostgreSQL's default once it is no longer declared: CloudNativePG would leave it.
-
-    Attributes:
-        default: PostgreSQL's.
-    """
+    """A field that is reset to PostgreSQL's default when it is unset. CloudNativePG would keep the old value."""
 
     default: Any
 
@@ -54,7 +50,7 @@ FIELDS = Struct(
         ),
     }
 )
-"""What is compared, and may be written, of a Database that is there. All else of it can't be changed."""
+"""Managed fields of an existing Database. The other fields that we set are immutable."""
 
 
 def desired(
@@ -66,15 +62,13 @@ def desired(
     *,
     granted: bool = False,
 ) -> dict[str, Any]:
-    """The Database as it is to be.
+    """Build the Database manifest.
 
     Args:
-        entry: the database.
-        names: of what is made for it.
-        cluster: name of the PostgresCluster.
-        owner: the PostgresDatabase.
-        live: the Database as it is; None before there is one.
-        granted: whether its privileges have been given, which takes a connection: until then none is closed.
+        cluster: Name of the PostgresCluster.
+        live: The existing Database, if any.
+        granted: True once privileges are granted. Granting needs a connection, so `allowConnections: false` is deferred
+            until then.
     """
     extensions, schemas = set(entry.extensions or ()), set(entry.schemas or ())
     spec = present(
@@ -82,9 +76,9 @@ def desired(
         name=entry.name,
         owner=entry.admin_role,
         ensure="present",
-        # No data goes with this object, whoever deletes it: see `removal`.
+        # Deleting this object must never drop data. The controller runs DROP DATABASE itself.
         databaseReclaimPolicy="retain",
-        # Any role may connect to template1, and nothing is copied from a database that has a session.
+        # Avoid template1: any role can connect to it, and a database with a session cannot be copied.
         template=entry.template or EMPTY,
         encoding=entry.encoding,
         locale=entry.locale,
@@ -102,7 +96,7 @@ def desired(
         schemas=_items(live, "schemas", SCHEMAS, schemas, {"owner": entry.admin_role}, lambda _: None) or None,
         extensions=_items(live, "extensions", EXTENSIONS, extensions, {}, _dropped(live)) or None,
     )
-    # An extension is ours until it is gone.
+    # A removed extension stays in the annotation until it is dropped.
     going = {each["name"] for each in spec.get("extensions", ()) if each["name"] in _ours(live, EXTENSIONS)}
     annotations = {EXTENSIONS: ",".join(sorted(extensions | going)), SCHEMAS: ",".join(sorted(schemas))}
     return placed(
@@ -123,7 +117,7 @@ def _items(
     parts: Mapping[str, str],
     taken_out: Callable[[Mapping[str, Any]], Mapping[str, Any] | None],
 ) -> list[dict[str, Any]]:
-    """A list with what is wanted, with what becomes of items that we no longer want, and with those of others."""
+    """Merge the desired items with foreign items. `on_removed` maps or drops our items that are no longer desired."""
     found = {each["name"]: each for each in (live.spec.get(field) if live else None) or ()}
     ours = _ours(live, annotation)
     items = {name: {**found.get(name, {}), "name": name, "ensure": "present", **parts} for name in wanted}
@@ -134,7 +128,7 @@ def _items(
 
 
 def _dropped(live: Object | None) -> Callable[[Mapping[str, Any]], Mapping[str, Any] | None]:
-    """An extension that is no longer wanted is told to go, and forgotten once it has gone."""
+    """Return a handler that marks a removed extension as absent, and omits it once it is dropped."""
 
     def taken_out(item: Mapping[str, Any]) -> Mapping[str, Any] | None:
         if item.get("ensure") == "absent" and live is not None and _seen(live) and _applied(live, item["name"]):
@@ -159,12 +153,12 @@ def _seen(live: Object) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far CloudNativePG is with a Database.
+    """CloudNativePG's progress on a Database.
 
     Attributes:
-        done: whether it is as declared.
-        message: what it lacks, for people; empty where nothing does.
-        failed: whether its last attempt has failed.
+        done: True if the database matches the spec.
+        message: Reason it is not done, otherwise empty.
+        failed: True if the last attempt failed.
     """
 
     done: bool
@@ -173,11 +167,7 @@ class Progress:
 
 
 def progress(live: Object | None) -> Progress:
-    """How far CloudNativePG is with a Database. What it said of an earlier generation doesn't count.
-
-    Args:
-        live: the Database; None before there is one.
-    """
+    """Return CloudNativePG's progress on a Database. Success counts only for the current generation."""
     if live is None:
         return Progress(done=False, message="the CloudNativePG Database isn't there yet")
     if live.status.get("applied") and _seen(live):

@@ -1,4 +1,4 @@
-"""What the PostgreSQL kinds have in common: references, names, status and the rules that hold of all of them."""
+"""Types, validation rules and naming conventions shared by the PostgreSQL kinds."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Text = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 StringMap = Annotated[dict[str, Annotated[str, StringConstraints(max_length=4096)]], Field(max_length=500)]
 
 Opaque = Annotated[dict[str, Any], WithJsonSchema({"type": "object", "x-kubernetes-preserve-unknown-fields": True})]
-"""Of fields that are refused, whatever is in them."""
+"""Type of unsupported fields, which are rejected regardless of their content."""
 
 
 class LocalReference(Model):
@@ -41,14 +41,16 @@ class KeySelector(LocalReference):
 
 
 class Told(Model):
-    """A part of a status, which is applied as a whole: a server-side apply that takes the last field out of another
-    one stores null in its place."""
+    """Base class for status objects that are applied atomically.
+
+    Otherwise a server-side apply that removes the last field of the object would store null in its place.
+    """
 
     model_config = ConfigDict(json_schema_extra={"x-kubernetes-map-type": "atomic"})
 
 
 class ObjectReference(Told):
-    """An object that was made."""
+    """Reference to an object that Freehold created."""
 
     api_version: str
     """Its API version."""
@@ -61,7 +63,7 @@ class ObjectReference(Told):
 
 
 class Phased(Status):
-    """What is known of a cluster or of databases."""
+    """Status fields shared by the PostgreSQL kinds."""
 
     phase: str | None = None
     """Where it stands, in one word."""
@@ -78,12 +80,12 @@ CATEGORIES = ("freehold", "postgres")
 
 
 def keyed(*names: str) -> JsonDict:
-    """The JSON schema of a list whose items are told apart by fields."""
+    """Return the schema extensions for a list whose items are identified by the given fields."""
     return {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [*names]}
 
 
 def grows(field: str) -> Rule:
-    """A quantity that was set once is neither removed nor made smaller."""
+    """Return a CEL rule that forbids removing or decreasing a quantity."""
     value = "quantity(string({}))"
     new, old = value.format(f"self.{field}"), value.format(f"oldSelf.{field}")
     return Rule(
@@ -94,7 +96,7 @@ def grows(field: str) -> Rule:
 
 
 def positive(field: str) -> Rule:
-    """A quantity is more than nothing."""
+    """Return a CEL rule that requires a quantity to be greater than zero."""
     return Rule(
         f"!has(self.{field}) || quantity(string(self.{field})).isGreaterThan(quantity('0'))",
         f"{field} must be more than 0: write a size such as 50Gi",

@@ -1,5 +1,3 @@
-"""The ConfigMap by which applications find a cluster."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -15,24 +13,18 @@ from freehold.postgres.objects import Owner, made
 PORT = 5432
 
 FIELDS = Struct({"metadata": METADATA, "data": Map()})
-"""What is compared, and may be written, of a ConfigMap that is there."""
+"""Managed fields of an existing ConfigMap."""
 
 
 def ca_secret(live: Object) -> str | None:
-    """Name of the Secret whose key ca.crt the server's certificate is checked with; None before there is one."""
+    """Return the name of the Secret with the server's `ca.crt`, or None if it does not exist yet."""
     certificates: Mapping[str, str] = live.status.get("certificates") or {}
     return certificates.get("serverCASecret")
 
 
 def endpoints(effective: Effective, names: ClusterNames, live: Object) -> dict[str, str]:
-    """Where a cluster is reached. What there is none of is empty.
-
-    Args:
-        effective: what the PostgresCluster comes to.
-        names: of what is made for it.
-        live: the CloudNativePG Cluster.
-    """
-    # Its status names the Service that leads to any server, and none that leads to the standbys alone.
+    """Return the cluster's endpoints as ConfigMap data. An unavailable endpoint has an empty value."""
+    # The Cluster status names only the Service for all instances, not the standby-only one.
     standbys = int(live.status.get("readyInstances") or 0) > 1
     ca = ca_secret(live)
     found = {
@@ -53,14 +45,7 @@ def endpoints(effective: Effective, names: ClusterNames, live: Object) -> dict[s
 
 
 def config_map(effective: Effective, owner: Owner, superuser_secret: str, live: Object) -> dict[str, Any]:
-    """The ConfigMap as it is to be.
-
-    Args:
-        effective: what the PostgresCluster comes to.
-        owner: the PostgresCluster.
-        superuser_secret: name of the Secret with the superuser's password.
-        live: the CloudNativePG Cluster.
-    """
+    """Build the ConfigMap with the cluster's endpoints and the name of the superuser Secret."""
     names = ClusterNames(owner.namespace, owner.name)
     data = {
         **endpoints(effective, names, live),

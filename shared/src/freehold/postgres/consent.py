@@ -1,5 +1,3 @@
-"""What the superuser does for a tenant only where the PostgresCluster says so: extensions, and adoptions."""
-
 from __future__ import annotations
 
 from collections.abc import Iterable
@@ -15,18 +13,15 @@ HARMLESS = frozenset(
         *("unaccent", "uuid-ossp", "pg_stat_statements"),
     }
 )
-"""Extensions that every cluster allows. PostgreSQL marks all but the last as trusted, so a database's owner could
-install them anyway ("Additional Supplied Modules and Extensions"); the last shows no role the queries of another."""
+"""Extensions that every cluster allows.
+
+All but pg_stat_statements are trusted, so a database owner could install them anyway (see "Additional Supplied Modules
+and Extensions"). pg_stat_statements does not reveal one role's queries to another.
+"""
 
 
 def not_installable(spec: PostgresClusterSpec, cluster: Key, extensions: Iterable[str] | None) -> str | None:
-    """Why a database may not have its extensions, for people; None where it may.
-
-    Args:
-        spec: of the cluster.
-        cluster: what it is called.
-        extensions: those that are declared.
-    """
+    """Return the reason the cluster does not allow these extensions, or None."""
     refused = sorted(set(extensions or ()).difference(HARMLESS, spec.allowed_extensions or ()))
     remedy = "take that out, or ask who runs the cluster to list it in its spec.allowedExtensions"
     return f"extensions: {cluster} doesn't allow {', '.join(refused)}: {remedy}" if refused else None
@@ -35,13 +30,12 @@ def not_installable(spec: PostgresClusterSpec, cluster: Key, extensions: Iterabl
 def not_adoptable(
     spec: PostgresClusterSpec, cluster: Key, namespace: str, subjects: Iterable[tuple[str, str]]
 ) -> str | None:
-    """Why a PostgresDatabase may not adopt databases and roles, for people; None where it may.
+    """Return the reason a PostgresDatabase may not adopt these databases and roles, or None.
 
     Args:
-        spec: of the cluster.
-        cluster: what it is called.
-        namespace: of the PostgresDatabase. The cluster's own has the superuser's password, and needs no consent.
-        subjects: namespace class and name of each.
+        namespace: Namespace of the PostgresDatabase. The cluster's own namespace needs no permission, because it has
+            the superuser password.
+        keys: (namespace class, name) of each database or role.
     """
     given = [each for each in spec.allowed_adoptions or () if each.namespace == namespace]
     refused = [

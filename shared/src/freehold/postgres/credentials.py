@@ -1,4 +1,4 @@
-"""Secrets with the password of a role: those that are generated, and what is asked of those that people bring."""
+"""Generate, validate, rotate and copy password Secrets, and build the ConfigMap of a database."""
 
 from __future__ import annotations
 
@@ -19,17 +19,14 @@ from freehold.postgres.objects import RELOAD, Owner, encoded, made
 SUPERUSER = "postgres"
 
 LENGTH, DIGITS = 32, 8
-"""Characters of a generated password, and how many of them are digits. None has to be escaped in a URI."""
+"""Length of a generated password and its number of digits. No character needs escaping in a URI."""
 
 
 def superuser_secret(spec: PostgresClusterSpec, published: str | None, names: ClusterNames) -> str:
-    """Name of the Secret with the superuser's password: the one that the spec brings, or the one that it has had all
-    along.
+    """Return the name of the superuser Secret: the user-provided one, else the published one, else the default.
 
     Args:
-        spec: of the PostgresCluster.
-        published: the name in its status; None before there is one.
-        names: of what is made for it.
+        published: Name in the cluster's status, if any.
     """
     if spec.password_config:
         return spec.password_config.superuser_external_secret_ref.name
@@ -50,20 +47,13 @@ def password(random: Random) -> str:
 
 
 def generated(name: str, role: str, secret: str, owner: Owner) -> dict[str, Any]:
-    """The Secret of a role. It is only ever created: its data is never written again.
-
-    Args:
-        name: of the Secret.
-        role: whose password it is.
-        secret: the password.
-        owner: what it goes with.
-    """
+    """Build a password Secret for a role. Its data is written only on creation."""
     data = encoded({"username": role, "password": secret})
     return made(SECRETS, name, owner, labels=RELOAD, type="kubernetes.io/basic-auth", data=data)
 
 
 class Flaw(StrEnum):
-    """What a Secret lacks, as a condition's reason."""
+    """A problem with a user-provided Secret. The values are condition reasons."""
 
     MISSING = "ExternalSecretMissing"
     MISSING_DATA = "ExternalSecretMissingData"
@@ -74,13 +64,7 @@ class Flaw(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Unusable:
-    """Why a Secret can't be used. What is in it is told nowhere.
-
-    Attributes:
-        flaw: what it lacks.
-        name: of the Secret.
-        role: whose password it should hold.
-    """
+    """A Secret that cannot be used for a role. The message never includes the Secret's data."""
 
     flaw: Flaw
     name: str
@@ -99,13 +83,7 @@ class Unusable:
 
 
 def flaw(name: str, found: Object | None, role: str) -> Unusable | None:
-    """Why a Secret that somebody brings can't be used; None when it can.
-
-    Args:
-        name: of the Secret.
-        found: the Secret; None where there is none.
-        role: whose password it should hold.
-    """
+    """Return the problem with a user-provided Secret, or None. `secret` is None if it does not exist."""
     found_flaw = _flaw(found, role)
     return Unusable(found_flaw, name, role) if found_flaw else None
 

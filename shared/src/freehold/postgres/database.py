@@ -1,4 +1,4 @@
-"""PostgresDatabase: databases on a PostgresCluster, each with its roles, Secrets and ConfigMap."""
+"""The PostgresDatabase kind: databases on a PostgresCluster, each with roles, Secrets and a ConfigMap."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from freehold.postgres.names import NAME_RULES
 from freehold.postgres.objects import CNPG_DATABASES
 
 DATABASE_CLASS, ROLE_CLASS = "DATABASE", "ROLE"
-"""Namespace classes on a cluster: databases have names of their own, and so have roles."""
+"""Namespace classes within a cluster. Databases and roles have separate name spaces."""
 
 RoleName = Annotated[str, StringConstraints(pattern=r"^[A-Za-z_][A-Za-z0-9_$]{0,62}$", max_length=63)]
 SchemaName = Annotated[str, StringConstraints(pattern=r"^[a-z_][a-z0-9_]{0,62}$", max_length=63)]
@@ -42,8 +42,10 @@ Extension = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_][A-Za-z0-9_.
 
 
 class PasswordConfig(Model):
-    """Secrets with passwords, in place of generated ones. Each has the keys username (the role) and password, and the
-    label cnpg.io/reload=true."""
+    """Secrets with user-provided passwords.
+
+    Each must have the keys username (set to the role name) and password, and the label cnpg.io/reload=true.
+    """
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -66,7 +68,7 @@ class PasswordConfig(Model):
 
 
 class DatabaseMonitoring(Model):
-    """What is measured of a database."""
+    """Metrics settings for a database."""
 
     custom_queries_config_map: list[KeySelector] | None = unsupported(
         "list them in monitoring.customQueriesConfigMap of the PostgresCluster, with target_databases naming this one",
@@ -178,12 +180,12 @@ class DatabaseDefinition(Model):
 
     @property
     def ro_role(self) -> str | None:
-        """The role that only reads; None where there is none."""
+        """Name of the read-only role, or None if it is disabled."""
         return (self.ro_role_name or f"{self.name}_ro") if self.read_only_role else None
 
     @property
     def role_fields(self) -> dict[str, str]:
-        """All its roles, by the field that names each."""
+        """Names of all roles, keyed by manifest field."""
         found = {"adminRoleName": self.admin_role, "rwRoleName": self.rw_role, "roRoleName": self.ro_role}
         return {field: role for field, role in found.items() if role}
 
@@ -203,18 +205,13 @@ class PostgresDatabaseSpec(Model):
 
 
 def cluster_of(spec: PostgresDatabaseSpec, namespace: str) -> Requested:
-    """The PostgresCluster that databases are on.
-
-    Args:
-        spec: the spec.
-        namespace: of the PostgresDatabase.
-    """
+    """Return the referenced PostgresCluster. `namespace` is that of the PostgresDatabase."""
     reference = spec.cluster_ref
     return Requested(CLUSTERS.kind, reference.namespace or namespace, reference.name, "clusterRef")
 
 
 def _identities(spec: PostgresDatabaseSpec, _resource: Key, account: str) -> tuple[Identity, ...]:
-    """A database or role has one owner on its cluster, whoever asks."""
+    """Return the identities of all databases and roles. They are unique per cluster, across namespaces."""
     databases = {Identity(account, DATABASE_CLASS, Name((each.name,))) for each in spec.databases}
     roles = {
         Identity(account, ROLE_CLASS, Name((role,))) for each in spec.databases for role in each.role_fields.values()
@@ -244,7 +241,7 @@ def _wrong_names(spec: PostgresDatabaseSpec) -> Iterator[str]:
 
 
 def _twice(spec: PostgresDatabaseSpec) -> Iterator[str]:
-    """A role of two databases, or two roles of one, are one role: which rights it has couldn't be told."""
+    """Yield an error for each role that is named more than once, because its privileges would be ambiguous."""
     seen: dict[str, str] = {}
     for index, each in enumerate(spec.databases):
         for field, role in each.role_fields.items():

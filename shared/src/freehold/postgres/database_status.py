@@ -1,5 +1,3 @@
-"""What is known of a PostgresDatabase."""
-
 from __future__ import annotations
 
 from datetime import datetime

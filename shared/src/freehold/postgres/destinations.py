@@ -1,5 +1,3 @@
-"""Where the fields of PostgreSQL's kinds end up: for each, the objects of CloudNativePG's and the fields in them."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -8,7 +6,7 @@ from types import MappingProxyType
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 
 Destinations = Mapping[str, tuple[str, str]]
-"""By path in the spec, the kind of an object and the path in it; empty for the object as a whole."""
+"""CloudNativePG kind and field path by spec path. An empty field path means the whole object."""
 
 _SETTINGS: Destinations = {
     "instances": ("Cluster", "spec.instances"),

@@ -1,4 +1,4 @@
-"""What a cluster comes to: its own settings, and those of its class where it makes none."""
+"""Merge a cluster's settings with those of its class, and validate the result."""
 
 from __future__ import annotations
 
@@ -19,15 +19,14 @@ M = TypeVar("M", bound=Model)
 
 @dataclass(frozen=True, slots=True)
 class Effective:
-    """A cluster with all that its class says.
+    """A cluster spec merged with its class.
 
     Attributes:
-        spec: what the cluster itself says.
-        settings: all settings; None and empty where neither says anything.
-        cnpg: how CloudNativePG runs it.
-        class_version: version of PostgreSQL that the class has.
-        postgresql_metrics: whether the servers are scraped.
-        pooler_metrics: whether the poolers are.
+        spec: The cluster's own spec.
+        settings: The merged settings. A value is None or empty if neither sets it.
+        class_version: PostgreSQL version of the class.
+        postgresql_metrics: True if Prometheus scrapes the instances.
+        pooler_metrics: True if Prometheus scrapes the poolers.
     """
 
     spec: PostgresClusterSpec
@@ -49,18 +48,18 @@ class Effective:
 
     @property
     def image(self) -> str:
-        """Image of the servers."""
+        """Container image of the instances."""
         return self.settings.postgres_image or f"{images.DEFAULT}:{self.version}"
 
     @property
     def synchronous(self) -> SynchronousReplication | None:
-        """Standbys that commits wait for; None where they wait for none."""
+        """Synchronous replication settings, or None if commits wait for no standby."""
         found = self.settings.synchronous_replication
         return found if found and found.number else None
 
     @property
     def poolers(self) -> tuple[Access, ...]:
-        """Which poolers there are; none to standbys where there are none of these."""
+        """The enabled poolers. The read-only pooler requires standbys."""
         switches = self.settings.connection_pooler or PoolerSwitches()
         if not switches.enabled:
             return ()
@@ -70,34 +69,32 @@ class Effective:
 
     @property
     def backs_up(self) -> bool:
-        """Whether backups are taken."""
+        """True if backups are enabled."""
         return bool(self.settings.backup and self.settings.backup.enabled)
 
     @property
     def snapshots(self) -> VolumeSnapshots | None:
-        """Snapshots that are taken as backups; None where none are."""
+        """Snapshot settings, or None if no snapshot backups are taken."""
         return self.cnpg.backup.volume_snapshot if self.backs_up and self.cnpg.backup else None
 
     @property
     def archive(self) -> BarmanObjectStore | None:
-        """Object storage that backups go to; None where none do."""
+        """Object storage that receives backups, or None."""
         return self.cnpg.backup.barman_object_store if self.backs_up and self.cnpg.backup else None
 
     @property
     def object_store(self) -> BarmanObjectStore | None:
-        """Object storage that is written to or read from; None where there is none."""
+        """Object storage used for backups or for bootstrapping, or None."""
         source = self.spec.bootstrap_from
         reads = source is not None and source.archive is not None
         return self.cnpg.backup.barman_object_store if (self.backs_up or reads) and self.cnpg.backup else None
 
 
 def merge(class_: PostgresClusterClassSpec, cluster: PostgresClusterSpec) -> Effective:
-    """What a cluster of a class comes to. A list or map of the cluster's takes the place of the class's, be it empty;
-    switches of poolers and backups are taken one by one.
+    """Merge a cluster spec over its class.
 
-    Args:
-        class_: spec of the class.
-        cluster: spec of the cluster.
+    A list or map in the cluster replaces that of the class, even if it is empty. Pooler, backup and monitoring settings
+    are merged field by field.
     """
     config = class_.config
     chosen = {
@@ -118,7 +115,7 @@ def merge(class_: PostgresClusterClassSpec, cluster: PostgresClusterSpec) -> Eff
 
 
 def _over(given: M, own: M | None) -> M:
-    """A model with those fields of another that are set in it."""
+    """Return `base` with the fields that are set in `override`."""
     return given.model_copy(update={name: value for name, value in own or () if value is not None})
 
 
@@ -127,12 +124,7 @@ def _chosen(own: bool | None, given: Metrics | None) -> bool:
 
 
 def faults(effective: Effective, name: str) -> tuple[str, ...]:
-    """Why a cluster can't be had as it is, one sentence each, for people. Each is mended in the cluster, or its class.
-
-    Args:
-        effective: what it comes to.
-        name: of the cluster.
-    """
+    """Return the validation errors of a merged spec. Each is fixed in either the cluster or its class."""
     pooler = effective.cnpg.connection_pooler
     return (
         *setting_faults.faults(effective.settings, "spec"),
@@ -231,12 +223,7 @@ def _of_source(effective: Effective, name: str) -> Iterator[str]:
 
 
 def refused_change(before: Effective, after: Effective) -> tuple[str, ...]:
-    """Why a cluster can't become another, for people: what it has by its class counts, too.
-
-    Args:
-        before: what it came to.
-        after: what it would come to.
-    """
+    """Return errors for volumes that an update would shrink or remove, including sizes inherited from the class."""
     return tuple(
         fault
         for field, old, new in (
@@ -256,7 +243,7 @@ def _shrunk(field: str, old: str | None, new: str | None) -> str | None:
 
 
 def advice(effective: Effective) -> tuple[str, ...]:
-    """What is legal but likely wrong, for people."""
+    """Return warnings about valid but risky settings."""
     return tuple(_advised(effective))
 
 

@@ -1,9 +1,3 @@
-"""Whose a database or role is: the server's catalogue, held against the claim.
-
-The evidence is the oid together with the uid of the provisioner's cluster, since every new server counts from the same
-number. Oids of roles and databases outlive failovers and pg_upgrade.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -20,19 +14,19 @@ QUERY: Sql = words(
     "rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls "
     "OR oid IN (SELECT member FROM pg_catalog.pg_auth_members) FROM pg_catalog.pg_roles"
 )
-"""Answers with namespace class, name, and the columns of `Observed`."""
+"""Returns the namespace class, name and `CatalogObject` columns of every database and role."""
 
 
 @dataclass(frozen=True, slots=True)
 class Observed:
-    """A database or role that is there.
+    """An existing database or role.
 
     Attributes:
-        oid: tells it from any other that has had its name on this server.
-        owner: the role that owns a database; empty for a role.
-        open: whether a database takes connections, or a role may log in.
-        template: whether a database is a template.
-        privileged: whether a role has powers over the whole server, or is a member of another role.
+        oid: Distinguishes it from earlier objects with the same name on this server.
+        owner: Owner of a database. Empty for a role.
+        can_connect: True if a database accepts connections or a role can log in.
+        template: True if a database is a template.
+        privileged: True if a role has a server-wide attribute such as SUPERUSER or is a member of another role.
     """
 
     oid: int
@@ -42,16 +36,16 @@ class Observed:
     privileged: bool = False
 
     def uid(self, server: str) -> str:
-        """What a claim keeps of it, given the uid of the provisioner's cluster."""
+        """Return the identifier that a claim stores as proof of ownership."""
         return f"{server}/{self.oid}"
 
 
 Observation = Mapping[tuple[str, str], Observed]
-"""All databases and roles of a server, by namespace class and name."""
+"""All databases and roles of a server, keyed by (namespace class, name)."""
 
 
 class Standing(Enum):
-    """What a database or role is to the holder of its claim."""
+    """Relationship between a database or role and the holder of its claim."""
 
     ABSENT = "it isn't there, and wasn't, or we have dropped it"
     VANISHED = "it was ours, and somebody else has dropped it"
@@ -62,18 +56,18 @@ class Standing(Enum):
 
 
 def proven_on(claim: ClaimSpec, server: str) -> bool:
-    """Whether a claim has evidence of a database or role in the provisioner's cluster of this uid."""
+    """Return True if the claim proves ownership of a database or role in the provisioner's cluster with this UID."""
     return claim.evidence is not None and (claim.evidence.uid or "").startswith(f"{server}/")
 
 
 def standing(claim: ClaimSpec | None, found: Observed | None, server: str, *, requested: bool) -> Standing:
-    """What a database or role is to a resource.
+    """Return the ownership state of a database or role.
 
     Args:
-        claim: the resource's claim to it; None where it holds none.
-        found: what the server has of that name.
-        server: uid of the provisioner's cluster. Evidence from another one says nothing.
-        requested: whether what is there looks like the provisioner's answer to a request of ours.
+        claim: The resource's claim, or None if it holds none.
+        observed: The catalog entry with that name, if any.
+        cluster_uid: UID of the provisioner's cluster. Proof from another cluster is ignored.
+        requested: True if the object appears to have been created by the provisioner at our request.
     """
     proof = claim.evidence.uid if claim and claim.evidence else None
     had = claim is not None and proven_on(claim, server)
@@ -81,7 +75,7 @@ def standing(claim: ClaimSpec | None, found: Observed | None, server: str, *, re
         return Standing.VANISHED if had and claim and claim.intent is None else Standing.ABSENT
     if proof == found.uid(server):
         return Standing.OURS
-    # The provisioner makes a role anew whenever it misses one, without our knowing; a database it makes once.
+    # The provisioner recreates a missing role without notice. It creates a database only once.
     if claim and requested and (claim.mark is not None or (had and not found.owner)):
         return Standing.MADE
     return Standing.REPLACED if had else Standing.FOREIGN

@@ -1,8 +1,3 @@
-"""Lines of pg_hba.conf.
-
-Rules: "The pg_hba.conf File" in PostgreSQL's documentation.
-"""
-
 from __future__ import annotations
 
 import ipaddress
@@ -17,12 +12,15 @@ METHODS = (
 _FIELD = re.compile(r'(?:"[^"]*"|[^\s"#,]|,\s*)+')
 _HOST_NAME = re.compile(r"\.?[A-Za-z0-9_]([A-Za-z0-9_-]*)(\.[A-Za-z0-9_-]+)*\.?")
 _PODS = re.compile(r"\$\{podselector:[a-z0-9]([-a-z0-9]*[a-z0-9])?\}")
-"""Stands for the addresses of pods, by CloudNativePG."""
+"""CloudNativePG's placeholder for the addresses of selected pods."""
 _OPTION = re.compile(r"[A-Za-z_]+=.*")
 
 
 def fault(line: str) -> str | None:
-    """What is wrong with a line and what to do, for people; None when PostgreSQL can read it."""
+    """Return the syntax error in a pg_hba.conf line, or None.
+
+    See "The pg_hba.conf File" in the PostgreSQL documentation.
+    """
     if "\n" in line or "\r" in line:
         return "a rule is one line: write one item for each"
     fields = _FIELD.findall(line.split("#", maxsplit=1)[0] if '"' not in line else line)
@@ -43,7 +41,7 @@ def fault(line: str) -> str | None:
 
 
 def _width(fields: list[str]) -> int | None:
-    """How many fields the address takes; None where there is none."""
+    """Return the number of fields that the address occupies, or None if it is invalid."""
     if not fields:
         return 1
     address = fields[0].strip('"')

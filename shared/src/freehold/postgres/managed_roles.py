@@ -1,9 +1,8 @@
-"""The arbiter of a cluster's roles: PostgresDatabases say in their status which they ask for, and one list of them all
-is made of it, since CloudNativePG has it as a list that is written as a whole.
+"""Merge the role requests of all PostgresDatabases into a Cluster's role list, and report their status.
 
-One that asks for what it can't have harms nobody else: it gets no item in the list. Nothing is let go for want of
-knowledge: an owner that isn't heard of keeps its roles until it is proven to be gone, and a role that is there already
-is nobody's to take, unless its resource says so.
+CloudNativePG has a single list that must be written as a whole. An invalid or conflicting request is left out and does
+not affect other resources. An owner keeps its roles until it releases them or is proven to be deleted. An existing role
+is assigned only to a resource that has proof of ownership.
 """
 
 from __future__ import annotations
@@ -24,13 +23,12 @@ PRESENT, ABSENT = "present", "absent"
 
 @dataclass(frozen=True, slots=True)
 class Intent:
-    """What a PostgresDatabase asks for of a role.
+    """A PostgresDatabase's request for one role.
 
     Attributes:
-        role: its name.
-        secret: the Secret with its password, beside the cluster.
-        exists: whether it is to be there; else it is to be dropped.
-        adopts: whether one that is there already is its own, by the evidence in its claim.
+        secret: Name of the password Secret in the cluster's namespace.
+        exists: True if the role should exist, False if it should be dropped.
+        owned: True if the claim proves that the resource owns the existing role.
     """
 
     role: str
@@ -41,13 +39,11 @@ class Intent:
 
 @dataclass(frozen=True, slots=True)
 class Claimant:
-    """A PostgresDatabase on the cluster.
+    """A PostgresDatabase and its role requests.
 
     Attributes:
-        owner: which one.
-        created: when it was created.
-        intents: what it asks for; None before it has said anything. A role that it no longer names is let go, and
-            stays in PostgreSQL.
+        intents: The requests, or None if they are unknown. A role that is no longer requested is released but not
+            dropped.
     """
 
     owner: RoleOwner
@@ -56,25 +52,25 @@ class Claimant:
 
     @property
     def age(self) -> tuple[datetime, str]:
-        """By which the oldest comes first."""
+        """Key that sorts the oldest resource first."""
         return self.created, self.owner.uid
 
     def intent(self, role: str) -> Intent | None:
-        """What it asks for of a role: one that moves from one of its databases to another stays."""
+        """Return the request for a role, or None. If the role moves between databases, the request to keep it wins."""
         found = [each for each in self.intents or () if each.role == role]
         return min(found, key=lambda each: (not each.exists, each.secret)) if found else None
 
 
 @dataclass(frozen=True, slots=True)
 class Known:
-    """What is known of a cluster's roles.
+    """Current state of a cluster's roles.
 
     Attributes:
-        owners: whose each is, by the cluster's status. It is written before the list that follows from it.
-        listed: the roles of the CloudNativePG Cluster, in its spec.
-        gone: uids of resources that the API server has said to be gone. Not to find one in a cache proves nothing.
-        missing: roles that the server's catalogue was seen not to have.
-        strangers: roles that it has and that aren't known to be ours.
+        owners: Owner of each role from the PostgresCluster status, which is written before the role list.
+        listed: Roles in the spec of the CloudNativePG Cluster.
+        deleted_uids: UIDs of resources that the API server confirmed as deleted. A cache miss is not enough.
+        missing: Roles observed to be absent from the catalog.
+        existing: Roles in the catalog, which count as foreign unless they have an owner.
     """
 
     owners: Mapping[str, RoleOwner]
@@ -84,19 +80,18 @@ class Known:
     strangers: Collection[str] = frozenset()
 
     def item(self, role: str) -> Mapping[str, Any] | None:
-        """A role in the list."""
+        """Return the role's item in the list, or None."""
         return next((each for each in self.listed if each.get("name") == role), None)
 
 
 @dataclass(frozen=True, slots=True)
 class Arbitration:
-    """Who gets what.
+    """Result of merging role requests.
 
     Attributes:
-        items: the list as it is to be, by name. Items that aren't ours stay in it as they are.
-        owners: whose each role is.
-        conflicts: roles that belong to another one than who asks.
-        refused: roles that nobody gets, and why, for people.
+        items: The desired role list, sorted by name. Foreign items are preserved.
+        conflicts: Requests for roles that another resource owns.
+        rejected: Error message for each role that no resource gets.
     """
 
     items: tuple[Mapping[str, Any], ...]
@@ -105,7 +100,7 @@ class Arbitration:
     refused: Mapping[str, str]
 
     def change(self, live: Object) -> dict[str, Any] | None:
-        """The patch by which the CloudNativePG Cluster gets the list; None when it has it."""
+        """Return the patch that writes the role list to the Cluster, or None if it is up to date."""
         return changes(ROLES, {"spec": {"managed": {"roles": [dict(each) for each in self.items]}}}, live)
 
 
@@ -118,12 +113,7 @@ class _Ledger:
 
 
 def arbitrate(claimants: Iterable[Claimant], known: Known) -> Arbitration:
-    """Who gets what, whatever the order in which they are told.
-
-    Args:
-        claimants: the PostgresDatabases on the cluster, as far as they are known.
-        known: what is known of its roles.
-    """
+    """Assign each role to an owner and build the role list. The order of `requesters` does not matter."""
     ordered = sorted(claimants, key=lambda each: each.age)
     ledger = _Ledger()
     asked = {intent.role for each in ordered for intent in each.intents or ()}
@@ -149,7 +139,7 @@ def _decide(role: str, claimants: Sequence[Claimant], known: Known, ledger: _Led
         _hold(role, incumbent, claimants, known, ledger)
         return
     asking = [each for each in claimants if _asks(each, role, known)]
-    # What its owner has let go is there without one, and was made for somebody else.
+    # A released role still exists and was created for another resource, so it counts as foreign.
     stranger = incumbent is not None or role in known.strangers or known.item(role) is not None
     winner = next((each for each in asking if _evidence(each, role, known)), None)
     winner = winner or next((each for each in asking if not stranger or _adopts(each, role)), None)
@@ -169,7 +159,7 @@ def _released(role: str, owner: RoleOwner, claimants: Sequence[Claimant], known:
 
 
 def _hold(role: str, owner: RoleOwner, claimants: Sequence[Claimant], known: Known, ledger: _Ledger) -> None:
-    """Enter a role and its owner, and who else asks for it."""
+    """Record a role's owner and list item, and a conflict for every other resource that requests it."""
     holder = _find(owner, claimants)
     item = _item(role, holder, known)
     if item is None and holder and _drops(holder, role):
@@ -185,14 +175,14 @@ def _hold(role: str, owner: RoleOwner, claimants: Sequence[Claimant], known: Kno
 
 
 def _item(role: str, holder: Claimant | None, known: Known) -> Mapping[str, Any] | None:
-    """A role's item in the list; None when it needs none."""
+    """Return the list item for a role, or None if it needs none."""
     intent = holder.intent(role) if holder else None
     found = known.item(role)
     if intent is None:
         return found
     if intent.exists:
         return {"name": role, "ensure": PRESENT, "login": True, "passwordSecret": {"name": intent.secret}}
-    # While it is listed as present, CloudNativePG may be about to make it.
+    # While the role is listed as present, CloudNativePG may be about to create it.
     if role in known.missing and (found is None or found.get("ensure") == ABSENT):
         return None
     return {"name": role, "ensure": ABSENT}
@@ -204,7 +194,7 @@ def _asks(claimant: Claimant, role: str, known: Known) -> bool:
 
 
 def _evidence(claimant: Claimant, role: str, known: Known) -> bool:
-    """Whether the list has the role with the claimant's own Secret: we wrote that, and lost the status since."""
+    """Return True if the role is listed with the requester's Secret, which means we wrote it and lost the status."""
     intent, found = claimant.intent(role), known.item(role)
     secret = (found or {}).get("passwordSecret") or {}
     return intent is not None and secret.get("name") == intent.secret
@@ -226,5 +216,5 @@ def _drops(claimant: Claimant, role: str) -> bool:
 
 
 def _find(owner: RoleOwner, claimants: Sequence[Claimant]) -> Claimant | None:
-    """A resource of the same name that was made anew is another one."""
+    """Find the owner by UID. A recreated resource with the same name is a different owner."""
     return next((each for each in claimants if each.owner.uid == owner.uid), None)

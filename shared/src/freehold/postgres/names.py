@@ -1,5 +1,3 @@
-"""Names of what is made for a PostgresCluster, what these ask of its own, and names that are taken in PostgreSQL."""
-
 from __future__ import annotations
 
 from dataclasses import dataclass
@@ -9,13 +7,13 @@ from freehold.identity import digest
 from freehold.kinds.resource import Rule
 
 LONGEST_NAME = 50
-"""Longest name of a resource, in characters: those made for it are longer, and CloudNativePG takes no more."""
+"""Maximum length of a resource name. This is CloudNativePG's limit, and child names add suffixes."""
 
 _LONGEST_SCHEDULE = 63 - len("-20260930021500")
-"""CloudNativePG names a Backup after its schedule and its time, and puts both names into labels."""
+"""CloudNativePG names a Backup after its schedule plus a timestamp, and uses both names as label values."""
 
 LABEL = r"^[a-z]([-a-z0-9]*[a-z0-9])?$"
-"""Names of resources: labels as in RFC 1035, since Services are named after them."""
+"""Resource names must be RFC 1035 labels, because Services are named after them."""
 
 NAME_RULES = (
     Rule(
@@ -32,8 +30,10 @@ _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 
 
 def role_fault(name: str) -> str | None:
-    """Why a role can't have a name, for people; None when it can. CloudNativePG refuses all roles of a cluster for one
-    such name."""
+    """Return an error if the role name is reserved, otherwise None.
+
+    A single reserved name makes CloudNativePG reject all roles of the cluster.
+    """
     if name in _RESERVED_ROLES:
         return f"{name} is a role of PostgreSQL's or CloudNativePG's own: name another one"
     prefix = next((each for each in _RESERVED_PREFIXES if name.startswith(each)), None)
@@ -41,12 +41,12 @@ def role_fault(name: str) -> str | None:
 
 
 def database_fault(name: str) -> str | None:
-    """Why a database can't have a name, for people; None when it can."""
+    """Return an error if the database name is reserved, otherwise None."""
     return f"{name} is a database of PostgreSQL's own: name another one" if name in _RESERVED_DATABASES else None
 
 
 def schema_fault(name: str) -> str | None:
-    """Why a schema can't be declared, for people; None when it can."""
+    """Return an error if the schema name is reserved, otherwise None."""
     if name in _RESERVED_SCHEMAS or name.startswith("pg_"):
         return f"{name} is a schema of PostgreSQL's own, which is there already: take it out"
     return None
@@ -55,44 +55,43 @@ def schema_fault(name: str) -> str | None:
 DOMAIN = "svc.cluster.local"
 
 Access = Literal["rw", "ro"]
-"""To the primary, or to the standbys alone."""
+"""Target of an endpoint: the primary (`rw`) or only the standbys (`ro`)."""
 
 Part = Literal["admin", "rw", "ro"]
-"""A role of a database: its owner, the one for applications, the one that only reads."""
+"""The roles of a database: owner, read-write and read-only."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterNames:
-    """Names of what is made for a cluster, all in its own namespace.
+    """Names of a cluster's child objects, which are all in its namespace.
 
     Attributes:
-        namespace: of the PostgresCluster.
-        cluster: name of the PostgresCluster, and of the CloudNativePG Cluster.
+        cluster: Name of both the PostgresCluster and the CloudNativePG Cluster.
     """
 
     namespace: str
     cluster: str
 
     def pooler(self, access: Access) -> str:
-        """A Pooler, and its Service."""
+        """Return the name of a Pooler and its Service."""
         return f"{self.cluster}-pooler-{access}"
 
     def service(self, access: Access | Literal["r"]) -> str:
-        """A Service that CloudNativePG makes; `r` leads to any server."""
+        """Return the name of a Service that CloudNativePG creates. `r` targets any instance."""
         return f"{self.cluster}-{access}"
 
     def host(self, service: str) -> str:
-        """The DNS name of a Service."""
+        """Return the DNS name of a Service."""
         return f"{service}.{self.namespace}.{DOMAIN}"
 
     @property
     def snapshot_backup(self) -> str:
-        """The ScheduledBackup of volumes."""
+        """Name of the ScheduledBackup for volume snapshots."""
         return self._schedule("backup")
 
     @property
     def archive_backup(self) -> str:
-        """The ScheduledBackup to object storage."""
+        """Name of the ScheduledBackup for object storage."""
         return self._schedule("backup-objectstore")
 
     def _schedule(self, suffix: str) -> str:
@@ -104,32 +103,30 @@ class ClusterNames:
 
     @property
     def object_store(self) -> str:
-        """The ObjectStore of Barman's plugin."""
+        """Name of the Barman Cloud ObjectStore."""
         return f"{self.cluster}-object-store"
 
     @property
     def superuser_secret(self) -> str:
-        """The Secret with the superuser's generated password."""
+        """Name of the Secret with the generated superuser password."""
         return f"{self.cluster}-secret"
 
     @property
     def config_map(self) -> str:
-        """The ConfigMap with the endpoints."""
+        """Name of the ConfigMap with the endpoints."""
         return f"{self.cluster}-configmap"
 
 
 @dataclass(frozen=True, slots=True)
 class DatabaseNames:
-    """Names of what is made for a database of a PostgresDatabase.
+    """Names of the child objects of one database.
 
-    CloudNativePG wants a Database and the Secrets of its roles beside its Cluster. There, names of another namespace's
-    bear a mark of that namespace, so that two PostgresDatabases of one name never meet.
+    CloudNativePG requires the Database and its role Secrets to be in the Cluster's namespace. For a PostgresDatabase in
+    another namespace, their names include a hash of that namespace to avoid collisions.
 
     Attributes:
-        namespace: of the PostgresDatabase.
-        resource: name of the PostgresDatabase.
-        database: name of the database.
-        cluster_namespace: of the PostgresCluster.
+        namespace: Namespace of the PostgresDatabase.
+        resource: Name of the PostgresDatabase.
     """
 
     namespace: str
@@ -139,25 +136,27 @@ class DatabaseNames:
 
     @property
     def foreign(self) -> bool:
-        """Whether the cluster is in another namespace: what is beside it can't have us as its owner."""
+        """True if the cluster is in another namespace, where owner references to the PostgresDatabase do not work."""
         return self.namespace != self.cluster_namespace
 
     @property
     def cnpg_database(self) -> str:
-        """The CloudNativePG Database, beside the cluster."""
+        """Name of the CloudNativePG Database, in the cluster's namespace."""
         base = f"{self.resource}-{self.database}"
         return f"{base}-{digest(self.namespace)[:8]}" if self.foreign else base
 
     def role_secret(self, part: Part) -> str:
-        """The Secret with a role's password that CloudNativePG reads, beside the cluster."""
+        """Return the name of the password Secret that CloudNativePG reads, in the cluster's namespace."""
         return f"{self.cnpg_database}-{part}"
 
     def application_secret(self, part: Part) -> str:
-        """The Secret that applications read, beside the PostgresDatabase: the same one, or a copy that is kept
-        equal."""
+        """Return the name of the Secret that applications read, in the PostgresDatabase's namespace.
+
+        This is the role Secret itself, or a synchronized copy if the namespaces differ.
+        """
         return f"{self.resource}-{self.database}-{part}"
 
     @property
     def config_map(self) -> str:
-        """The ConfigMap that applications read, beside the PostgresDatabase."""
+        """Name of the ConfigMap that applications read, in the PostgresDatabase's namespace."""
         return f"{self.resource}-{self.database}-config"

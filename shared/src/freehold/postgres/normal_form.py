@@ -1,9 +1,8 @@
-"""How objects of others' operators are compared with what we want of them: on an explicit list of fields, each in its
-normal form, so that what others add or spell in another way is never a difference. What differs becomes the least
-merge patch (RFC 7386): no struct is written whole.
+"""Compute minimal JSON merge patches (RFC 7386) for objects that other operators also write.
 
-The fields of a kind are a tree of the nodes below; what the tree doesn't name is neither compared nor written. In it,
-absent, null and empty are the same.
+The managed fields of a kind are a tree of the nodes defined here. Other fields are neither compared nor written. Values
+are normalized first, so additions and equivalent spellings cause no diff. Absent, null and empty values are equal.
+Structs are patched field by field.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from freehold.postgres import images, quantities
 
 
 class _Same:
-    """Stands for no difference."""
+    """Sentinel type for "no difference"."""
 
 
 SAME: Final = _Same()
@@ -26,19 +25,19 @@ _EMPTY: Final[tuple[object, ...]] = (None, "", [], {})
 
 
 class Node(Protocol):
-    """A place in an object."""
+    """A node in the tree of managed fields."""
 
     def patch(self, wanted: Any, live: Any) -> Any:
-        """What has to be merged into the live value; `SAME` when nothing has."""
+        """Return the value to merge into `live`, or `UNCHANGED`."""
 
 
 def same(value: Any) -> Any:
-    """The normal form of what has but one spelling."""
+    """Return the value as is. This is the default normalizer."""
     return value
 
 
 def filled(value: Any) -> Any:
-    """The normal form of a tree: what is empty in it goes, as it does whenever an operator reads and writes it."""
+    """Remove empty map values recursively, as operators do when they rewrite an object."""
     match value:
         case Mapping():
             return {name: tree for name, each in value.items() if (tree := filled(each)) not in _EMPTY}
@@ -49,7 +48,7 @@ def filled(value: Any) -> Any:
 
 
 def by_value(value: Any) -> Any:
-    """The normal form of a quantity."""
+    """Return the numeric value of a quantity, or the input if it is not a quantity."""
     try:
         return None if value is None else quantities.parse(str(value))
     except ValueError:
@@ -58,11 +57,10 @@ def by_value(value: Any) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class Leaf:
-    """A value that is written as a whole.
+    """A value that is replaced as a whole.
 
     Attributes:
-        normal: its normal form.
-        default: what it is where it isn't set.
+        default: Value assumed if the field is unset.
     """
 
     normal: Callable[[Any], Any] = same
@@ -77,7 +75,7 @@ class Leaf:
 
 @dataclass(frozen=True, slots=True)
 class Image:
-    """A container image. A digest that somebody has put behind its tag counts only where one is wanted."""
+    """A container image. A digest in the live value is ignored unless the desired value has one."""
 
     def patch(self, wanted: Any, live: Any) -> Any:
         pinned = wanted is not None and wanted != images.without_digest(wanted)
@@ -87,7 +85,7 @@ class Image:
 
 @dataclass(frozen=True, slots=True)
 class Grown:
-    """A quantity that can only grow: one that is larger than wanted stays."""
+    """A quantity that is never decreased or removed."""
 
     def patch(self, wanted: Any, live: Any) -> Any:
         if wanted is None or (live is not None and quantities.parse(str(wanted)) <= quantities.parse(str(live))):
@@ -97,11 +95,7 @@ class Grown:
 
 @dataclass(frozen=True, slots=True)
 class Map:
-    """A map that is ours with all its keys.
-
-    Attributes:
-        normal: the normal form of its values.
-    """
+    """A map in which we manage all keys. `normalize` applies to the values."""
 
     normal: Callable[[Any], Any] = same
 
@@ -117,10 +111,10 @@ class Map:
 
 @dataclass(frozen=True, slots=True)
 class Keys:
-    """A map in which some keys are ours; all others are somebody else's.
+    """A map in which we manage only some keys.
 
     Attributes:
-        ours: keys that are compared, be they wanted or not. What is wanted beside is, too.
+        managed: Keys that are compared even if they are not desired. Desired keys are always compared.
     """
 
     ours: frozenset[str] = frozenset()
@@ -132,7 +126,7 @@ class Keys:
 
 
 class Absent(Enum):
-    """What becomes of a struct that isn't wanted."""
+    """Action for a struct that is not in the desired object."""
 
     EMPTIED = "its fields go, one by one"
     GONE = "it goes as a whole: it has no meaning without these fields"
@@ -141,12 +135,7 @@ class Absent(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Struct:
-    """Named fields.
-
-    Attributes:
-        fields: what is compared.
-        absent: what becomes of it where it isn't wanted.
-    """
+    """An object with named fields, each compared by its own node."""
 
     fields: Mapping[str, Node]
     absent: Absent = Absent.EMPTIED
@@ -155,7 +144,7 @@ class Struct:
         if wanted is None and self.absent is not Absent.EMPTIED:
             return SAME if live is None or self.absent is Absent.KEPT else None
         if live is None and self.absent is Absent.GONE:
-            # That it is there means something, even with nothing but defaults in it.
+            # The struct's presence is significant, even if it has only default values.
             return wanted
         wanted, live = wanted or {}, live or {}
         found = {name: node.patch(wanted.get(name), live.get(name)) for name, node in self.fields.items()}
@@ -165,12 +154,7 @@ class Struct:
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """A list that others write to as well, in which the item of one name is ours.
-
-    Attributes:
-        name: its name.
-        fields: what is compared of it.
-    """
+    """A shared list in which we manage only the item with this name."""
 
     name: str
     fields: Struct
@@ -190,12 +174,7 @@ class Item:
 
 @dataclass(frozen=True, slots=True)
 class Items:
-    """A list whose items are ours, told apart by a key, in any order.
-
-    Attributes:
-        fields: what is compared of each.
-        key: the field that tells them apart.
-    """
+    """An unordered list in which we manage all items, identified by the field `key`."""
 
     fields: Struct
     key: str = "name"
@@ -212,7 +191,7 @@ class Items:
 
 @dataclass(frozen=True, slots=True)
 class Among:
-    """A list that holds at least what is wanted. What is there already stays."""
+    """A list that must contain the desired values. Existing values are kept."""
 
     def patch(self, wanted: Any, live: Any) -> Any:
         there = set(live or ())
@@ -221,10 +200,10 @@ class Among:
 
 @dataclass(frozen=True, slots=True)
 class Beside:
-    """A list of ours that others put items of their own before.
+    """A list of ours to which another controller prepends items.
 
     Attributes:
-        theirs: names of these items.
+        foreign: Names of the other controller's items.
     """
 
     theirs: frozenset[str]
@@ -236,19 +215,14 @@ class Beside:
 
 
 METADATA = Struct({"labels": Keys(), "annotations": Keys()})
-"""Of most objects. Who owns an object is told apart."""
+"""Managed metadata of most objects. Owner references are handled separately."""
 
 
 def changes(fields: Struct, wanted: Mapping[str, Any], live: Object) -> dict[str, Any] | None:
-    """The merge patch by which an object becomes as wanted; None when there is nothing to do.
+    """Return the merge patch that turns `live` into `desired`, or None if they match.
 
-    It names the resourceVersion, so that it fails where the object has changed since it was read: lists are written
-    whole, and what others have put into them meanwhile would be lost.
-
-    Args:
-        fields: what is compared.
-        wanted: the object as it is to be.
-        live: the object as it is.
+    The patch includes the resourceVersion. Lists are replaced as a whole, so concurrent additions would otherwise be
+    lost.
     """
     patch = fields.patch(wanted, live.raw)
     if patch is SAME:

@@ -1,4 +1,4 @@
-"""What is made for a PostgresCluster: types, and how each object is owned."""
+"""Resource types, labels and owner references of the child objects of PostgreSQL resources."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from freehold.kinds.resource import GroupResource
 from freehold.kube.objects import Object
 
 CNPG_GROUP = "postgresql.cnpg.io"
-"""API group of CloudNativePG, and its name as a provisioner."""
+"""API group of CloudNativePG, also used as its provisioner name."""
 
 CNPG_CLUSTERS = GroupResource(CNPG_GROUP, "v1", "clusters", "Cluster")
 POOLERS = GroupResource(CNPG_GROUP, "v1", "poolers", "Pooler")
@@ -22,19 +22,15 @@ OBJECT_STORES = GroupResource("barmancloud.cnpg.io", "v1", "objectstores", "Obje
 
 LABELS: Mapping[str, str] = {"app.kubernetes.io/managed-by": "freehold-postgres"}
 RELOAD: Mapping[str, str] = {"cnpg.io/reload": "true"}
-"""Label of Secrets and ConfigMaps whose changes CloudNativePG follows."""
+"""Label that makes CloudNativePG reload a Secret or ConfigMap when it changes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Owner:
-    """The resource that an object is made for.
+    """The resource that owns a child object.
 
     Attributes:
-        path: its type.
-        namespace: its namespace.
-        name: its name.
-        uid: its uid.
-        claim: reference to the claim by which it holds what is made for it; None where it has none that counts.
+        claim: Owner reference to the claim that the resource holds on its children, or None if there is none.
     """
 
     path: GroupResource
@@ -45,7 +41,7 @@ class Owner:
 
     @property
     def reference(self) -> dict[str, Any]:
-        """The controller owner reference: the object goes with it."""
+        """The controller owner reference."""
         return {
             "apiVersion": self.path.api_version,
             "kind": self.path.kind,
@@ -57,9 +53,11 @@ class Owner:
 
     @property
     def references(self) -> list[Mapping[str, Any]]:
-        """All owner references. An object goes by itself when the last of its owners has gone, so with the claim as the
-        second one nothing goes that is to be retained: whoever deletes in the foreground, as Argo CD does, has the
-        dependents of a resource deleted before its finalizer is heard."""
+        """Owner references to the resource and its claim.
+
+        Foreground deletion, which Argo CD uses, deletes dependents before the finalizer runs. An object is only
+        garbage-collected once all its owners are gone, so the claim protects objects that must be retained.
+        """
         return [self.reference, *([self.claim] if self.claim else [])]
 
 
@@ -72,15 +70,11 @@ def made(
     annotations: Mapping[str, str] | None = None,
     **parts: Any,
 ) -> dict[str, Any]:
-    """An object that belongs to its owner, as it is to be.
+    """Build the manifest of a child object in the owner's namespace.
 
     Args:
-        path: its type.
-        name: its name.
-        owner: whom it is made for, in the same namespace.
-        labels: beside those that all have.
-        annotations: its annotations.
-        parts: `spec`, `data` and the like.
+        labels: Added to the standard labels.
+        fields: Top-level fields such as `spec` or `data`.
     """
     metadata: dict[str, Any] = {
         "name": name,
@@ -93,16 +87,16 @@ def made(
 
 
 def controller_of(live: Object) -> Mapping[str, Any] | None:
-    """The reference to an object's controller; None where it has none."""
+    """Return the object's controller owner reference, or None."""
     references: list[Mapping[str, Any]] = live.metadata.get("ownerReferences") or []
     return next((each for each in references if each.get("controller")), None)
 
 
 def present(**fields: Any) -> dict[str, Any]:
-    """Fields without those that aren't set."""
+    """Return the keyword arguments whose value is not None."""
     return {name: value for name, value in fields.items() if value is not None}
 
 
 def encoded(data: Mapping[str, str]) -> dict[str, str]:
-    """The data of a Secret as the API has it."""
+    """Base64-encode the values for the `data` field of a Secret."""
     return {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}

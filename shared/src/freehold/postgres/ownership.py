@@ -1,7 +1,10 @@
-"""Whose an object is that a cluster needs: ours, nobody's or somebody else's; how it becomes ours, and is let go.
+"""Check, take and release ownership of the child objects of clusters and databases.
 
-Only what is proven to be ours is changed: by its controller owner reference, or by the uid that the claim has as its
-evidence, for what this very resource has left behind.
+An object is modified only with proof of ownership: its owner references or, for a retained Cluster, the UID in the
+claim.
+
+Owner references cannot cross namespaces. A child in another namespace has a label with the owner's UID instead, and the
+owner's finalizer cleans it up.
 """
 
 from __future__ import annotations
@@ -18,22 +21,21 @@ class Ownership(Enum):
     """Whose an object is."""
 
     OURS = "OURS"
-    """It has our owner reference."""
+    """The object has our owner reference or owner label."""
     RETURNING = "RETURNING"
-    """Nobody's now, but it was ours: it gets our owner reference again."""
+    """The object is unowned but was ours. It is reclaimed."""
     ADOPTED = "ADOPTED"
-    """Nobody's, and the spec says to take it over."""
+    """The object is unowned and the spec allows adoption."""
     TAKEN = "TAKEN"
-    """It is left alone."""
+    """The object must not be modified."""
 
 
 @dataclass(frozen=True, slots=True)
 class Judgement:
-    """What an object that is there is to us.
+    """Result of an ownership check.
 
     Attributes:
-        ownership: whose it is.
-        why: why it is left alone, and what to do, for people; empty where it isn't.
+        message: Cause and remedy if the object must not be modified, otherwise empty.
     """
 
     ownership: Ownership
@@ -41,14 +43,12 @@ class Judgement:
 
 
 def judge(live: Object, owner: Owner, evidence: str | None, *, adopts: bool, restores: bool = False) -> Judgement:
-    """What an object of the name that a cluster needs is to it.
+    """Check the ownership of an existing CloudNativePG Cluster.
 
     Args:
-        live: the object.
-        owner: the PostgresCluster.
-        evidence: uid of the object that its claim has proof of; None where it has none.
-        adopts: whether its spec says to take over what is nobody's.
-        restores: whether the object would be made from other data, which what is there can't be.
+        owned_uid: UID recorded in the claim, or None.
+        adopt: True if the spec allows adopting an unowned Cluster.
+        restore_pending: True if the Cluster must be created from `bootstrapFrom`, which rules out an existing one.
     """
     what = f"{live.kind} {live.name}"
     controller = controller_of(live)
@@ -72,52 +72,35 @@ def judge(live: Object, owner: Owner, evidence: str | None, *, adopts: bool, res
 
 
 def restores(cluster: Object, live: Object | None) -> bool:
-    """Whether a PostgresCluster is yet to be made from other data.
+    """Return True if a PostgresCluster has `bootstrapFrom` and its Cluster has not been created from it yet.
 
     Args:
-        cluster: the PostgresCluster.
-        live: the CloudNativePG Cluster of its name, which may be the outcome of that; None where there is none.
+        live: The CloudNativePG Cluster with the same name, if any. It may be the result of the restore.
     """
     made = (cluster.status.get("provisionerRef") or {}).get("uid")
     return "bootstrapFrom" in cluster.spec and (live is None or live.uid != made)
 
 
 def taken_over(live: Object, owner: Owner, **metadata: Any) -> dict[str, Any]:
-    """The merge patch by which an object that is nobody's becomes ours.
-
-    Args:
-        live: the object.
-        owner: whose it becomes.
-        metadata: what else changes of its metadata.
-    """
+    """Return the merge patch that adds our owner references and applies any other `metadata` changes."""
     return owned_by(live, ownerReferences=[*owners_beside(live, owner), *owner.references], **metadata)
 
 
 def kept(live: Object, owner: Owner) -> dict[str, Any] | None:
-    """The merge patch by which an object that is ours has all references to us; None when it has.
-
-    Args:
-        live: the object.
-        owner: whose it is.
-    """
-    # The garbage collector takes an owner in another namespace for one that is gone.
+    """Return the merge patch that adds missing owner references to an owned object, or None."""
+    # The garbage collector treats an owner in another namespace as deleted.
     referable = owner.claim is not None and live.namespace == owner.namespace
     lacking = referable and {each["uid"] for each in owner.references} - _uids(live)
     return taken_over(live, owner) if lacking else None
 
 
 def held(live: Object, owner: Owner) -> bool:
-    """Whether an object has no controller, but the claim that its owner holds: the reference to that was taken off."""
+    """Return True if the object has lost its controller reference but still references the owner's claim."""
     return owner.claim is not None and controller_of(live) is None and owner.claim["uid"] in _uids(live)
 
 
 def released(live: Object, owner: Owner) -> dict[str, Any] | None:
-    """The merge patch by which an object outlives us; None when it isn't ours.
-
-    Args:
-        live: the object.
-        owner: whose it was.
-    """
+    """Return the merge patch that removes our owner references, or None if there are none."""
     others = owners_beside(live, owner)
     return None if len(others) == len(_references(live)) else owned_by(live, ownerReferences=others)
 
@@ -131,17 +114,12 @@ def _uids(live: Object) -> set[str]:
 
 
 def owners_beside(live: Object, owner: Owner) -> list[dict[str, Any]]:
-    """The owner references of an object that lead to somebody else."""
+    """Return the owner references that point to neither the owner nor its claim."""
     ours = {each["uid"] for each in owner.references}
     return [each for each in _references(live) if each.get("uid") not in ours]
 
 
 def owned_by(live: Object, **metadata: Any) -> dict[str, Any]:
-    """The merge patch by which the metadata of exactly this object says whose it is.
-
-    Args:
-        live: the object.
-        metadata: what changes of it.
-    """
-    # The uid makes it fail for another object of the name, the version where an owner was added meanwhile.
+    """Return a metadata merge patch with UID and resourceVersion preconditions."""
+    # The UID guards against a recreated object, the resourceVersion against a concurrently added owner.
     return {"metadata": {"uid": live.uid, "resourceVersion": live.resource_version, **metadata}}

@@ -1,7 +1,10 @@
-"""Parameters of PostgreSQL: which ones a cluster may set, and how they get to CloudNativePG, which has defaults of its
-own in the same map. Ours are applied by a field manager of their own, so that each key has one writer.
+"""Validate PostgreSQL parameters and apply them to a CloudNativePG Cluster.
 
-Rules: "PostgreSQL Configuration" in CloudNativePG's documentation; "Server-Side Apply" in Kubernetes'.
+CloudNativePG writes its defaults to the same map. Our parameters use a separate field manager so that each key has one
+writer.
+
+See "PostgreSQL Configuration" in the CloudNativePG documentation and "Server-Side Apply" in the Kubernetes
+documentation.
 """
 
 from __future__ import annotations
@@ -15,11 +18,13 @@ from freehold.kinds.kind import Domain
 from freehold.kube.objects import Object
 
 MANAGER = "freehold-postgres-parameters"
-"""Field manager of the parameters that a cluster sets."""
+"""Field manager of the parameters from `spec.postgresqlConfig`."""
 
 _YIELDING = frozenset({f"freehold-{Domain.POSTGRES.value}", "manager"})
-"""Field managers whose keys give way to ours: that of our other writes, and CloudNativePG's operator, which writes its
-defaults where its webhook is off. What the webhook writes has no manager."""
+"""Field managers whose values we overwrite: our main manager and the CloudNativePG operator.
+
+The operator writes its defaults if its webhook is disabled. Values written by the webhook have no manager.
+"""
 
 FIXED = frozenset({
     *("allow_system_table_mods", "archive_cleanup_command", "archive_command", "archive_mode", "bonjour"),
@@ -37,7 +42,7 @@ FIXED = frozenset({
     *("syslog_facility", "syslog_ident", "syslog_sequence_numbers", "syslog_split_messages", "temp_tablespaces"),
     *("unix_socket_directories", "unix_socket_group", "unix_socket_permissions"),
 })  # fmt: skip
-"""Parameters that CloudNativePG sets itself, or keeps from being set."""
+"""Parameters that CloudNativePG sets itself or forbids."""
 
 _NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
 _REMEDIES: Mapping[str, str] = {
@@ -47,12 +52,7 @@ _REMEDIES: Mapping[str, str] = {
 
 
 def faults(parameters: Mapping[str, str], place: str) -> tuple[str, ...]:
-    """What CloudNativePG would refuse, for people.
-
-    Args:
-        parameters: by name.
-        place: field that holds them.
-    """
+    """Return errors for the parameters that CloudNativePG would reject."""
     return tuple(_found(parameters, place))
 
 
@@ -67,13 +67,11 @@ def _found(parameters: Mapping[str, str], place: str) -> Iterator[str]:
 
 @dataclass(frozen=True, slots=True)
 class Contested:
-    """A parameter that somebody else has set to another value.
+    """A parameter that another field manager has set to a different value.
 
     Attributes:
-        name: the parameter.
-        wanted: its value in the cluster's spec.
-        found: its value in the CloudNativePG Cluster.
-        manager: field manager of who set it.
+        desired: Value in the PostgresCluster.
+        actual: Value in the CloudNativePG Cluster.
     """
 
     name: str
@@ -90,11 +88,11 @@ class Contested:
 
 @dataclass(frozen=True, slots=True)
 class Application:
-    """What is to be done about the parameters.
+    """Planned change to the parameters.
 
     Attributes:
-        apply: those to be applied, all of them at once and by force; None where nothing is to be done.
-        contested: those that are left to somebody else.
+        apply: The complete set of parameters to force-apply, or None if no write is needed.
+        conflicts: Parameters that are left to another field manager.
     """
 
     apply: Mapping[str, str] | None
@@ -102,12 +100,7 @@ class Application:
 
 
 def application(wanted: Mapping[str, str], live: Object) -> Application:
-    """How the parameters of a CloudNativePG Cluster become those wanted. What others have set is left to them.
-
-    Args:
-        wanted: by name.
-        live: the CloudNativePG Cluster.
-    """
+    """Plan the change to the Cluster's parameters. Values set by other field managers are not overwritten."""
     found = (live.spec.get("postgresql") or {}).get("parameters") or {}
     others: dict[str, str] = {}
     ours: set[str] = set()
@@ -127,12 +120,9 @@ def application(wanted: Mapping[str, str], live: Object) -> Application:
 
 
 def body(parameters: Mapping[str, str], live: Object) -> dict[str, Any]:
-    """What is applied by `MANAGER`. The resourceVersion has it fail when the Cluster has changed since `live`, whose
-    fields of others were looked at.
+    """Build the server-side apply body for `PARAMETERS_MANAGER`.
 
-    Args:
-        parameters: those to be applied.
-        live: the CloudNativePG Cluster.
+    The resourceVersion makes the apply fail if the Cluster has changed since its field managers were checked.
     """
     return {
         "apiVersion": live.raw["apiVersion"],
@@ -143,7 +133,7 @@ def body(parameters: Mapping[str, str], live: Object) -> dict[str, Any]:
 
 
 def _managers(live: Object) -> Iterator[tuple[str, bool, set[str]]]:
-    """(field manager, whether it applies, parameters that it has set)."""
+    """Yield (field manager, whether it uses server-side apply, names of its parameters)."""
     for entry in live.metadata.get("managedFields") or ():
         fields = entry.get("fieldsV1") or {}
         for step in ("f:spec", "f:postgresql", "f:parameters"):

@@ -1,8 +1,3 @@
-"""Parameters of PgBouncer that CloudNativePG lets people set.
-
-Rules: "PgBouncer configuration options" in CloudNativePG's documentation.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Iterable
@@ -25,11 +20,9 @@ PARAMETERS = frozenset({
 
 
 def faults(parameters: Iterable[str], place: str) -> tuple[str, ...]:
-    """What CloudNativePG would refuse, for people.
+    """Return errors for the PgBouncer parameters that CloudNativePG would reject.
 
-    Args:
-        parameters: names of the parameters.
-        place: field that holds them.
+    See "PgBouncer configuration options" in the CloudNativePG documentation.
     """
     refused = sorted(set(parameters) - PARAMETERS)
     return tuple(f"{place}: {each} isn't a parameter that CloudNativePG lets be set: take it out" for each in refused)

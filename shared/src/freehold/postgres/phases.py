@@ -1,7 +1,6 @@
-"""What CloudNativePG's word on a Cluster means: whether the database can be used, and how far our own work is.
+"""Derive the health of a PostgresCluster from the phase of its CloudNativePG Cluster.
 
-CloudNativePG says in a phase what it is doing. It doesn't say which generation of the Cluster it has seen: right after
-a write of ours, its phase is that of before.
+CloudNativePG does not report an observed generation, so its phase is stale right after a write.
 """
 
 from __future__ import annotations
@@ -19,17 +18,16 @@ from freehold.kube.objects import Object
 HEALTHY = "Cluster in healthy state"
 
 HIBERNATION = "cnpg.io/hibernation"
-"""The annotation that has the pods of a Cluster put away, and its condition once they are."""
+"""Annotation that hibernates a Cluster, and the condition type that confirms it."""
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-"""Annotation of a Cluster: whenever its value changes, the servers are restarted."""
+"""Cluster annotation that restarts the instances whenever its value changes."""
 
 SETTLING = timedelta(seconds=10)
-"""How long Healthy isn't believed after a write of ours that CloudNativePG has shown no answer to: some changes never
-show in its phase."""
+"""Time after a write during which an unchanged healthy phase is not trusted. Some changes never affect the phase."""
 
 
 class Phase(StrEnum):
-    """Where a PostgresCluster stands, as its status says."""
+    """Values of `status.phase`."""
 
     PENDING = "Pending"
     PROVISIONING = "Provisioning"
@@ -40,7 +38,7 @@ class Phase(StrEnum):
 
 
 class Severity(Enum):
-    """What a phase asks of people."""
+    """Level of operator attention that a phase needs."""
 
     NONE = "nothing: it passes"
     WARNING = "attention: the database may be out of reach for now"
@@ -48,7 +46,7 @@ class Severity(Enum):
 
 
 class Use(Enum):
-    """Whether the database can be used in a phase."""
+    """Availability of the database during a phase."""
 
     NO = "there is no primary"
     IF_PRIMARY = "if the primary is among the healthy instances"
@@ -56,14 +54,7 @@ class Use(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Meaning:
-    """What a phase of CloudNativePG's means.
-
-    Attributes:
-        phase: ours.
-        reason: of the condition, stable.
-        use: whether the database can be used.
-        severity: what it asks of people.
-    """
+    """Our phase, condition reason, availability and severity for a CloudNativePG phase."""
 
     phase: Phase
     reason: str
@@ -82,7 +73,7 @@ def _failed(reason: str, use: Use = Use.IF_PRIMARY) -> Meaning:
 
 
 UNKNOWN = Meaning(Phase.PENDING, "CNPGPhaseUnknown", severity=Severity.WARNING)
-"""Of a phase that the table lacks: a newer CloudNativePG has more of them."""
+"""Mapping for unknown phases, such as those of a newer CloudNativePG."""
 
 PHASES: Mapping[str, Meaning] = {
     "": Meaning(Phase.PENDING, "CNPGClusterProvisioning", Use.NO),
@@ -110,24 +101,23 @@ PHASES: Mapping[str, Meaning] = {
     "Cluster has incomplete or invalid image catalog": _failed("CNPGImageError"),
     "Cluster cannot execute instance online upgrade due to missing architecture binary": _failed("CNPGImageError"),
     "Invalid cluster definition": _failed("CNPGInvalidDefinition"),
-    # These two are literals in CloudNativePG's controller, and no constants.
+    # CloudNativePG's controller has these two as string literals, not as constants.
     "Not enough disk space": _failed("CNPGDiskFull", Use.NO),
     "Instance Status Extraction Error: HTTP communication issue": Meaning(
         Phase.CONFIGURING, "CNPGInstanceUnreachable", severity=Severity.WARNING
     ),
 }
-"""All phases of CloudNativePG 1.28 to 1.30, and what each means."""
+"""Mappings for all phases of CloudNativePG 1.28 to 1.30."""
 
 
 @dataclass(frozen=True, slots=True)
 class Written:
-    """Our last write of a Cluster's spec, as it is kept in the status so that a restart forgets nothing.
+    """The last write to a Cluster's spec. It is stored in the status to survive controller restarts.
 
     Attributes:
-        generation: of the Cluster after it.
-        at: when it was.
-        answered: whether CloudNativePG has shown another phase than Healthy since.
-        phase: the one that it was in at the write, which is no answer.
+        generation: Generation of the Cluster after the write.
+        acknowledged: True if CloudNativePG has since reported a new phase other than healthy.
+        phase: Phase at the time of the write, which does not count as an acknowledgment.
     """
 
     generation: int
@@ -136,14 +126,16 @@ class Written:
     phase: str = ""
 
     def seen(self, live: Object) -> Written:
-        """The same write after a look at the Cluster."""
+        """Return this write, marked as acknowledged if the Cluster's phase shows a reaction."""
         moved = live.status.get("phase", "") not in ("", HEALTHY, self.phase)
         return replace(self, answered=True) if moved and live.generation >= self.generation else self
 
 
 def asked_of_servers(live: Object) -> str:
-    """A digest of what a Cluster asks of its servers. Its generation won't do: that misses restarts and hibernation,
-    and counts roles, which are their tenants' concern."""
+    """Hash the Cluster's spec and its restart and hibernation annotations, excluding roles.
+
+    The generation is unsuitable: it misses the annotations and counts role changes, which PostgresDatabases track.
+    """
     spec = {name: value for name, value in live.spec.items() if name != "managed"}
     annotations = [live.annotations.get(each) for each in (HIBERNATION, RESTARTED_AT)]
     return digest(json.dumps([live.uid, spec, annotations], sort_keys=True))[:16]
@@ -151,16 +143,12 @@ def asked_of_servers(live: Object) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """How a cluster stands.
+    """Health of a cluster.
 
     Attributes:
-        phase: ours.
-        reason: of its condition, stable.
-        message: for people.
-        available: whether the database can be used, by CloudNativePG's word.
-        settled: whether CloudNativePG is through with all that we have written. Ready needs more: our own work.
-        severity: what it asks of people.
-        again: when to look again although nothing will be heard of; None to wait for CloudNativePG.
+        available: True if CloudNativePG reports a healthy primary.
+        settled: True if CloudNativePG has applied all our writes. Ready also requires our own steps to succeed.
+        requeue_after: Delay before observing again, or None to wait for a watch event.
     """
 
     phase: Phase
@@ -173,13 +161,10 @@ class Standing:
 
 
 def standing(live: Object, wanted_instances: int, written: Written | None, now: datetime) -> Standing:
-    """How a cluster stands by what CloudNativePG says.
+    """Return the health of a CloudNativePG Cluster.
 
     Args:
-        live: the CloudNativePG Cluster.
-        wanted_instances: servers that it is to have.
-        written: our last write; None when CloudNativePG was through with all that we know of.
-        now: the time.
+        last_write: Our last write, or None if CloudNativePG has applied all known writes.
     """
     said = str(live.status.get("phase", ""))
     meaning = PHASES.get(said, UNKNOWN)
@@ -198,8 +183,7 @@ def standing(live: Object, wanted_instances: int, written: Written | None, now: 
 
 
 def usable(live: Object) -> bool:
-    """Whether a cluster's database can be used, by CloudNativePG's word: whatever becomes of its roles, its backups and
-    its poolers."""
+    """Return True if CloudNativePG reports a healthy primary, regardless of roles, backups and poolers."""
     if _hibernated(live) or PHASES.get(str(live.status.get("phase", "")), UNKNOWN).use is Use.NO:
         return False
     primary = live.status.get("currentPrimary")
@@ -233,7 +217,7 @@ def _short(live: Object, wanted_instances: int) -> bool:
 
 
 def _had_all(live: Object, wanted_instances: int) -> bool:
-    """Whether all servers had been made: it waits for one that it has lost."""
+    """Return True if all instances have been created, so that waiting for one means recovery."""
     return int(live.status.get("instances") or 0) == wanted_instances
 
 

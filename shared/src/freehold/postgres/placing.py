@@ -1,9 +1,3 @@
-"""How what lies beside a cluster belongs to a PostgresDatabase, which may be in another namespace.
-
-There, no owner reference can lead to it. A label with its uid says whose an object is, and its finalizer sees to it
-that nothing is left behind.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -15,11 +9,11 @@ from freehold.postgres.objects import Owner, controller_of, made
 from freehold.postgres.ownership import Judgement, Ownership, held, owned_by, owners_beside, taken_over
 
 OWNER_UID = "freehold.dev/owner-uid"
-"""Label with the uid of the resource that an object in another namespace is made for."""
+"""Label with the UID of an owner in another namespace."""
 OWNER = "freehold.dev/owner"
-"""Annotation with its kind, namespace and name, for people."""
+"""Informational annotation with the kind, namespace and name of that owner."""
 RETAINED_FROM = "freehold.dev/retained-from"
-"""Annotation with the namespace and name of the resource that has left an object behind."""
+"""Annotation with the namespace and name of the resource that retained the object."""
 
 
 def placed(
@@ -32,16 +26,12 @@ def placed(
     annotations: Mapping[str, str] | None = None,
     **parts: Any,
 ) -> dict[str, Any]:
-    """An object that belongs to a PostgresDatabase, as it is to be.
+    """Build the manifest of a child object in any namespace.
+
+    Outside the owner's namespace, the owner label and annotation replace the owner references.
 
     Args:
-        path: its type.
-        namespace: its namespace.
-        name: its name.
-        owner: whom it is made for.
-        labels: beside those that all have.
-        annotations: beside those that say whose it is.
-        parts: `spec`, `data` and the like.
+        fields: Top-level fields such as `spec` or `data`.
     """
     if namespace == owner.namespace:
         return made(path, name, owner, labels=labels, annotations=annotations, **parts)
@@ -58,7 +48,7 @@ def placed(
 
 
 def belongs(live: Object, owner: Owner) -> bool:
-    """Whether an object is proven to be made for a resource."""
+    """Return True if the object's owner references or owner label identify the owner."""
     controller = controller_of(live)
     if controller is not None:
         return bool(controller.get("uid") == owner.uid)
@@ -66,19 +56,13 @@ def belongs(live: Object, owner: Owner) -> bool:
 
 
 def returns(live: Object, owner: Owner) -> bool:
-    """Whether an object is nobody's, and was left behind by a resource of this name."""
+    """Return True if the object is unowned and was retained by a resource with the owner's namespace and name."""
     orphaned = controller_of(live) is None and OWNER_UID not in live.labels
     return orphaned and live.annotations.get(RETAINED_FROM) == f"{owner.namespace}/{owner.name}"
 
 
 def judge(live: Object, owner: Owner, *, adopts: bool = False) -> Judgement:
-    """What an object of a name that is needed beside a cluster is to who needs it.
-
-    Args:
-        live: the object.
-        owner: who needs it.
-        adopts: whether what is nobody's may be taken over.
-    """
+    """Check the ownership of an existing child object. With `adopt`, an unowned object may be adopted."""
     if belongs(live, owner):
         return Judgement(Ownership.OURS)
     what = f"{live.kind} {live.name}"
@@ -92,7 +76,7 @@ def judge(live: Object, owner: Owner, *, adopts: bool = False) -> Judgement:
 
 
 def _theirs(live: Object) -> str:
-    """Whose an object is by its own word; empty where it is nobody's."""
+    """Describe the owner that the object's metadata names, or return "" if it is unowned."""
     controller = controller_of(live)
     if controller is not None:
         return f"{controller.get('kind')} {controller.get('name')}"
@@ -100,7 +84,7 @@ def _theirs(live: Object) -> str:
 
 
 def left_behind(live: Object, owner: Owner) -> dict[str, Any] | None:
-    """The merge patch by which an object outlives its resource; None when it isn't its."""
+    """Return the merge patch that orphans a child and marks it as retained, or None if it is not the owner's."""
     if not belongs(live, owner):
         return None
     return owned_by(
@@ -112,7 +96,7 @@ def left_behind(live: Object, owner: Owner) -> dict[str, Any] | None:
 
 
 def taken_back(live: Object, owner: Owner) -> dict[str, Any]:
-    """The merge patch by which an object that is nobody's becomes a resource's."""
+    """Return the merge patch that assigns an unowned object to the owner."""
     if live.namespace == owner.namespace:
         return taken_over(live, owner, annotations={RETAINED_FROM: None})
     return owned_by(live, labels={OWNER_UID: owner.uid}, annotations={RETAINED_FROM: None, OWNER: _told(owner)})

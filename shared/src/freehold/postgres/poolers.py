@@ -1,4 +1,4 @@
-"""The Poolers of a cluster: PgBouncer in front of the primary, and of the standbys."""
+"""Manifests of a cluster's PgBouncer Poolers and of the ConfigMap with its endpoints."""
 
 from __future__ import annotations
 
@@ -31,16 +31,11 @@ FIELDS = Struct(
         ),
     }
 )
-"""What is compared, and may be written, of a Pooler that is there. Its cluster can't be changed."""
+"""Managed fields of an existing Pooler. `spec.cluster` is immutable."""
 
 
 def desired(effective: Effective, owner: Owner) -> tuple[dict[str, Any], ...]:
-    """The Poolers as they are to be; others of ours are to go.
-
-    Args:
-        effective: what the PostgresCluster comes to.
-        owner: the PostgresCluster.
-    """
+    """Build the manifests of the enabled Poolers."""
     return tuple(_pooler(access, effective, owner) for access in effective.poolers)
 
 
@@ -51,7 +46,7 @@ def _pooler(access: Access, effective: Effective, owner: Owner) -> dict[str, Any
         "type": access,
         "instances": setup.instances,
         "pgbouncer": present(poolMode=setup.mode, parameters=setup.config or None),
-        # CloudNativePG fills in the container of this name; a template has to have one.
+        # A pod template needs a container. CloudNativePG fills in the one with this name.
         "template": {
             **({"metadata": scraped(POOLER_METRICS)} if effective.pooler_metrics else {}),
             "spec": {"containers": [{"name": CONTAINER}]},

@@ -1,6 +1,6 @@
-"""Quantities as Kubernetes writes them (`50Gi`, `500m`) and sizes as PostgreSQL does (`256MB`), by their value.
+"""Parse Kubernetes quantities (`50Gi`, `500m`) and PostgreSQL sizes (`256MB`).
 
-Rules: "Quantity" in Kubernetes' API reference; "Numeric with Unit" in PostgreSQL's "Setting Parameters".
+See "Quantity" in the Kubernetes API reference and "Numeric with Unit" in PostgreSQL's "Setting Parameters".
 """
 
 from __future__ import annotations
@@ -19,17 +19,17 @@ _FACTORS: Mapping[str, Decimal] = {
 _NUMBER = r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)"
 _QUANTITY = re.compile(rf"\+?{_NUMBER}(?:([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{{1,2}}))?")
 PATTERN = f"^{_QUANTITY.pattern.replace('?:', '')}$"
-"""Of quantities that aren't negative."""
+"""Regular expression for a non-negative quantity."""
 
 _SIZE = re.compile(r"([0-9]+) *(B|kB|MB|GB|TB)?")
 _SIZES: Mapping[str, int] = {unit: 1024**power for power, unit in enumerate(("B", "kB", "MB", "GB", "TB"))}
 
 
 def parse(text: str) -> Decimal:
-    """The value of a quantity; of a size, in bytes.
+    """Return the numeric value of a quantity. Sizes are in bytes.
 
     Raises:
-        ValueError: it is none, or negative.
+        ValueError: The quantity is malformed or negative.
     """
     found = _QUANTITY.fullmatch(text)
     if found is None:
@@ -39,10 +39,10 @@ def parse(text: str) -> Decimal:
 
 
 def size(text: str) -> int:
-    """The bytes of a size in PostgreSQL's spelling. A bare number counts MB, as CloudNativePG reads it.
+    """Return a PostgreSQL size in bytes. As in CloudNativePG, a number without a unit means MB.
 
     Raises:
-        ValueError: it is none.
+        ValueError: The size is malformed.
     """
     found = _SIZE.fullmatch(text)
     if found is None:
@@ -51,7 +51,7 @@ def size(text: str) -> int:
 
 
 def _written(value: object) -> object:
-    """A number as people may write it in YAML, as text."""
+    """Convert an unquoted YAML integer to a string."""
     return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
@@ -66,4 +66,4 @@ Quantity = Annotated[
     AfterValidator(_checked),
     WithJsonSchema({"x-kubernetes-int-or-string": True, "pattern": PATTERN, "maxLength": 32}),
 ]
-"""A quantity that isn't negative, in Kubernetes' spelling; a number without quotes will do."""
+"""A non-negative Kubernetes quantity. A plain integer is also accepted."""

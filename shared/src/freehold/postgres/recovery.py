@@ -1,4 +1,4 @@
-"""What a cluster can be made from instead of nothing: snapshots, object storage, or another cluster that runs."""
+"""Bootstrap sources of a cluster: volume snapshots, object storage or a running cluster."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from freehold.postgres.common import LocalReference
 
 _LATEST_TRANSACTION = 2**32 - 1
 _LONGEST_RESTORE_POINT = 63
-"""In bytes: PostgreSQL's MAXFNAMELEN without its terminator."""
+"""PostgreSQL's MAXFNAMELEN minus the terminator."""
 
 _FORMS: Mapping[str, tuple[str, str]] = {
     "time": (
@@ -26,7 +26,7 @@ _FORMS: Mapping[str, tuple[str, str]] = {
     "xid": ("[0-9]{1,10}", "a transaction's number below 2^32"),
     "name": (r"[^\x00-\x1f\x7f]{1,63}", "a restore point's name of up to 63 bytes"),
 }
-"""By type, the pattern of values and what they are, for people."""
+"""Pattern and description of the valid values for each target type."""
 
 
 class RecoveryTarget(Model):
@@ -60,10 +60,10 @@ class RecoveryTarget(Model):
 
     @property
     def postgres_value(self) -> str:
-        """The value in PostgreSQL's own spelling: times have a blank and a numeric offset.
+        """The value in PostgreSQL's format. Timestamps use a space separator and a numeric offset.
 
         Raises:
-            ValueError: a time is none.
+            ValueError: The timestamp is invalid.
         """
         if self.type != "time" or self.value is None:
             return self.value or ""
@@ -79,7 +79,7 @@ class ArchivedServer(Model):
 
 
 class SnapshotSource(Model):
-    """Snapshots of a server's volumes, in this namespace."""
+    """VolumeSnapshots of an instance, in the same namespace."""
 
     storage: ObjectName
     """VolumeSnapshot of the data."""
@@ -90,7 +90,9 @@ class SnapshotSource(Model):
 
 
 class BootstrapFrom(Model):
-    """What the cluster is made from. Its roles lose their passwords, but for those that databases declare."""
+    """Source of a cluster's initial data. Restored roles lose their passwords, and roles that a PostgresDatabase
+    declares get new ones.
+    """
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -124,13 +126,13 @@ class BootstrapFrom(Model):
 
     @property
     def archive(self) -> str | None:
-        """Name of the server whose archive is read; None where none is."""
+        """Name of the server whose archive is read, or None."""
         found = self.object_storage or (self.volume_snapshot.wal_archive if self.volume_snapshot else None)
         return found.server_name if found else None
 
 
 def faults(source: BootstrapFrom) -> tuple[str, ...]:
-    """What is wrong with a source beyond what its schema tells, for people."""
+    """Return the errors in a bootstrap source that the CRD schema cannot detect."""
     return tuple(_found(source.recovery_target))
 
 

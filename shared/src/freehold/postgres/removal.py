@@ -1,7 +1,12 @@
-"""Whether a database that is no longer declared is dropped, and by which statements.
+"""Rules and statements for dropping databases and roles, and for the credential sweep after a restore.
 
-We drop it ourselves. CloudNativePG would drop whatever has the name, as soon as anybody deletes its Database object,
-and never one that has sessions, which poolers keep.
+Freehold drops databases itself. CloudNativePG would drop any database with a matching name when its Database object is
+deleted, and cannot drop one with open sessions, which poolers keep.
+
+A restored cluster has roles whose passwords are known to users of the source. The sweep removes their passwords and
+LOGIN once, before any roles are requested. Declared roles then regain both from their own Secrets. The sweep marker is
+stored in the status before the Cluster is created, so a crash cannot skip the sweep. Clusters that Freehold did not
+restore are never swept.
 """
 
 from __future__ import annotations
@@ -15,30 +20,26 @@ from freehold.sql import Sql, identifier
 
 
 def retained(policy: str | None, evidence: Evidence | None) -> bool:
-    """Whether a database stays in the end: one that was adopted is dropped only where that is written out.
-
-    Args:
-        policy: its deletionPolicy; None where it has none.
-        evidence: how it came to be ours; None where it hasn't.
-    """
+    """Return True if a database is retained. An adopted database is dropped only with an explicit Delete policy."""
     return policy == "Retain" or (policy is None and evidence is not None and evidence.how == "adopted")
 
 
 def still_ours(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> frozenset[str]:
-    """The roles that the cluster still has as a resource's. One that it says nothing of is nobody's: nothing is waited
-    for in vain."""
+    """Return the roles that the cluster's status still assigns to the owner. Unlisted roles count as released."""
     owners: Mapping[str, RoleOwner] = (status.role_owners if status else None) or {}
     return frozenset(role for role in roles if role in owners and owners[role].uid == owner.uid)
 
 
 def unlisted(last: Listing | None, uid: str, generation: int) -> Listing:
-    """What is to become of a database that the spec no longer lists. A generation that we have missed may have said
-    Retain: then it stays, as it does where this very resource was never seen to list it.
+    """Return the retention record for a database that the spec no longer lists.
+
+    The policy is Retain if a generation was missed, because it may have set Retain. It is also Retain if this resource
+    was never observed to list the database.
 
     Args:
-        last: what its claim has; None where that is nothing.
-        uid: of the resource.
-        generation: of the spec.
+        last: The record in the claim, if any.
+        uid: UID of the resource.
+        generation: Current generation of the spec.
     """
     if last is None or last.uid != uid or last.generation not in (None, generation - 1):
         return Listing(uid=uid, deletion_policy="Retain")
@@ -46,11 +47,12 @@ def unlisted(last: Listing | None, uid: str, generation: int) -> Listing:
 
 
 def dropping(database: str, *, template: bool) -> Iterator[Sql]:
-    """The statements that drop a database and end its sessions. They run in another database, each by itself.
+    """Yield the statements that drop a database and terminate its sessions.
+
+    Run each one separately, from another database.
 
     Args:
-        database: its name.
-        template: whether it is a template, which PostgreSQL refuses to drop.
+        template: True if the database is a template. PostgreSQL does not drop templates.
     """
     name = identifier(database)
     if template:
@@ -59,5 +61,5 @@ def dropping(database: str, *, template: bool) -> Iterator[Sql]:
 
 
 def dropping_role(role: str) -> Sql:
-    """The statement that drops a role; PostgreSQL refuses it while anything depends on that."""
+    """Return the DROP ROLE statement. It fails while any object depends on the role."""
     return sql.sql("DROP ROLE {role}", role=identifier(role))

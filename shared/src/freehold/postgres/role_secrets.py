@@ -1,5 +1,3 @@
-"""The Secrets and the ConfigMap of a database: made once, made anew when lost, with a new password on request."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -13,27 +11,27 @@ from freehold.postgres.objects import RELOAD, Owner, encoded, made, present
 from freehold.postgres.placing import placed
 
 ROTATE = "freehold.dev/rotate-passwords"
-"""Annotation of a PostgresDatabase: whenever its value changes, generated passwords are made anew."""
+"""PostgresDatabase annotation. Generated passwords are rotated whenever its value changes."""
 ROTATED = "freehold.dev/rotated"
-"""Annotation of a Secret: the value that its password was made for."""
+"""Secret annotation with the rotation token for which the current password was generated."""
 
 _TYPE = "kubernetes.io/basic-auth"
 
 FIELDS = Struct({"metadata": Struct({"labels": Keys()}), "data": Struct({"username": Leaf()})})
-"""What is compared, and may be written, of a Secret with a generated password."""
+"""Managed fields of a Secret with a generated password."""
 
 COPY_FIELDS = Struct({"metadata": METADATA, "data": Map()})
-"""What is compared, and may be written, of a copy and of a ConfigMap."""
+"""Managed fields of a Secret copy or a ConfigMap."""
 
 
 def parts(entry: DatabaseDefinition) -> dict[Part, str]:
-    """The roles of a database."""
+    """Return the role names of a database, keyed by role type."""
     roles: dict[Part, str | None] = {"admin": entry.admin_role, "rw": entry.rw_role, "ro": entry.ro_role}
     return {part: role for part, role in roles.items() if role}
 
 
 def external(entry: DatabaseDefinition, part: Part) -> str | None:
-    """Name of the Secret that people bring for a role; None where its password is generated."""
+    """Return the name of a role's user-provided Secret, or None if its password is generated."""
     config = entry.password_config
     if config is None:
         return None
@@ -47,8 +45,10 @@ def external(entry: DatabaseDefinition, part: Part) -> str | None:
 
 
 def read_by_server(entry: DatabaseDefinition, names: DatabaseNames, part: Part) -> str:
-    """Name of the Secret that CloudNativePG reads, which is beside the cluster: one that people bring in another
-    namespace is copied there."""
+    """Return the name of the Secret that CloudNativePG reads in the cluster's namespace.
+
+    For a user-provided Secret in another namespace, this is the name of its copy.
+    """
     brought = external(entry, part)
     return names.role_secret(part) if brought is None or names.foreign else brought
 
@@ -56,16 +56,13 @@ def read_by_server(entry: DatabaseDefinition, names: DatabaseNames, part: Part) 
 def role_secret(
     names: DatabaseNames, part: Part, role: str, password: str, owner: Owner, *, asked: str | None = None
 ) -> dict[str, Any]:
-    """The Secret of a role that CloudNativePG reads. It is only ever created, when it is lost, too: CloudNativePG gives
-    the role the new password.
+    """Build the role Secret that CloudNativePG reads.
+
+    The password is used only if the Secret is created. If a lost Secret is recreated, CloudNativePG applies the new
+    password.
 
     Args:
-        names: of what is made for the database.
-        part: which of its roles.
-        role: its name.
-        password: a new one.
-        owner: the PostgresDatabase.
-        asked: the value of its annotation `ROTATE`.
+        rotation_token: Value of the PostgresDatabase's `ROTATE_ANNOTATION`.
     """
     return placed(
         SECRETS,
@@ -80,24 +77,12 @@ def role_secret(
 
 
 def due(live: Object, asked: str | None) -> bool:
-    """Whether a Secret is to have a new password.
-
-    Args:
-        live: the Secret.
-        asked: the value of the annotation `ROTATE` of its PostgresDatabase; None where it has none.
-    """
+    """Return True if the PostgresDatabase has a rotation token that differs from the one in the Secret."""
     return asked is not None and live.annotations.get(ROTATED) != asked
 
 
 def rotation(live: Object, password: str, asked: str | None) -> dict[str, Any]:
-    """The merge patch that gives a Secret another password. It says what it was made for in the same write, so that
-    none is made twice.
-
-    Args:
-        live: the Secret.
-        password: the new one.
-        asked: what it is made for.
-    """
+    """Return the merge patch that sets a new password. It also records the token, so that no rotation runs twice."""
     return {
         "metadata": {"resourceVersion": live.resource_version, "annotations": {ROTATED: asked}},
         "data": encoded({"password": password}),
@@ -105,26 +90,12 @@ def rotation(live: Object, password: str, asked: str | None) -> dict[str, Any]:
 
 
 def for_applications(source: Object, names: DatabaseNames, part: Part, owner: Owner) -> dict[str, Any]:
-    """The copy of a Secret beside the cluster that applications in the namespace of the PostgresDatabase read.
-
-    Args:
-        source: the Secret that CloudNativePG reads.
-        names: of what is made for the database.
-        part: which of its roles.
-        owner: the PostgresDatabase.
-    """
+    """Build the copy of a generated role Secret that applications read in the PostgresDatabase's namespace."""
     return made(SECRETS, names.application_secret(part), owner, type=_TYPE, data=_data(source))
 
 
 def for_server(source: Object, names: DatabaseNames, part: Part, owner: Owner) -> dict[str, Any]:
-    """The copy beside the cluster, for CloudNativePG, of a Secret that people bring in another namespace.
-
-    Args:
-        source: the Secret that people bring.
-        names: of what is made for the database.
-        part: which of its roles.
-        owner: the PostgresDatabase.
-    """
+    """Build the copy of a user-provided Secret that CloudNativePG reads in the cluster's namespace."""
     name = names.role_secret(part)
     return placed(SECRETS, names.cluster_namespace, name, owner, labels=RELOAD, type=_TYPE, data=_data(source))
 
@@ -132,14 +103,7 @@ def for_server(source: Object, names: DatabaseNames, part: Part, owner: Owner) -
 def config_map(
     entry: DatabaseDefinition, names: DatabaseNames, endpoints: Mapping[str, str], owner: Owner
 ) -> dict[str, Any]:
-    """What applications need beside the password.
-
-    Args:
-        entry: the database.
-        names: of what is made for it.
-        endpoints: of its cluster.
-        owner: the PostgresDatabase.
-    """
+    """Build the ConfigMap with the cluster's endpoints, the database name and the role names."""
     users = {f"{part.upper()}_USER_NAME": role for part, role in parts(entry).items()}
     return made(CONFIG_MAPS, names.config_map, owner, data={**endpoints, "DATABASE_NAME": entry.name, **users})
 

@@ -1,5 +1,3 @@
-"""How roles stand: what CloudNativePG has made of the list, and what of it concerns one PostgresDatabase."""
-
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -10,16 +8,11 @@ from freehold.postgres.cluster_status import ManagedRolesStatus, RoleConflict, R
 from freehold.postgres.managed_roles import Arbitration
 
 WAITING = "WaitingForCNPG"
-"""Reason of what only takes its time."""
+"""Condition reason while CloudNativePG is applying a change."""
 
 
 def roles_status(arbitration: Arbitration, live: Object) -> ManagedRolesStatus:
-    """What CloudNativePG has made of the list. What it says of roles that aren't in it is of earlier times.
-
-    Args:
-        arbitration: who gets what.
-        live: the CloudNativePG Cluster.
-    """
+    """Build the status of the merged roles from the Cluster's status. Entries for unlisted roles are stale and ignored."""
     said = live.status.get("managedRolesStatus") or {}
     done = (said.get("byStatus") or {}).get("reconciled") or ()
     errors: Mapping[str, Sequence[str]] = said.get("cannotReconcile") or {}
@@ -37,13 +30,7 @@ def roles_status(arbitration: Arbitration, live: Object) -> ManagedRolesStatus:
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """How the roles of one PostgresDatabase stand.
-
-    Attributes:
-        ready: whether all are as asked.
-        reason: of its condition, stable.
-        message: for people.
-    """
+    """Readiness of one PostgresDatabase's roles, with a condition reason and message."""
 
     ready: bool
     reason: str
@@ -51,12 +38,10 @@ class Verdict:
 
 
 def verdict(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> Verdict:
-    """How the roles of one PostgresDatabase stand. Those of others don't matter.
+    """Return the readiness of a PostgresDatabase's roles. Roles of other resources are ignored.
 
     Args:
-        owner: the PostgresDatabase.
-        roles: that it asks for.
-        status: what the cluster says of all roles; None before it says anything.
+        status: The cluster's role status, or None if it has none yet.
     """
     said = status or ManagedRolesStatus()
     taken = [_taken(each) for each in said.conflicts or () if each.attempted_by.uid == owner.uid and each.role in roles]

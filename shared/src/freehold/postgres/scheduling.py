@@ -1,5 +1,3 @@
-"""Which nodes the servers of a cluster run on, in the words of CloudNativePG and Kubernetes."""
-
 from __future__ import annotations
 
 from typing import Annotated, Literal
@@ -107,7 +105,7 @@ class PodRequirement(Model):
 
 
 class PodSelector(Model):
-    """Pods by their labels."""
+    """A label selector for pods."""
 
     match_labels: StringMap | None = None
     """Exact values."""

@@ -1,4 +1,4 @@
-"""What is wrong with settings beyond what their schema tells, whoever makes them: a class or a cluster."""
+"""Validation beyond the CRD schema: settings, pg_hba.conf, PgBouncer, extensions and adoptions."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from freehold.postgres import hba, images, parameters, quantities, versions
 from freehold.postgres.settings import ResourceRequirements, Settings
 
 _PAIRED = ("cpu", "memory", "ephemeral-storage")
-"""Resources whose request can't exceed their limit."""
+"""Resources whose request must not exceed their limit."""
 
 _MIN_WAL_SIZE, _MAX_WAL_SIZE = 80 * 1024**2, 1024**3
 """PostgreSQL's defaults, in bytes."""
@@ -18,11 +18,10 @@ _TRUE = frozenset({"on", "true", "yes", "1", "t", "tr", "tru", "y", "ye"})
 
 
 def faults(settings: Settings, place: str) -> tuple[str, ...]:
-    """What is wrong, one sentence each, for people.
+    """Return the errors in the settings of a class or cluster.
 
     Args:
-        settings: those that are set.
-        place: field that holds them, such as `spec.config`.
+        field_path: Path of the settings in the manifest, such as `spec.config`.
     """
     return tuple(_found(settings, place))
 
@@ -51,13 +50,7 @@ def _overdrawn(resources: ResourceRequirements, place: str) -> Iterator[str]:
 
 
 def joint_faults(settings: Settings, image: str, version: str) -> tuple[str, ...]:
-    """What is wrong with the settings of a cluster as they come together, for people.
-
-    Args:
-        settings: all of them.
-        image: of the servers.
-        version: of PostgreSQL.
-    """
+    """Return the errors in combinations of a cluster's merged settings."""
     return (*_of_image(image, version), *_of_sizes(settings), *_of_log(settings), *_of_standbys(settings))
 
 
@@ -70,7 +63,7 @@ def _of_image(image: str, version: str) -> Iterator[str]:
 
 
 def _of_sizes(settings: Settings) -> Iterator[str]:
-    """Sizes of memory and of the write-ahead log, each within what holds it."""
+    """Yield errors for memory and WAL sizes that are invalid or exceed their bounds."""
     given, place = settings.postgresql_config or {}, "spec.postgresqlConfig"
     sizes: dict[str, int] = {}
     for name in ("shared_buffers", "min_wal_size", "max_wal_size"):

@@ -1,4 +1,4 @@
-"""Settings that a class gives its clusters and that a cluster may set for itself."""
+"""Cluster settings that a class provides and a cluster may override, and pod scheduling models."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from freehold.postgres.quantities import Quantity
 Resources = Annotated[dict[str, Quantity], Field(max_length=50)]
 
 Version = Annotated[str, StringConstraints(pattern=r"^[0-9]+(\.[0-9]+)?$", max_length=8)]
-"""A major version, or one with its minor."""
+"""A major version, optionally with a minor version."""
 
 
 class ResourceClaim(Model):
@@ -28,7 +28,7 @@ class ResourceClaim(Model):
 
 
 class ResourceRequirements(Model):
-    """What each instance gets of its node."""
+    """Compute resources of each instance."""
 
     requests: Resources | None = None
     """What is set aside for it."""
@@ -39,7 +39,7 @@ class ResourceRequirements(Model):
 
 
 class PoolerSwitches(Model):
-    """Which connection poolers (PgBouncer) there are. Each switch is taken from the class where it isn't set."""
+    """Enables PgBouncer connection poolers. Unset fields are inherited from the class."""
 
     enabled: bool | None = None
     """Whether there are any. By default not."""
@@ -50,7 +50,7 @@ class PoolerSwitches(Model):
 
 
 class BackupSchedule(Model):
-    """When backups are taken. Each field is taken from the class where it isn't set."""
+    """Backup schedule. Unset fields are inherited from the class."""
 
     enabled: bool | None = None
     """Whether any are taken. By default not."""
@@ -59,7 +59,7 @@ class BackupSchedule(Model):
 
 
 class SynchronousReplication(Model):
-    """Standbys that every commit waits for."""
+    """Synchronous replication settings."""
 
     method: Literal["any", "first"] = "any"
     """Whether any of the standbys will do, or the first ones in their order."""
@@ -70,7 +70,7 @@ class SynchronousReplication(Model):
 
 
 class Settings(Model):
-    """Settings of a cluster."""
+    """Settings shared by clusters and classes."""
 
     instances: int | None = Field(default=None, ge=1, le=10)
     """Number of servers: one primary, the others its standbys."""
@@ -126,5 +126,5 @@ SETTINGS_RULES = (
 
 
 def with_rules(*rules: Rule) -> ConfigDict:
-    """The configuration of a model of settings inside a spec."""
+    """Return the pydantic config for a nested settings model, with the common CEL rules plus `rules`."""
     return ConfigDict(json_schema_extra=ruled(*SETTINGS_RULES, *rules))

@@ -1,6 +1,6 @@
-"""What PostgreSQL's errors ask of us, by their SQLSTATE ("PostgreSQL Error Codes"): try again, or wait for people.
+"""Classify PostgreSQL errors by SQLSTATE (see "PostgreSQL Error Codes").
 
-A server's own words go nowhere: they quote names and values. People read ours.
+Server messages can quote names and values, so users see our own messages instead.
 """
 
 from __future__ import annotations
@@ -20,12 +20,7 @@ class Remedy(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """What went wrong, and what helps.
-
-    Attributes:
-        remedy: what helps.
-        message: for people, without a word of the server's.
-    """
+    """A classified error. The message contains no text from the server."""
 
     remedy: Remedy
     message: str
@@ -54,7 +49,7 @@ _CLASSES: Mapping[str, tuple[Remedy, str]] = {
     "58": (Remedy.RETRY, "the server's system failed"),
     "XX": (Remedy.PEOPLE, "the server is damaged: see its log"),
 }
-"""By the first two characters, where the code itself isn't listed."""
+"""Fallback by SQLSTATE class, the first two characters of the code."""
 
 _CONNECTING: Mapping[str, str] = {
     "authentication failed": "28P01",
@@ -68,7 +63,7 @@ _CONNECTING: Mapping[str, str] = {
     "certificate": "08001",
     "does not support SSL": "08001",
 }
-"""By words of the message: libpq tells no code of a connection that fails."""
+"""SQLSTATE by message fragment. libpq reports no code for a failed connection."""
 
 _OTHER = (Remedy.RETRY, "the server refused")
 _APPLYING = "the superuser's password is being applied"
@@ -76,17 +71,17 @@ _NO_ANSWER = "no server answered"
 
 
 def of_connecting(message: str) -> str | None:
-    """The SQLSTATE of a connection that has failed, by libpq's message; None where that tells of no answer."""
+    """Infer the SQLSTATE from libpq's connection error. None means that the server did not respond."""
     return next((sqlstate for words, sqlstate in _CONNECTING.items() if words in message), None)
 
 
 def failure(sqlstate: str | None, *, applying: bool) -> Failure:
-    """What an error of PostgreSQL's asks of us.
+    """Return the remedy and message for an error.
 
     Args:
-        sqlstate: its code; None where there was no answer, as after a time-out.
-        applying: whether a password that was made or changed may not have reached the server yet, or the cluster isn't
-            settled: a log-in that is refused then says nothing.
+        sqlstate: The error code, or None if there was no response, as after a timeout.
+        password_pending: True if a new password may not have reached the server or the cluster has not settled. A
+            failed login is then retried.
     """
     if not sqlstate:
         return Failure(Remedy.RETRY, _NO_ANSWER)

@@ -1,4 +1,4 @@
-"""Versions of PostgreSQL, and what may become of one in a cluster that has data."""
+"""PostgreSQL versions, image references and the rules for major version upgrades."""
 
 from __future__ import annotations
 
@@ -6,28 +6,28 @@ from dataclasses import dataclass
 from enum import Enum
 
 OLDEST = 14
-"""Oldest major version that CloudNativePG runs."""
+"""Oldest major version that CloudNativePG supports."""
 
 
 def parse(version: str) -> tuple[int, ...]:
-    """Major version, and minor where it is given."""
+    """Return (major,) or (major, minor)."""
     return tuple(int(each) for each in version.split("."))
 
 
 def major(version: str) -> int:
-    """The major version."""
+    """Return the major version."""
     return parse(version)[0]
 
 
 def fault(version: str) -> str | None:
-    """Why a version can't be had, for people; None when it can."""
+    """Return an error if the version is unsupported, otherwise None."""
     if major(version) < OLDEST:
         return f"{version} is older than what CloudNativePG runs: use {OLDEST} or newer"
     return None
 
 
 class Hold(Enum):
-    """Why a cluster keeps its major version for now."""
+    """Reason a major version change is blocked. The values are condition reasons."""
 
     DOWNGRADE = "MajorDowngradeUnsupported"
     NOT_ALLOWED = "MajorUpgradeConfigRequired"
@@ -36,12 +36,12 @@ class Hold(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Upgrade:
-    """A change of the major version.
+    """A requested change of the major version.
 
     Attributes:
-        from_: major version of the data.
-        to: major version that is wanted.
-        hold: why it doesn't happen; None when it does.
+        from_: Major version of the data.
+        to: Major version in the spec.
+        blocker: Reason the change is blocked, or None if it proceeds.
     """
 
     from_: int
@@ -62,12 +62,11 @@ class Upgrade:
 
 
 def upgrade(live: int | None, wanted: int, *, allowed: bool) -> Upgrade | None:
-    """What becomes of another major version than the data has; None where it is the same, or there is no data yet.
+    """Return the major version change, or None if the version is unchanged or there is no data yet.
 
     Args:
-        live: major version of the data; None before there is any.
-        wanted: major version in the spec.
-        allowed: whether the spec lets it be upgraded.
+        current: Major version of the data, or None if there is no data.
+        allowed: True if the spec allows major upgrades.
     """
     if live is None or live == wanted:
         return None

@@ -1,5 +1,7 @@
-"""All that a cluster or a database comes to among the objects of others' operators, and what may become of each that is
-there: what reconcilers bring about one by one, told at once."""
+"""List the desired CloudNativePG objects of a cluster or database, without applying them.
+
+The reconcilers apply the same objects one at a time.
+"""
 
 from __future__ import annotations
 
@@ -20,13 +22,7 @@ from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, OBJECT_STOR
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """An object as it is to be.
-
-    Attributes:
-        path: its type.
-        body: the object.
-        fields: what is compared of it.
-    """
+    """The manifest of a child object, and the fields to compare with the existing object."""
 
     path: GroupResource
     body: Mapping[str, Any]
@@ -42,13 +38,10 @@ class Wanted:
 
 
 def of_cluster(effective: Effective, owner: Owner, superuser_secret: str, live: Object | None) -> Iterator[Wanted]:
-    """What is made for a cluster beside Secrets and ConfigMaps.
+    """Yield the desired children of a cluster, except Secrets and ConfigMaps.
 
     Args:
-        effective: what it comes to.
-        owner: the PostgresCluster.
-        superuser_secret: name of the Secret with the superuser's password.
-        live: its CloudNativePG Cluster; None before there is one.
+        live: The existing CloudNativePG Cluster, if any.
     """
     body = cnpg_cluster.desired(effective, owner, superuser_secret, live)
     yield Wanted(CNPG_CLUSTERS, _with_parameters(body, effective), cnpg_cluster.FIELDS)
@@ -61,7 +54,7 @@ def of_cluster(effective: Effective, owner: Owner, superuser_secret: str, live: 
 
 
 def _with_parameters(body: dict[str, Any], effective: Effective) -> dict[str, Any]:
-    """A Cluster with the parameters that are applied to it apart."""
+    """Add the PostgreSQL parameters, which the reconciler applies separately, to a Cluster manifest."""
     given = effective.settings.postgresql_config
     if not given:
         return body
@@ -70,17 +63,12 @@ def _with_parameters(body: dict[str, Any], effective: Effective) -> dict[str, An
 
 
 def surplus(names: ClusterNames, wanted: Mapping[str, Wanted]) -> Iterator[tuple[GroupResource, str]]:
-    """What a cluster may have beside its CloudNativePG Cluster, and doesn't want: type and name.
-
-    Args:
-        names: of what is made for it.
-        wanted: what it wants, by name.
-    """
+    """Yield the type and name of each optional child that is not in `desired`, which is keyed by name."""
     yield from ((path, name) for path, name in parts(names) if name not in wanted)
 
 
 def parts(names: ClusterNames) -> Iterator[tuple[GroupResource, str]]:
-    """All that a cluster may have beside its CloudNativePG Cluster, its Secret and its ConfigMap: type and name."""
+    """Yield the type and name of every Pooler, ScheduledBackup and ObjectStore that a cluster can have."""
     yield from ((POOLERS, names.pooler(access)) for access in ("rw", "ro"))
     yield from ((SCHEDULED_BACKUPS, each.schedule(names)) for each in BACKENDS)
     yield OBJECT_STORES, names.object_store
@@ -89,14 +77,11 @@ def parts(names: ClusterNames) -> Iterator[tuple[GroupResource, str]]:
 def of_database(
     entry: DatabaseDefinition, names: DatabaseNames, cluster: str, owner: Owner, live: Object | None
 ) -> Wanted:
-    """What is made for a database beside Secrets, ConfigMaps and roles.
+    """Return the desired CloudNativePG Database.
 
     Args:
-        entry: the database.
-        names: of what is made for it.
-        cluster: name of the PostgresCluster.
-        owner: the PostgresDatabase.
-        live: its CloudNativePG Database; None before there is one.
+        cluster: Name of the PostgresCluster.
+        live: The existing Database, if any.
     """
     body = cnpg_database.desired(entry, names, cluster, owner, live, granted=live is not None)
     return Wanted(CNPG_DATABASES, body, cnpg_database.FIELDS)

@@ -1,5 +1,3 @@
-"""What the connector is told to log in with, one way for each kind of credential."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -19,21 +17,16 @@ from freehold.snowflake.errors import NotTried
 from freehold.snowflake.settings import ConnectionSettings
 
 _DOTS = 2
-"""In a JSON web token."""
 
 Options = Mapping[str, object]
-"""Arguments of the connector."""
+"""Keyword arguments for the connector."""
 
 
 async def options(settings: ConnectionSettings, seconds: float) -> Options:
-    """The arguments that prove who logs in. Tokens that don't live in the Secret are fetched or read now.
-
-    Args:
-        settings: the log-in.
-        seconds: time limit.
+    """Return the connector's authentication arguments. Tokens that are not in the Secret are fetched or read now.
 
     Raises:
-        LoginFailed: there is no token; NotTried where nobody was asked for one.
+        LoginFailed: No token is available. LoginNotAttempted if no server was contacted.
     """
     credential = settings.credential
     if isinstance(credential, KeyPair):

@@ -1,5 +1,3 @@
-"""Who owns what is created: the role of the session, unless a future grant says otherwise."""
-
 from __future__ import annotations
 
 from contextlib import suppress
@@ -16,18 +14,15 @@ from freehold.snowflake.sight import Sight
 _TELLS_NOTHING = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION})
 
 _CONTAINERS = (Level.SCHEMA, Level.DATABASE)
-"""Innermost first: future grants in a schema shut out those in its database on the same type of objects ("GRANT
-<privileges>", behaviour change 1870 in Snowflake's documentation)."""
+"""Innermost first. Future grants in a schema override those in its database for the same object type ("GRANT
+<privileges>" and behavior change 1870 in the Snowflake documentation).
+"""
 
 
 async def owner_at_birth(sight: Sight) -> str | None:
-    """The role that a future grant of OWNERSHIP gives an object when it is created, whoever does so.
+    """Return the role that a future OWNERSHIP grant makes the owner of the object, regardless of its creator.
 
-    Args:
-        sight: the object.
-
-    Returns:
-        None where there is no such grant, or the role that looks may not know.
+    Return None if there is no such grant or the querying role cannot see it.
     """
     for level in (each for each in _CONTAINERS if each.value <= sight.kind.level.value):
         name = sql.identifier(*sight.target.parts[: level.value - 1])
@@ -39,18 +34,13 @@ async def owner_at_birth(sight: Sight) -> str | None:
 
 
 async def owned(sight: Sight, seen: Observation) -> Observation:
-    """What was seen of an object, with its owner. SHOW doesn't tell that of every type: of functions, integrations and
-    network policies the grants do.
+    """Add the owner to an observation that lacks it, using SHOW GRANTS.
 
-    Args:
-        sight: the object.
-        seen: what was seen of it.
-
-    Returns:
-        The same where it tells the owner, of a slot, which has none, and where the role that looks may not know.
+    SHOW does not return the owner of functions, integrations and network policies. The observation is returned
+    unchanged for a binding, or if the role cannot see the grants.
 
     Raises:
-        SnowflakeError: there is no answer.
+        SnowflakeError: The query failed for another reason.
     """
     if seen.owner is not None or sight.target.slot is not None:
         return seen

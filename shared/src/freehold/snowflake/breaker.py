@@ -1,7 +1,8 @@
-"""Circuit breakers: where connection or service fail again and again, nothing is sent for a while, whoever asks.
+"""Circuit breakers that suspend all statements of a login after repeated connection or service failures.
 
-Closed, everything is sent. After some failures in a row it opens, and nothing is. When its pause is over it is
-half-open: one statement goes ahead as the probe, whose end closes it, or opens it again for twice as long.
+A closed breaker allows all statements. After several consecutive failures it opens and allows none. When the open
+interval ends, it is half-open and allows one probe. A successful probe closes it. A failed probe opens it again for
+twice as long.
 """
 
 from __future__ import annotations
@@ -19,25 +20,27 @@ from freehold.snowflake.errors import CircuitOpen, CredentialsRefused, NotTried,
 from freehold.snowflake.settings import ConnectionSettings
 
 FAILURES = 5
-"""Failures in a row that open a breaker."""
+"""Consecutive failures that open a breaker."""
 FIRST = 60.0
-"""Seconds of the first pause; each probe that fails doubles it."""
+"""First open interval. Each failed probe doubles it."""
 MOST = 900.0
-"""Seconds of the longest pause."""
 SPREAD = 0.2
-"""Part of a pause by which it is longer or shorter, so that what broke together isn't probed together."""
+"""Random fraction added to or subtracted from the interval, so breakers that opened together probe separately."""
 
 _OUTAGES = frozenset({None, 603, 630})
-"""Numbers of transient failures that tell of the service: no answer, an internal error, a statement that took too long.
-One statement may have them to itself, but then others succeed in between. Any other answer tells of a service that is
-there, also that it throttles: who is throttled waits by itself, for a warehouse or user that others may not share."""
+"""Transient error numbers that indicate an outage: no response, internal error and statement timeout.
+
+A single bad statement can cause these too, but then other statements succeed in between. Any other response shows that
+the service is up. That includes throttling, which may affect only one warehouse or user, so the throttled caller backs
+off on its own.
+"""
 
 
 _RANDOM = SystemRandom().random
 
 
 class State(IntEnum):
-    """Whether statements pass."""
+    """State of a circuit breaker."""
 
     CLOSED = 0
     OPEN = 1
@@ -45,14 +48,15 @@ class State(IntEnum):
 
 
 class Breaker:
-    """The breaker of one log-in, for all its roles."""
+    """The circuit breaker of one login, shared by all its roles."""
 
     def __init__(self, moved: Callable[[], None], clock: Callable[[], float], random: Callable[[], float]) -> None:
-        """
+        """Create a closed breaker.
+
         Args:
-            moved: called when it has left the state closed, and when it is back there.
-            clock: monotonic seconds.
-            random: a number in [0, 1).
+            on_change: Called when the breaker leaves or returns to the closed state.
+            clock: Returns monotonic seconds.
+            random: Returns a number in [0, 1).
         """
         self._moved = moved
         self._clock = clock
@@ -62,7 +66,7 @@ class Breaker:
         self._pause = 0.0
         self._until = 0.0
         self._probing = False
-        # Statements that began in an earlier phase tell nothing of this one.
+        # Incremented on each transition. Results of statements from an earlier generation are ignored.
         self._phase = 0
 
     @property
@@ -73,7 +77,7 @@ class Breaker:
 
     @property
     def cause(self) -> str | None:
-        """Why it isn't closed, for people; None when it is."""
+        """A message that explains why the breaker is not closed, or None if it is closed."""
         if not self._pause:
             return None
         return (
@@ -83,10 +87,10 @@ class Breaker:
         )
 
     def require(self) -> None:
-        """Make sure that a statement would pass now.
+        """Check that a statement would be allowed now.
 
         Raises:
-            CircuitOpen: it wouldn't.
+            CircuitOpen: The breaker is open, or a probe is in flight.
         """
         wait = self._until - self._clock()
         if self.cause and (wait > 0 or self._probing):
@@ -94,11 +98,12 @@ class Breaker:
 
     @contextmanager
     def passing(self) -> Iterator[None]:
-        """Let a statement pass, and learn from its end. What is given up before its end tells nothing, nor does a
-        credential: that it is refused, or that no log-in was tried with it.
+        """Allow one statement and record its outcome.
+
+        Cancellation, rejected credentials and logins that were never attempted count as neither success nor failure.
 
         Raises:
-            CircuitOpen: it must not.
+            CircuitOpen: The statement must not be sent.
         """
         self.require()
         phase, self._probing = self._phase, self.state is State.HALF_OPEN
@@ -127,7 +132,7 @@ class Breaker:
             self._moved()
 
     def _failed(self, failure: SnowflakeError) -> None:
-        # One log-in fails everybody who waits for it, and is one failure.
+        # All tasks that wait for one login get the same error. Count it once.
         self._failures += failure is not self._latest
         self._latest = failure
         if self._pause or self._failures >= FAILURES:
@@ -146,12 +151,11 @@ class Breaker:
 
 @dataclass(slots=True)
 class _Known:
-    """The breaker of a ProviderConfig.
+    """The current breaker of a ProviderConfig.
 
     Attributes:
-        login: what it is for, whatever role acts.
-        as_of: of the latest settings of this log-in.
-        breaker: the breaker.
+        login: The settings that the breaker applies to, without a role.
+        as_of: Latest `as_of` seen for these settings.
     """
 
     login: ConnectionSettings
@@ -160,28 +164,24 @@ class _Known:
 
 
 class Breakers:
-    """The breakers of a process, by ProviderConfig."""
+    """The circuit breakers of a process, by ProviderConfig."""
 
     def __init__(self, *, clock: Callable[[], float] = time.monotonic, random: Callable[[], float] = _RANDOM) -> None:
-        """
-        Args:
-            clock: monotonic seconds.
-            random: a number in [0, 1).
-        """
+        """`clock` returns monotonic seconds, and `random` returns a number in [0, 1)."""
         self._clock = clock
         self._random = random
         self._known: dict[str, _Known] = {}
         self._listeners: list[Callable[[str], None]] = []
 
     def listen(self, told: Callable[[str], None]) -> None:
-        """Have the name of a ProviderConfig told when its breaker has opened, and when it has closed."""
+        """Register a callback that receives the ProviderConfig's name when its breaker opens or closes."""
         self._listeners.append(told)
 
     def of(self, settings: ConnectionSettings) -> Breaker:
-        """The breaker of a log-in: a new one where anything but the role has changed, for that may be the cure.
+        """Return the breaker for a login. Any change other than the role resets it, since that may fix the failure.
 
-        Whoever began before the change still comes with the log-in before: that has a breaker which nobody else is
-        told of, for it must not bring back what was cured.
+        A caller that started before the change still has the old settings. It gets a throwaway breaker, so its failures
+        do not affect the new one.
         """
         login = settings.without_role()
         known = self._known.get(login.provider)
@@ -197,17 +197,17 @@ class Breakers:
         return new
 
     def cause(self, provider: str) -> str | None:
-        """Why the breaker of a ProviderConfig isn't closed; None when it is."""
+        """Return the reason that the breaker of a ProviderConfig is not closed, or None."""
         known = self._known.get(provider)
         return known.breaker.cause if known else None
 
     def forget(self, provider: str) -> None:
-        """The ProviderConfig is gone."""
+        """Remove the breaker of a deleted ProviderConfig."""
         self._known.pop(provider, None)
 
     @property
     def states(self) -> Mapping[str, State]:
-        """The states of all breakers, by ProviderConfig."""
+        """The state of each breaker, by ProviderConfig."""
         return {provider: known.breaker.state for provider, known in self._known.items()}
 
     def _tell(self, provider: str) -> None:

@@ -1,8 +1,8 @@
-"""Budgets: how many statements a second go to an account, by this process and by the installation.
+"""Limit the statements per second that a process and the whole installation send to an account.
 
-A statement takes a token of two buckets at once: that of this process for the account, and this process's share of the
-account's. Of those that wait for one account the most urgent go first, one tenant after the other, and now and
-then whatever has waited longest. Who gives up waiting has taken nothing.
+Each statement takes a token from two buckets at once: the per-process limit for the account, and this process's share
+of the account-wide limit. Waiters are served by priority, round-robin between tenants, and periodically by age. A
+canceled waiter consumes no tokens.
 """
 
 from __future__ import annotations
@@ -21,34 +21,35 @@ from freehold.snowflake.settings import ConnectionSettings
 from freehold.snowflake.shares import MUCH_MORE, UNNAMED, WHOLE
 
 _HEADROOM = 1.25
-"""What is wanted for each statement a second that is sent, so that there is room for a few more."""
+"""Demand is the measured rate times this factor, which leaves room for growth."""
 
 _FAIR = 4
-"""Of so many statements one is the oldest that waits, however urgent others are: nothing waits for ever."""
+"""Every nth token goes to the oldest waiter regardless of priority, which prevents starvation."""
 
 _WINDOW = 1.0
-"""Least seconds over which demand is measured."""
+"""Minimum interval over which demand is measured."""
 
 _MEMORY = 15.0
-"""Seconds over which ripples in what is sent are evened out. Each change of shares wastes some until a renewal."""
+"""Interval over which the measured rate is smoothed. Each change of shares wastes capacity until a renewal."""
 
 _RIPPLE = 0.1
-"""Part of an account's budget up to which a change in what is sent is a ripple; beyond that, demand follows at once."""
+"""Only rate changes up to this fraction of the account limit are smoothed. Larger ones take effect at once."""
 
 _RELIEF = 4
-"""Statements a second that are wanted for each that waits for the account's budget, and for each a second that had to.
+"""Demand in statements per second for each waiter on the account limit, and for each delayed statement per second.
 
-A crowd has all at once, and a steady want after a renewal or two; a short burst keeps little from the others.
+A large backlog requests the whole limit immediately, and steady load reaches its rate within one or two renewals. A
+short burst takes little from other replicas.
 """
 
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """How many statements may go to an account.
+    """The rate limits of an account.
 
     Attributes:
-        per_controller: by this process.
-        per_account: by the installation.
+        per_controller: Limit for this process.
+        per_account: Limit for the whole installation.
     """
 
     per_controller: Bucket = PER_CONTROLLER
@@ -56,11 +57,11 @@ class Limits:
 
 
 USUAL = Limits()
-"""Where neither the installation nor a ProviderConfig says anything."""
+"""Used if neither the installation nor a ProviderConfig sets limits."""
 
 
 def strictest(budgets: Iterable[Budget | None], default: Limits = USUAL) -> Limits:
-    """The limits of an account: of all its ProviderConfigs, the smallest of each number holds; else the default."""
+    """Return the lowest rate and burst that the ProviderConfigs of an account set, falling back to `default`."""
     given = [each for each in budgets if each is not None]
     return Limits(
         _smallest([each.per_controller for each in given if each.per_controller] or [default.per_controller]),
@@ -73,39 +74,29 @@ def _smallest(buckets: list[Bucket]) -> Bucket:
 
 
 class TokenBucket:
-    """Tokens that come at a rate and are kept up to a number."""
+    """A token bucket with an adjustable rate and burst. All `now` arguments are monotonic seconds."""
 
     def __init__(self, tokens: float, now: float) -> None:
-        """
-        Args:
-            tokens: to begin with, as far as the first `resize` leaves them.
-            now: monotonic seconds, as everywhere.
-        """
+        """Start with `tokens`, capped by the burst of the first `resize`."""
         self._tokens = tokens
         self._at = now
         self._rate = 0.0
         self._burst = tokens
 
     def resize(self, rate: float, burst: float, now: float) -> None:
-        """Let tokens come at another rate from now on. No others come of it: who had them may have used them.
-
-        Args:
-            rate: tokens a second.
-            burst: most tokens that are kept.
-            now: monotonic seconds.
-        """
+        """Change the rate (tokens per second) and burst. Adds no tokens, since their previous owner may have used them."""
         self._tokens, self._at = self._settled(now), now
         self._rate, self._burst = rate, burst
 
     def wait(self, now: float) -> float:
-        """Seconds until there is a token; infinite when none comes."""
+        """Return the seconds until a token is available, or infinity if none will be."""
         lacking = 1.0 - self._settled(now)
         if lacking <= 0:
             return 0.0
         return lacking / self._rate if self._rate else math.inf
 
     def take(self, now: float) -> None:
-        """Take a token that there is."""
+        """Consume a token. The caller must have checked that one is available."""
         self._tokens, self._at = self._settled(now) - 1.0, now
 
     def _settled(self, now: float) -> float:
@@ -113,11 +104,11 @@ class TokenBucket:
 
 
 class _Waiter:
-    """Somebody in a line.
+    """A task that waits for a token.
 
     Attributes:
-        urgency: how urgent it is; more may wait for it later.
-        stirred: whether it is to look whether it may go.
+        priority: Priority of the task. It can rise if other tasks start waiting for this one.
+        wakeup: Set when the task should check again whether it can proceed.
     """
 
     def __init__(self) -> None:
@@ -126,10 +117,10 @@ class _Waiter:
 
 
 class _Line:
-    """Those who want to send to one account.
+    """The token buckets and waiters of one account.
 
     Attributes:
-        wanted: what `demand` has answered last, or is to answer at once.
+        last_demand: The latest result of `demand`, or a higher value to report immediately.
     """
 
     def __init__(
@@ -138,9 +129,9 @@ class _Line:
         self._short = short
         self._clock = clock
         self._limits = limits
-        # A dict keeps order like a list, and lets go of anybody at once.
+        # A dict is ordered like a list and removes any waiter in constant time.
         self._waiting: dict[_Waiter, None] = {}
-        # A new process may not know what the one before it has sent to the account a moment ago.
+        # The shared bucket starts empty, because a previous process may just have used its tokens.
         self._own, self._shared = TokenBucket(limits.per_controller.burst, clock()), TokenBucket(0, clock())
         self._measured_at = clock()
         self._served = 0
@@ -153,18 +144,18 @@ class _Line:
         self.resize(limits, share, equal)
 
     def resize(self, limits: Limits, share: int, equal: int) -> None:
-        """Go on with other limits, another share of the account's, or another share that all have alike."""
+        """Apply new limits, a new share of the account limit, or a new equal share."""
         own, account, now = limits.per_controller, limits.per_account, self._clock()
         self._limits, self._share = limits, share
         self._own.resize(own.rate, own.burst, now)
-        # Half of the burst is divided alike. Who sends little needs it most: without it, each of its few statements in
-        # a row would wait, and it would ask for a rate that it can't use. The least is worth a statement at a time.
+        # Half of the burst is divided equally. Otherwise a low-volume replica would wait for each of a few consecutive
+        # statements and request a rate it cannot use. Any nonzero share allows a burst of one.
         burst = max(account.burst * (share + equal) / (2 * WHOLE), 1.0)
         self._shared.resize(account.rate * share / WHOLE, burst if share else 0.0, now)
         self._stir()
 
     async def take(self) -> None:
-        """Wait for a token of each bucket, after those who go first."""
+        """Wait until this task is next, then take a token from both buckets."""
         me = _Waiter()
         self._waiting[me] = None
         try:
@@ -187,7 +178,7 @@ class _Line:
             self._stir()
 
     def demand(self) -> int:
-        """What this process has wanted of the account's budget lately; the more, the more that has held up."""
+        """Return the recent demand as a share of the account limit. Delayed statements increase it."""
         elapsed = self._clock() - self._measured_at
         if elapsed >= _WINDOW:
             held_up = self._held_up / elapsed + (len(self._waiting) if self._is_starved() else 0)
@@ -199,11 +190,11 @@ class _Line:
         return self.wanted
 
     def _part(self, rate: float) -> int:
-        """Statements a second as a part of the account's budget."""
+        """Convert statements per second to a share of the account limit."""
         return min(WHOLE, round(rate / self._limits.per_account.rate * WHOLE))
 
     def _first(self) -> _Waiter | None:
-        """Who is to go next."""
+        """Return the waiter to serve next, or None."""
         oldest = next(iter(self._waiting), None)
         if self._served % _FAIR == 0:
             return oldest
@@ -217,10 +208,10 @@ class _Line:
             first.stirred.set()
 
     def _wait_of(self, waiter: _Waiter) -> float:
-        """Seconds until somebody may go, as things are; infinite as long as others go first."""
+        """Return the seconds until the waiter can proceed, or infinity if it is not next."""
         if self._first() is waiter:
             return self._wait()
-        # Who goes first may not know yet: it may be more urgent than it was.
+        # Wake the next waiter, which may have moved ahead because its priority rose.
         self._stir()
         return math.inf
 
@@ -234,16 +225,16 @@ class _Line:
         return max(self._own.wait(now), self._shared.wait(now))
 
     def _is_starved(self) -> bool:
-        """Whether it is the account's budget that there is no more of."""
+        """Return True if the account-wide share is the bottleneck, not the per-process limit."""
         now = self._clock()
         return self._shared.wait(now) > self._own.wait(now)
 
 
 class Budgets:
-    """The budgets of all accounts.
+    """Rate limits statements per account.
 
     Attributes:
-        share: what this process may use of an account's budget, by account key.
+        share: Returns this process's share of the limit, given an account key.
     """
 
     def __init__(
@@ -253,11 +244,12 @@ class Budgets:
         short: Callable[[], None] = lambda: None,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        """
+        """Initialize the limiter.
+
         Args:
-            share: as the attribute; `resize` is called when it changes.
-            short: called when a share is much too small, which `demands` tells from then on.
-            clock: monotonic seconds.
+            share: See the attribute. Call `resize` whenever its results change.
+            on_shortage: Called when a share is far too small. `demands` then reports the higher demand.
+            clock: Returns monotonic seconds.
         """
         self.share = share
         self._short = short
@@ -268,18 +260,18 @@ class Budgets:
         metrics.BUDGET_SHARE.read_from(lambda: [((key,), self.share(key) / WHOLE) for key in self._lines])
 
     async def take(self, settings: ConnectionSettings) -> None:
-        """Wait until one more statement may be sent; as long as no account is proven, nothing but that is asked."""
+        """Wait until one more statement may be sent. The statements that first verify an account are not limited."""
         if account := settings.account_key:
             if account not in self._lines:
                 self._lines[account] = _Line(*self._sizes(account), self._clock, self._short)
             await self._lines[account].take()
 
     def limits(self, account: str) -> Limits:
-        """The limits of an account."""
+        """Return the limits of an account."""
         return self._limits.get(account, Limits())
 
     def limit(self, account: str, limits: Limits | None) -> None:
-        """Set the limits of an account; None where no ProviderConfig is left."""
+        """Set the limits of an account. Pass None when its last ProviderConfig is deleted."""
         if limits is None:
             self._limits.pop(account, None)
             self._lines.pop(account, None)
@@ -289,7 +281,7 @@ class Budgets:
             line.resize(*self._sizes(account))
 
     def resize(self) -> None:
-        """Go by the shares as they are now."""
+        """Apply the current shares to all accounts."""
         for account, line in self._lines.items():
             line.resize(*self._sizes(account))
 
@@ -297,5 +289,5 @@ class Budgets:
         return self.limits(account), self.share(account), self.share(UNNAMED)
 
     def demands(self) -> dict[str, int]:
-        """What this process wants of accounts' budgets, as `shares.announce` has it."""
+        """Return the demand of this process by account key, as input for `build_report`."""
         return {account: line.demand() for account, line in self._lines.items()}

@@ -1,4 +1,9 @@
-"""The interface of the client layer: send a statement, observe an object, ask what a role sees and where we are."""
+"""The Snowflake client: execute statements, observe objects, check privileges and verify logins.
+
+An object that SHOW does not list is proven absent only if the role can see all objects. RESOLVE ALL or MANAGE GRANTS on
+the account makes SHOW list every object that follows the general visibility rule. Shares do not follow it. See "Access
+control privileges" in the Snowflake documentation.
+"""
 
 from __future__ import annotations
 
@@ -33,18 +38,15 @@ _IDLE_SECONDS = 600.0
 
 
 class Snowflake:
-    """Snowflake, as a process sees it. Safe to use from any number of tasks.
-
-    Attributes:
-        breakers: which ProviderConfigs nothing is sent for.
+    """The Snowflake client of a process. Safe for concurrent use by multiple tasks.
 
     Args:
-        installation: id of this installation, part of every query tag.
-        statement_timeout: how long a statement may run, in whole seconds.
-        guard: what lets log-ins begin; by default one that knows of this client's alone.
-        budget: what holds statements back; none by default.
-        fence: called right before each statement goes out, whatever it is; raises when it must not.
-        clock: monotonic seconds.
+        installation: Installation ID, included in every query tag.
+        statement_timeout: Time limit of a statement, in whole seconds.
+        login_guard: Serializes logins. The default only knows about the logins of this client.
+        rate_limiter: Unlimited by default.
+        fence: Called immediately before every statement. Raises to prevent sending it.
+        clock: Returns monotonic seconds.
     """
 
     def __init__(
@@ -81,7 +83,7 @@ class Snowflake:
         await self._pool.close()
 
     def forget(self, provider: str) -> None:
-        """Log out of a ProviderConfig that is gone, `<namespace>/<name>`, and keep and tell nothing of it any more."""
+        """Close the sessions and discard all state of a deleted ProviderConfig, given as `<namespace>/<name>`."""
         self.breakers.forget(provider)
         self._snapshots.forget(provider)
         self._pool.leave(provider)
@@ -95,28 +97,24 @@ class Snowflake:
         limit: timedelta | None = None,
         require: Callable[[], None] = lambda: None,
     ) -> Result:
-        """Send one statement, once: nothing is ever repeated, for nobody but the caller knows whether that is harmless.
+        """Send a statement exactly once. Only the caller knows whether a retry is safe.
 
-        A cancelled call aborts the statement and, like `OutcomeUnknown`, leaves open whether it has run.
+        Cancellation aborts the statement. As with `OutcomeUnknown`, it may have run anyway.
 
         Args:
-            settings: the log-in.
-            statement: what is sent.
-            tag: of the statement.
-            limit: how long it may run, in whole seconds, where that is longer than for others.
-            require: called right before the statement goes out, after a log-in that may have taken its time; raises
-                when it must not.
+            timeout: A longer time limit than the default, in whole seconds.
+            precondition: Called immediately before sending, after any login. Raises to prevent sending.
 
         Raises:
-            LoginFailed: nothing was sent.
-            OutcomeUnknown: the statement may have run.
-            SnowflakeError: the server refused it.
+            LoginFailed: Nothing was sent.
+            OutcomeUnknown: The statement may have run.
+            SnowflakeError: The server rejected the statement.
         """
         longer = self._limit(settings, limit) if limit else None
         return await self._traffic.send(settings, statement, tag, limit=longer, require=require)
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
-        """The rows of a statement that changes nothing; as `execute`, but repeated where that may help at once."""
+        """Return the rows of a read-only statement. Like `execute`, but retries short-lived failures."""
         return await self._traffic.read(settings, query, tag)
 
     async def observe(
@@ -130,28 +128,24 @@ class Snowflake:
         details: Collection[str] = (),
         not_before: float | None = None,
     ) -> Observation | None:
-        """Read one object, as it was after this call began, or after another instant.
+        """Read the state of one object, as of the start of this call or later.
 
         Args:
-            settings: the log-in.
-            kind: the object's kind.
-            target: the object.
-            depth: shallow is one SHOW; deep adds its parameters and `details`.
-            tag: of every statement.
-            details: which of the kind's further queries to ask (`planning.details`).
-            not_before: monotonic time; a row that was read after it for others will do.
+            depth: "shallow" runs one SHOW. "deep" also reads the parameters and `details`.
+            details: Names of the detail queries to run.
+            not_before: Monotonic time. If set, a cached SHOW row that was read after this time is acceptable.
 
         Returns:
-            What is there, with the row alone where the role may read nothing else; None when SHOW has no such row:
-            the object is absent, or the role can't see it.
+            The observation, with only the SHOW row if the role can read nothing else. None if SHOW has no matching row,
+                which means that the object is absent or invisible to the role.
 
         Raises:
-            LoginFailed: no session.
-            Incomplete: SHOW was cut off, so that a missing row means nothing.
-            SnowflakeError: of class MISSING when what contains the object is absent or invisible.
+            LoginFailed: No session could be opened.
+            TruncatedResult: SHOW reached its row limit, so a missing row proves nothing.
+            SnowflakeError: Of class MISSING if the containing object is absent or invisible.
         """
         shared = None if not_before is None else await self._shared_row(settings, kind, target, not_before)
-        # Missing from a snapshot, which is no proof of anything, or not to be shared.
+        # A cache miss does not prove absence, so query the object directly.
         row = shared or await self._own_row(settings, kind, target, tag)
         if row is None:
             return None
@@ -165,7 +159,7 @@ class Snowflake:
         except SnowflakeError as error:
             if error.number not in INVISIBLE:
                 raise
-            # RESOLVE ALL shows that an object is there, and nothing of it.
+            # RESOLVE ALL reveals that an object exists, but none of its details.
             return replace(found, unreadable=str(error))
 
     async def _shared_row(
@@ -214,22 +208,18 @@ class Snowflake:
         )
 
     async def sees_all(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
-        """Whether the session's role sees every object, so that a row which SHOW lacks proves absence."""
+        """Return True if the session's role sees all objects, so that a missing SHOW row proves absence."""
         return await self.holds_on_account(settings, visibility.SEES_ALL, tag)
 
     async def holds_on_account(
         self, settings: ConnectionSettings, privileges: Collection[str], tag: QueryTag, role: str | None = None
     ) -> bool:
-        """Whether a role has one of several privileges on the account.
+        """Return True if a role has any of the given privileges on the account, directly or by inheritance.
 
-        Follows the role hierarchy down from it, breadth first. Never remembered: a privilege that was
-        revoked a moment ago must not prove anything.
+        The result is never cached, because a privilege that was just revoked must not count.
 
         Args:
-            settings: the log-in.
-            privileges: their words.
-            tag: of every statement.
-            role: its stored name; the session's by default.
+            role: Exact name of the role. Defaults to the session's role.
         """
         async with aclosing(self.account_privileges(settings, tag, role)) as held:
             async for each in held:
@@ -240,7 +230,7 @@ class Snowflake:
     async def account_privileges(
         self, settings: ConnectionSettings, tag: QueryTag, role: str | None = None
     ) -> AsyncGenerator[str, None]:
-        """All that a role has on the account, read as far as it is asked for; as `holds_on_account` has it."""
+        """Lazily yield the account privileges of a role, walking the role hierarchy breadth first."""
         waiting = [role or settings.role or (await self._facts(settings)).role]
         seen = set(waiting)
         while waiting:
@@ -259,7 +249,7 @@ class Snowflake:
             waiting.extend(new)
 
     async def _granted_directly(self, settings: ConnectionSettings, role: str, tag: QueryTag) -> frozenset[str]:
-        """What the account's own grants show of a role's privileges: a short cut, which need not show all."""
+        """Return the role's privileges from SHOW GRANTS ON ACCOUNT. This shortcut may be incomplete."""
         try:
             grants = await self._traffic.read(settings, sql.words("SHOW GRANTS ON ACCOUNT"), tag)
         except SnowflakeError as error:
@@ -269,21 +259,21 @@ class Snowflake:
         return visibility.on_account(visibility.to_role(grants, role))
 
     async def verify(self, settings: ConnectionSettings) -> AccountFacts:
-        """Log in, unless a session is open, and ask the server who and where we are.
+        """Log in if no session is open, and return the current account, user and role.
 
         Raises:
-            LoginFailed: one of its subclasses, with a message for people; also when another process was refused.
+            LoginFailed: The login failed, here or in another process.
         """
         try:
             await self._guard.check(settings)
         except CredentialsRefused:
-            # An older session may go on working, but proves nothing.
+            # An existing session may still work, but does not prove that the credential is valid.
             self._pool.forget(settings)
             raise
         return await self._facts(settings)
 
     async def clock(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
-        """Snowflake's time, cut to the milliseconds that created_on has."""
+        """Return Snowflake's current time, truncated to milliseconds like created_on."""
         (row,) = await self._traffic.read(settings, sql.words("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)
         now = row["now"]
         if not isinstance(now, datetime):
@@ -295,8 +285,8 @@ class Snowflake:
 
     async def _open(self, settings: ConnectionSettings) -> Session:
         tag = session_tag(self._installation, settings.query_tag)
-        # Before the log-in: nobody else of the same user is to wait for this one's budget. As urgent as can be, for who
-        # may wait for the session beside whoever has it opened isn't known.
+        # Take the tokens before the login lock, so other logins of this user do not wait for our rate limit. Use the
+        # highest priority, because any task may be waiting for this session.
         with urgency.ranked(0):
             for _ in range(statements(settings)):
                 await self._budget.take(settings)
@@ -305,6 +295,6 @@ class Snowflake:
                 return await Session.open(settings, tag, self._limit(settings, self._statement_timeout), self._fence)
 
     def _limit(self, settings: ConnectionSettings, limit: timedelta) -> timedelta:
-        # Who takes over from a lost process waits for as long as a statement of the process may run, and no longer.
+        # A replica that takes over from a failed process waits only as long as that process's statements may run.
         longest = max(limit, self._statement_timeout)
         return min((longest, *filter(None, (settings.statement_timeout, settings.context.statement_timeout))))

@@ -1,5 +1,3 @@
-"""What an object holds, looked for before it is dropped."""
-
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -14,15 +12,10 @@ from freehold.snowflake.sight import Sight
 
 
 async def hindrance_inside(sight: Sight, subject: Subject, *, force: bool) -> Stop | None:
-    """What an object holds that stands in the way of a DROP.
-
-    Args:
-        sight: the object.
-        subject: its resource.
-        force: whether the user wants it dropped with all that is inside.
+    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks.
 
     Raises:
-        SnowflakeError: it can't be looked for.
+        SnowflakeError: The contents cannot be listed.
     """
     wanted = in_the_way(sight.kind, force=force)
     if not wanted:
@@ -32,10 +25,10 @@ async def hindrance_inside(sight: Sight, subject: Subject, *, force: bool) -> St
 
 
 async def names(sight: Sight, content: Content) -> Sequence[str]:
-    """The names of what an object holds that counts.
+    """Return the display names of the objects that match a drop blocker.
 
     Raises:
-        SnowflakeError: it can't be looked for.
+        SnowflakeError: The objects cannot be listed.
     """
     return [content.name(row) for row in await _rows(sight, content) if content.counts(row)]
 
@@ -44,7 +37,7 @@ async def _rows(sight: Sight, content: Content) -> Sequence[Row]:
     try:
         return await sight.query(content.query(sight.target))
     except SnowflakeError as error:
-        # What an account doesn't have, it has none of.
+        # An account that does not support the object type has no such objects.
         if error.error_class is not ErrorClass.UNSUPPORTED:
             raise
         return ()

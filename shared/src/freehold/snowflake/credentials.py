@@ -1,7 +1,8 @@
-"""Credentials out of a Secret: parsed here, so that a mistake is named before anything is sent.
+"""Parse credentials from Secrets and fetch OAuth access tokens.
 
-Nothing in this module puts a secret, or a part of one, into a message or a `repr`. The `source` of each says for people
-where it came from: `Secret team-a/snowflake, key private_key.pem`.
+Credentials are parsed up front, so mistakes are reported before anything is sent. No part of a secret appears in a
+message or `repr`. Messages use the `source` of a credential instead, such as `Secret team-a/snowflake, key
+private_key.pem`.
 """
 
 from __future__ import annotations
@@ -30,17 +31,16 @@ from freehold.snowflake.errors import ConfigurationError
 _MINIMUM_RSA_BITS = 2048
 _ARMOUR = b"-----BEGIN"
 _SEQUENCE = b"\x30"
-"""First byte of every key in DER."""
+"""First byte of every DER-encoded key."""
 
 
 @dataclass(frozen=True, slots=True)
 class KeyPair:
-    """A private key that Snowflake knows the public half of.
+    """A private key whose public key is registered in Snowflake.
 
     Attributes:
-        source: where it came from.
-        private_key: unencrypted PKCS #8, DER.
-        fingerprint: of the public key, as DESCRIBE USER prints it: `SHA256:<base64>`.
+        private_key: Unencrypted PKCS #8 in DER.
+        fingerprint: Public key fingerprint as shown by DESCRIBE USER, `SHA256:<base64>`.
     """
 
     source: str
@@ -50,7 +50,7 @@ class KeyPair:
 
 @dataclass(frozen=True, slots=True)
 class Password:
-    """A password of a user."""
+    """A user's password."""
 
     source: str
     password: str = field(repr=False)
@@ -58,7 +58,7 @@ class Password:
 
 @dataclass(frozen=True, slots=True)
 class ProgrammaticAccessToken:
-    """A token of a user's that Snowflake has made."""
+    """A programmatic access token that Snowflake issued for a user."""
 
     source: str
     token: str = field(repr=False)
@@ -66,7 +66,7 @@ class ProgrammaticAccessToken:
 
 @dataclass(frozen=True, slots=True)
 class OAuthToken:
-    """An access token that somebody else fetches, and puts anew into the Secret before it expires."""
+    """An access token that an external process refreshes in the Secret before it expires."""
 
     source: str
     token: str = field(repr=False)
@@ -74,14 +74,12 @@ class OAuthToken:
 
 @dataclass(frozen=True, slots=True)
 class ClientCredentials:
-    """What access tokens are fetched with, one for each log-in.
+    """OAuth client credentials, used to fetch an access token for each login.
 
     Attributes:
-        source: where the client secret came from.
-        client_id: whom the token endpoint knows us as.
-        client_secret: the proof.
-        token_url: the token endpoint; https.
-        scope: what is asked for; None for the session's role.
+        source: Location of the client secret.
+        token_url: HTTPS URL of the token endpoint.
+        scope: Scope to request. None requests the session's role.
     """
 
     source: str
@@ -93,41 +91,36 @@ class ClientCredentials:
 
 @dataclass(frozen=True, slots=True)
 class WorkloadIdentity:
-    """The identity of Freehold's own pod.
-
-    Attributes:
-        source: where it comes from.
-        token_file: the token, which is renewed in place.
-    """
+    """The identity of Freehold's pod. The token in `token_file` is rotated in place."""
 
     source: str
     token_file: Path
 
 
 NamesRole = OAuthToken | ClientCredentials
-"""Credentials that may open one role alone: it has to be the session's from the first, and no USE ROLE leads there."""
+"""Credentials that may be limited to one role. The role must be set at login, not with USE ROLE."""
 
 Credential = KeyPair | Password | ProgrammaticAccessToken | OAuthToken | ClientCredentials | WorkloadIdentity
 
 
 def text(value: bytes, source: str) -> str:
-    """A secret text as it was typed, without the line break that `echo` and editors leave at its end.
+    """Decode a secret value, removing the trailing newline that `echo` and editors add.
 
     Raises:
-        ConfigurationError: it is no text.
+        ConfigurationError: The value is not valid UTF-8.
     """
     try:
         return _without_line_break(value).decode()
     except UnicodeDecodeError:
-        # Without the cause, which would show a part of it.
+        # Suppress the cause, which contains part of the secret.
         raise ConfigurationError(f"{source}: the value is no text in UTF-8: store it as it is typed") from None
 
 
 def token(value: bytes, source: str) -> str:
-    """A token, of which blanks around it are no part.
+    """Decode a token, removing surrounding whitespace.
 
     Raises:
-        ConfigurationError: it can't be a token.
+        ConfigurationError: The value is not a valid token.
     """
     found = text(value.strip(), source)
     if not found.isascii() or not found.isprintable() or " " in found:
@@ -139,13 +132,13 @@ def key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
     """Parse a private key.
 
     Args:
-        stored: PKCS #8 (encrypted or not), PKCS #1 or SEC 1, RSA from 2048 bits or EC; in PEM, in DER, or as base64
-            of either.
-        passphrase: of an encrypted key; a line break at its end is no part of it.
-        source: where the key came from, for messages.
+        stored: An EC key or an RSA key of at least 2048 bits. The format is PKCS #8 (optionally encrypted), PKCS #1 or
+            SEC 1, encoded as PEM, DER or base64 of either.
+        passphrase: Passphrase of an encrypted key. A trailing newline is ignored.
+        source: Location of the key, for messages.
 
     Raises:
-        ConfigurationError: it can't be used; the message says why and what to do.
+        ConfigurationError: The key is unusable.
     """
     key = _loaded(_unwrapped(stored, source), _without_line_break(passphrase) if passphrase else None, source)
     if not isinstance(key, rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey):
@@ -163,7 +156,7 @@ def key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
 
 
 def _unwrapped(stored: bytes, source: str) -> bytes:
-    """The key in PEM or DER, out of what tools and people make of it on its way into a Secret."""
+    """Return the key as PEM or DER, undoing any base64 encoding and escaped newlines."""
     if _ARMOUR not in stored and not stored.startswith(_SEQUENCE):
         try:
             stored = base64.b64decode(b"".join(stored.replace(b"\\n", b"\n").split()), validate=True)
@@ -176,12 +169,12 @@ def _unwrapped(stored: bytes, source: str) -> bytes:
         return stored
     if b"PRIVATE KEY-----" not in stored:
         raise ConfigurationError(f"{source}: this is a public key or a certificate, the private key is needed")
-    # Line breaks as environment variables and JSON spell them.
+    # Environment variables and JSON often contain escaped newlines.
     return stored.replace(b"\\r", b"").replace(b"\\n", b"\n")
 
 
-# Every pass asks for its key, and checking an RSA key holds the event loop up for tens of milliseconds: with many
-# resources at once, for longer than a Lease lasts.
+# Every reconcile loads its key, and validating an RSA key blocks the event loop for tens of milliseconds. Without the
+# cache, many concurrent reconciles would block it until a Lease expires.
 @lru_cache(maxsize=1024)
 def _loaded(key: bytes, passphrase: bytes | None, source: str) -> PrivateKeyTypes:
     load = load_pem_private_key if _ARMOUR in key else load_der_private_key

@@ -1,8 +1,12 @@
-"""The connector, and all that its users would have to know about it: no other module imports `snowflake.connector`.
+"""Wrapper around the Snowflake connector. No other module imports `snowflake.connector`.
 
-Measured on snowflake-connector-python 5.2 (a Rust core under a thin Python layer): it can't be used in a forked child;
-`execute(timeout=...)` does nothing; cancelling the task that awaits a statement aborts the statement at the server; a
-cursor that two tasks share loses results; a dead session still calls itself open and valid.
+Observed with snowflake-connector-python 5.2, a thin Python layer over a Rust core:
+
+- It cannot be used in a forked child process.
+- `execute(timeout=...)` has no effect.
+- Canceling the task that awaits a statement aborts the statement on the server.
+- A cursor that is shared by two tasks loses results.
+- A dead session still reports itself as open and valid.
 """
 
 from __future__ import annotations
@@ -19,7 +23,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, Self
 
-# The core would otherwise ask cloud metadata services where it runs; it reads this when it is loaded.
+# Stop the core from querying cloud metadata services. It reads this variable at import time.
 os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
 
 from snowflake.connector import aio, errors
@@ -43,21 +47,21 @@ from freehold.snowflake.errors import (
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 
-# The core tells the course of each request, each proxy variable that it finds, and whatever a server says of a log-in,
-# which may quote a secret. What matters is raised.
+# The core logs every request, proxy variable and login response, which may include secrets. Relevant failures are
+# raised as exceptions anyway.
 logging.getLogger("snowflake.connector").setLevel(logging.CRITICAL)
 
 STATEMENT_TIMEOUT = timedelta(seconds=60)
-"""Time limit that the server keeps for each statement, where the process sets no other one."""
+"""Default server-side time limit of a statement."""
 BACKSTOP_SECONDS = 10
-"""How long after that we abort a statement ourselves: the server's own limit should end it first."""
+"""Extra time before the client aborts a statement, so that the server-side timeout normally fires first."""
 LOGIN_TIMEOUT = timedelta(seconds=60)
-"""Time limit of a log-in; a shorter one hides the cause of a failure."""
+"""Default time limit of a login. A shorter one would hide the cause of a failure."""
 CLOSE_SECONDS = 5
-"""Time limit of a log-out, which is a courtesy."""
+"""Time limit of a logout, which is best effort."""
 
 _CONNECTION_LOST = frozenset({250001, 250002})
-"""The driver's own numbers for a connection that is gone; a server never sends them."""
+"""Driver error numbers for a lost connection. The server never sends them."""
 
 _LOGIN_ERRORS: Mapping[int, type[LoginFailed]] = {
     390186: RoleNotGranted,
@@ -67,24 +71,24 @@ _LOGIN_ERRORS: Mapping[int, type[LoginFailed]] = {
     390422: LoginFailed,
     390913: LoginFailed,
 }
-"""Refused log-ins that aren't the credential's fault, by number."""
+"""Exception types for login errors that are not caused by the credential, by error number."""
 
 _WRAPPING = re.compile(
     r"(?:Failed to login: )?(?:(?P<answered>Login error: )|HTTP request failed after retries: \w+ request\. )?"
     r"(?P<cause>.*?)(?:, code: \d+)?",
     re.DOTALL,
 )
-"""What the driver puts around a cause."""
+"""Matches the text that the driver wraps around the cause of an error."""
 _TLS_TEXTS = ("certificate", "TLS client creation failed", "fatal alert", "corrupt message")
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """The answer to one statement.
+    """The result of one statement.
 
     Attributes:
-        rows: by column name in lower case; timestamps are aware, in UTC, to the millisecond.
-        query_id: id of the query in Snowflake's history.
+        rows: Rows keyed by lowercase column name. Timestamps are timezone-aware UTC with millisecond precision.
+        query_id: ID in Snowflake's query history.
     """
 
     rows: tuple[Row, ...]
@@ -92,10 +96,10 @@ class Result:
 
 
 class Connection:
-    """One log-in, which any number of tasks may send statements over at a time.
+    """A logged-in connection. Multiple tasks may send statements concurrently.
 
     Attributes:
-        lost: whether the server has ended the session; nothing more can be sent.
+        lost: True once the session has ended. Nothing more can be sent.
     """
 
     def __init__(self, connection: aio.Connection, patience: float, secrets: frozenset[str]) -> None:
@@ -106,16 +110,17 @@ class Connection:
 
     @classmethod
     async def open(cls, settings: ConnectionSettings, query_tag: str, statement_timeout: timedelta) -> Self:
-        """Log in, once: the driver repeats nothing.
+        """Log in with a single attempt. Driver retries are disabled.
+
+        The warehouse and role are set later with USE, which takes exact names. Only role-scoped credentials set the
+        role at login.
 
         Args:
-            settings: as whom and where to. The warehouse, and the role unless the credential has a say in it, are left
-                to USE, which names them exactly.
-            query_tag: tag of statements that have none of their own.
-            statement_timeout: how long a statement may run, in whole seconds.
+            query_tag: Default tag for statements.
+            statement_timeout: Time limit of a statement, in whole seconds.
 
         Raises:
-            LoginFailed: one of its subclasses, with a message for people.
+            LoginFailed: The login failed. The subclass indicates the cause.
         """
         limit = int(statement_timeout.total_seconds())
         ours: dict[str, object] = {
@@ -141,30 +146,29 @@ class Connection:
                     login_timeout=patience,
                     retry_max_attempts=1,
                     client_store_temporary_credential=False,
-                    enable_server_session_keep_alive_auto_detection=False,  # unset, each connect warns
+                    enable_server_session_keep_alive_auto_detection=False,  # Warns on each connect if unset.
                     custom_root_store_path=root_store,
                     **route.options(settings),
                     **proof,
                 )
             except errors.Error as error:
                 raise _login_error(error, settings, secrets) from None
-        # The driver would otherwise ask its core about telemetry at each call: a third of what a statement costs us.
+        # The driver would check telemetry with its core on every call, a third of our cost per statement.
         connection.telemetry_enabled = False
         return cls(connection, limit + BACKSTOP_SECONDS, secrets)
 
     async def execute(self, statement: Sql, query_tag: str | None = None, limit: timedelta | None = None) -> Result:
-        """Send one statement and read its whole result.
+        """Send one statement and fetch all rows.
 
-        Cancelling the task aborts the statement; like `OutcomeUnknown`, it leaves open whether it has run.
+        Cancellation aborts the statement. As with `OutcomeUnknown`, it may have run anyway.
 
         Args:
-            statement: what is sent.
-            query_tag: its tag; None for the connection's.
-            limit: how long it may run, in whole seconds; None for as long as the connection's statements may.
+            query_tag: Overrides the connection's tag.
+            timeout: Overrides the connection's statement timeout, in whole seconds.
 
         Raises:
-            OutcomeUnknown: no answer came, or one that doesn't tell whether the statement has run.
-            SnowflakeError: the server refused it.
+            OutcomeUnknown: There was no response, or it does not show whether the statement ran.
+            SnowflakeError: The server rejected the statement.
         """
         parameters: dict[str, object] = {} if query_tag is None else {session_parameters.TAG: query_tag}
         patience = self._patience
@@ -186,13 +190,13 @@ class Connection:
             self.lost = self.lost or _ends_session(error)
             raise _statement_error(error, statement, self._secrets) from None
         finally:
-            # The driver keeps every error of a connection until it is closed.
+            # The driver accumulates all errors until the connection is closed.
             del self._connection.messages[:]
             cursor.close()
         return Result(tuple(_row(names, values) for values in rows), cursor.sfqid)
 
     async def close(self) -> None:
-        """Log out; a log-out that fails leaves a session that the server ends by itself."""
+        """Log out, ignoring failures. The server eventually ends an abandoned session."""
         with contextlib.suppress(errors.Error, TimeoutError):
             async with asyncio.timeout(CLOSE_SECONDS):
                 await self._connection.close(retry=False)
@@ -200,7 +204,7 @@ class Connection:
 
 @contextlib.contextmanager
 def _root_store(pem: str | None) -> Iterator[str | None]:
-    """A file with the trusted roots in a private folder, which the driver reads during the log-in only."""
+    """Write the CA bundle to a private temporary file. The driver reads it only during login."""
     if pem is None:
         yield None
         return
@@ -215,7 +219,7 @@ def _row(names: list[str], values: tuple[Any, ...]) -> Row:
 
 
 def _value(value: object) -> object:
-    """A value of the driver; created_on has milliseconds, so that instants compare only when all are cut there."""
+    """Convert timestamps to UTC and truncate them to milliseconds, so they are comparable with created_on."""
     if isinstance(value, datetime):
         aware = value if value.tzinfo else value.replace(tzinfo=UTC)
         return aware.astimezone(UTC).replace(microsecond=aware.microsecond // 1000 * 1000)
@@ -227,7 +231,7 @@ def _ends_session(error: errors.Error) -> bool:
 
 
 def _session_ended(error: errors.Error) -> bool:
-    # 390112 has an exception of its own, whatever became of its number.
+    # The driver raises ReauthenticationRequest for 390112 and may not preserve the number.
     return isinstance(error, errors.ReauthenticationRequest) or classify(error.errno) is ErrorClass.SESSION
 
 
@@ -237,13 +241,16 @@ def _cause(error: errors.Error) -> str:
 
 
 def _is_refusal(error: errors.Error) -> bool:
-    """Whether the server has answered a log-in: by any number, known or not."""
+    """Return True if the server responded to the login with an error, whether or not its number is known."""
     match = _WRAPPING.fullmatch(error.raw_msg)
     return bool(match and match["answered"]) or _session_ended(error)
 
 
 def _statement_error(error: errors.Error, statement: Sql, secrets: frozenset[str]) -> SnowflakeError:
-    """Our exception for a failed statement. Small numbers of other classes are kinds of the driver, not a server's."""
+    """Translate a driver error for a statement.
+
+    Only ProgrammingError and IntegrityError carry server error numbers. Other types use the driver's own codes.
+    """
     cause = statement.redact(redaction.without(_cause(error), secrets))
     if _session_ended(error):
         return SnowflakeError(cause, number=error.errno, sqlstate=error.sqlstate, error_class=ErrorClass.SESSION)
@@ -254,7 +261,7 @@ def _statement_error(error: errors.Error, statement: Sql, secrets: frozenset[str
 
 
 def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: frozenset[str]) -> LoginFailed:
-    """Our exception for a failed log-in, with a message that names what to look at."""
+    """Translate a driver error for a login, with a hint about what to check."""
     cause = redaction.without(_cause(error), secrets)
     if _is_refusal(error):
         return _refusal(error, cause, settings)
@@ -273,13 +280,13 @@ def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: fro
 
 
 def _refusal(error: errors.Error, cause: str, settings: ConnectionSettings) -> LoginFailed:
-    """A log-in that the server refused. What isn't known counts as the credential's fault: repeating locks the user."""
+    """Translate a rejected login. Unknown errors count as bad credentials, because retrying could lock the user."""
     credential = settings.credential
     fingerprint = f" (fingerprint {credential.fingerprint})" if isinstance(credential, KeyPair) else ""
-    # SQLSTATE is the driver's own here.
+    # Ignore SQLSTATE, which the driver generates for logins.
     kind = classify(error.errno, message=cause)
     if kind is ErrorClass.SESSION:
-        # A token that has expired: there is no session yet that could be opened anew.
+        # The token has expired. There is no session to reopen yet.
         kind = ErrorClass.AUTHENTICATION
     refused = kind in (ErrorClass.AUTHENTICATION, ErrorClass.UNKNOWN)
     failure = _LOGIN_ERRORS.get(error.errno, CredentialsRefused if refused else LoginFailed)

@@ -1,5 +1,3 @@
-"""What a caller does about an error of Snowflake: one class for each way to go on."""
-
 from __future__ import annotations
 
 from enum import Enum
@@ -7,11 +5,11 @@ from typing import Self
 
 
 class ErrorClass(Enum):
-    """What a caller does about an error.
+    """Category of a Snowflake error, which determines how the caller handles it.
 
     Attributes:
-        value: its name for people.
-        action: what Freehold does.
+        value: Display name.
+        action: Description of how Freehold handles the error.
     """
 
     action: str

@@ -1,4 +1,4 @@
-"""Exceptions for what goes wrong with Snowflake: each has a class, which says what a caller does about it."""
+"""Exceptions of the Snowflake client, and the error classes that determine how callers handle them."""
 
 from __future__ import annotations
 
@@ -10,36 +10,36 @@ from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.error_table.table import classify, find
 
 OUTCOME_UNKNOWN = frozenset({603, 604, 630})
-"""Server answers (internal error, cancelled, timed out) after which the statement may have run all the same."""
+"""Errors after which the statement may still have run: internal error, canceled and timed out."""
 
 _UNTOLD = frozenset({ErrorClass.TRANSIENT, ErrorClass.SESSION})
-"""Classes of answers that don't say what became of a statement that writes."""
+"""Error classes that do not show whether a write took effect."""
 
 _NOT_COMPILED = "SQL compilation error"
-"""How the message of a statement begins that was refused before it ran."""
+"""Message prefix of a statement that was rejected before it ran."""
 
 _STATEMENT_NOT_FOUND = 709
-"""The server knows nothing (any more) of the statement whose result was asked for."""
+"""The server has no record of the statement whose result was requested."""
 
 INVISIBLE = frozenset({2003, 2043, 3001})
-"""What a role is told that asks about an object whose contents it may not see (003001), or not tell from absence."""
+"""Errors for an object that the role may not inspect (003001) or cannot distinguish from a missing one."""
 
 NAME_TAKEN = frozenset({2002, 3041})
-"""CREATE: the name is taken, by an object that is visible (2002) or not (3041)."""
+"""CREATE errors for a name that is taken by a visible (2002) or invisible (3041) object."""
 
 NOT_GRANTED = frozenset({3011, 3102})
-"""GRANT: the role may not give some of it (3011), or any (3102)."""
+"""GRANT errors for a role that may not grant some (3011) or any (3102) of the privileges."""
 
 _LACKING = re.compile(
     r'Your primary role (?P<role>"[^"]+"|\S+)(?: or one of your secondary roles)? must have '
     r"(?P<privilege>[A-Z][A-Z ]*[A-Z])(?: or any other privilege)? granted on "
     r"(?P<kind>[A-Z][A-Z ]*[A-Z])(?: (?P<name>.+?))?\.?(?:\n|$)"
 )
-"""What the server adds to some refusals: the grant that would help."""
+"""Matches the hint about a missing privilege that the server appends to some errors."""
 
 
 def advice(number: int | None, message: str = "") -> str:
-    """What people can do about an answer, empty where its message says it all."""
+    """Return a suggested fix for an error, or an empty string if its message is sufficient."""
     if lacking := _LACKING.search(message):
         role, kind, name = lacking["role"], lacking["kind"], lacking["name"]
         securable = kind if kind == "ACCOUNT" or not name else f"{kind} {name}"
@@ -51,22 +51,20 @@ def advice(number: int | None, message: str = "") -> str:
 
 
 _FAILURE_ID = re.compile(r"\s*\[([0-9a-f-]{36})\]")
-"""Id of a refused log-in in the server's message."""
+"""Matches the ID of a failed login in a server message."""
 
 _INCIDENT = re.compile(r"[\s;,]*\bincident \d+")
-"""Id of an internal error in the server's message."""
+"""Matches the incident ID of an internal error in a server message."""
 
 
 class SnowflakeError(Exception):
-    """A statement or a log-in failed. Its text is for people and the same each time; the ids are in `trace`.
+    """A statement or login failed. `str()` omits IDs that vary between occurrences. They are in `trace`.
 
     Attributes:
-        number: the server's number, None when the failure isn't an answer of the server.
-        sqlstate: its SQLSTATE.
-        message: its text, without a secret.
-        query_id: id of the query in Snowflake's history.
-        error_class: what to do about it.
-        remedy: what people can do about it, empty where the message says it all; who knows better may change it.
+        number: Snowflake error number. None if the error did not come from the server.
+        message: Error message with secrets redacted.
+        query_id: ID in Snowflake's query history.
+        remedy: Suggested fix, or empty if the message is sufficient. Callers may replace it with a better one.
     """
 
     def __init__(
@@ -88,14 +86,14 @@ class SnowflakeError(Exception):
 
     @property
     def outcome_known(self) -> bool:
-        """Whether the statement has certainly changed nothing."""
+        """True if the statement definitely changed nothing."""
         if self.error_class is ErrorClass.UNKNOWN:
             return self.message.startswith(_NOT_COMPILED)
         return self.error_class not in _UNTOLD and self.number != _STATEMENT_NOT_FOUND
 
     @property
     def trace(self) -> str:
-        """What leads to this one failure in Snowflake, for Events and logs: a condition must not change with each."""
+        """IDs that locate this failure in Snowflake. For Events and logs only, since conditions must be stable."""
         if failure := _FAILURE_ID.search(self.message):
             return f"an administrator gets the true cause by SELECT SYSTEM$GET_LOGIN_FAILURE_DETAILS('{failure[1]}')"
         incident = _INCIDENT.search(self.message)
@@ -103,20 +101,20 @@ class SnowflakeError(Exception):
         return ", ".join(filter(None, found))
 
     def withhold(self, redact: Callable[[str], str]) -> None:
-        """Take out of the message what nobody is to be told."""
+        """Remove sensitive text from the message, in place."""
         self.message = redact(self.message)
         self.args = (self.message,)
 
     def __str__(self) -> str:
         state = f" ({self.sqlstate})" if self.sqlstate else ""
         number = "" if self.number is None else f"{self.number:06d}{state}: "
-        # Snowflake puts a line break after the family of an error ("SQL compilation error:").
+        # Collapse the newline that Snowflake puts after a prefix such as "SQL compilation error:".
         text = " ".join(_INCIDENT.sub("", _FAILURE_ID.sub("", self.message)).split())
         return f"{number}{text.removesuffix('.')}. {self.remedy}" if self.remedy else f"{number}{text}"
 
 
 class OutcomeUnknown(SnowflakeError):
-    """The statement may or may not have run: no answer came, or one that doesn't tell. Observe before repeating."""
+    """The statement may or may not have run. Observe the object before retrying."""
 
     @property
     def outcome_known(self) -> bool:
@@ -124,15 +122,11 @@ class OutcomeUnknown(SnowflakeError):
 
 
 class Incomplete(SnowflakeError):
-    """SHOW answered with as many rows as it ever does: what is missing from it isn't absent."""
+    """SHOW reached its row limit, so a missing row does not prove absence."""
 
 
 class LoginFailed(SnowflakeError):
-    """No session could be opened; no statement was sent.
-
-    Attributes:
-        reason: reason of the condition that reports it.
-    """
+    """No session could be opened, and no statement was sent. `reason` is the condition reason to report."""
 
     reason = "PingFailed"
 
@@ -142,7 +136,7 @@ class LoginFailed(SnowflakeError):
 
 
 class CredentialsRefused(LoginFailed):
-    """The server refused the user or the credential. Not to be repeated before either changes."""
+    """The server rejected the user or the credential. Do not retry until one of them changes."""
 
     reason = "CredentialsError"
 
@@ -152,34 +146,34 @@ class CredentialsRefused(LoginFailed):
 
 
 class RoleNotGranted(LoginFailed):
-    """The user may not act as the role that the session is for, or the role doesn't exist."""
+    """The session's role does not exist or is not granted to the user."""
 
     reason = "InvalidConfig"
 
 
 class NotTried(LoginFailed):
-    """The log-in didn't come as far as to the service, of which nothing is known by that."""
+    """The login was not sent, so the failure says nothing about the health of the service."""
 
 
 class Unreachable(LoginFailed):
-    """The host can't be resolved or reached, or doesn't answer in time."""
+    """The host cannot be resolved or reached, or it timed out."""
 
 
 class TlsFailed(LoginFailed):
-    """The server's certificate isn't trusted, or TLS can't be agreed on."""
+    """The server certificate is not trusted, or the TLS handshake failed."""
 
 
 class AccountChanged(LoginFailed):
-    """The log-in ended in another account than the one that was verified before."""
+    """The login reached a different account than the one previously verified."""
 
     reason = "AccountChanged"
 
 
 class CircuitOpen(LoginFailed):
-    """Connection or service has failed too often in a row: for a while, nobody sends anything.
+    """The circuit breaker is open after consecutive connection or service failures.
 
     Attributes:
-        retry_in: seconds after which trying may make sense, unless it does earlier.
+        retry_in: Suggested delay before a retry, in seconds. The breaker may close earlier.
     """
 
     reason = "CircuitOpen"
@@ -190,36 +184,33 @@ class CircuitOpen(LoginFailed):
 
 
 class ConfigurationError(Exception):
-    """The ProviderConfig or its Secret can't be used; nothing was sent.
+    """The ProviderConfig or its Secret is unusable, and nothing was sent.
 
-    The message names the field or the Secret's key, what is wrong with it and what to do.
-
-    Attributes:
-        reason: reason of the condition that reports it.
+    The message names the field or Secret key, the problem and the fix. `reason` is the condition reason to report.
     """
 
     reason = "InvalidConfig"
 
 
 class SecretNotFound(ConfigurationError):
-    """The Secret, the key in it, or its value is missing."""
+    """The Secret or the key is missing, or the value is empty."""
 
     reason = "SecretNotFound"
 
 
 class NotSupported(ConfigurationError):
-    """The way to authenticate isn't supported, by this release or by this installation of it."""
+    """This release or installation does not support the authentication method."""
 
     reason = "NotSupported"
 
 
 class HostNotAllowed(ConfigurationError):
-    """The installation doesn't allow Freehold to talk to this host."""
+    """The installation does not allow connections to this host."""
 
     reason = "HostNotAllowed"
 
 
 class WorkloadIdentityNotAllowed(ConfigurationError):
-    """The installation doesn't let this namespace log in as its own workload."""
+    """The installation does not allow this namespace to use Freehold's workload identity."""
 
     reason = "WorkloadIdentityNotAllowed"

@@ -1,4 +1,4 @@
-"""What a resource has to see to now, where it grants on all objects of a type. Nothing here writes."""
+"""Read-only queries for grants: ON ALL expansion, future grant precedence and ownership transfers."""
 
 from __future__ import annotations
 
@@ -25,12 +25,13 @@ SightOf = Callable[[Name | Slot], Sight]
 
 @dataclass(frozen=True, slots=True)
 class Expansion:
-    """What a resource stands for, with the objects that there are.
+    """The identities of a resource after its ON ALL grants are expanded.
 
     Attributes:
-        identities: all that it claims, sorted: what it declares, and the single grants that nobody else has seen to.
-        ceded: hashes of the single grants that other resources hold.
-        read: the claims to single grants by hash, as they were read live; None where there is none.
+        identities: Sorted identities to claim: the declared ones, plus the per-object grants that others do not
+            provide.
+        held_by_others: Hashes of the per-object grants that other resources hold.
+        claims: Live claims of the per-object grants, by hash. None if there is no claim.
     """
 
     identities: tuple[Identity, ...]
@@ -39,11 +40,11 @@ class Expansion:
 
 
 async def singles(names: Sequence[Name | Slot], sight_of: SightOf) -> list[Name | Slot]:
-    """The names, with a slot for each object that the role sees in place of a grant on all of them.
+    """Replace each ON ALL grant with one binding per visible object. Other names are kept.
 
     Raises:
-        SnowflakeError: the objects can't be listed, or not all of them.
-        InvalidName: one of them can't be named.
+        SnowflakeError: The objects cannot be listed completely.
+        InvalidName: The full name of an object cannot be determined.
     """
     found: list[Name | Slot] = []
     listed: dict[Sql, tuple[Row, ...]] = {}
@@ -68,19 +69,16 @@ async def expand(
     sight_of: SightOf,
     not_before: float | None = None,
 ) -> Expansion:
-    """Find what a resource has to claim; nothing is asked unless it grants on all objects of a type.
+    """Compute the identities that a resource must claim. Snowflake is queried only for ON ALL grants.
 
     Args:
-        declared: what its spec computes to.
-        spec: that spec, with its references resolved.
-        holder: the resource.
-        store: the claims.
-        sight_of: how a slot is looked at.
-        not_before: monotonic time; how others have seen a slot after it will do.
+        declared: Identities computed from the spec.
+        spec: The spec, with references resolved.
+        not_before: Monotonic time. Cached rows read after it are acceptable.
 
     Raises:
-        SnowflakeError, InvalidName: as `singles`.
-        ApiError: a claim can't be read.
+        SnowflakeError, InvalidName: See `expand_bulk_grants`.
+        ApiError: A claim cannot be read.
     """
     own, ceded = set(declared), set[str]()
     names = await singles([each.name for each in declared if bulk.of(each.name)], sight_of)
@@ -97,13 +95,13 @@ async def expand(
 
 
 async def _given_by_others(sight: Sight, spec: SnowflakeSpec, ours: Claim | None, not_before: float | None) -> bool:
-    """Whether a slot is as declared without our doing, as by a future grant, and is to stay theirs."""
+    """Return True if the binding is already satisfied externally, as by a future grant, and stays unmanaged."""
     if spec.management_policies.adoption_policy == "adopt" or (ours and attempt_unknown(ours.spec)):
         return False
     seen = await sight.look("shallow", not_before)
     if seen is None or speaks_of(ours.spec.evidence if ours else None, sight.kind, seen):
         return False
     if ours and seen.shared:
-        # A claim is given up by this answer, which takes a look of one's own.
+        # This result releases a claim, so confirm it with an uncached observation.
         return await _given_by_others(sight, spec, ours, None)
     return not planning.differences(sight.kind, spec, seen, tracked=())

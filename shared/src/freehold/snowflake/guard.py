@@ -1,9 +1,8 @@
-"""The log-in guard: one attempt at a time for each user of an account, and none with what was refused until it changes.
+"""Prevent user lockouts by serializing logins per user and not retrying rejected credentials.
 
-Repeated failures lock a user, for everybody. A credential is known by what it was read from, the versions of the
-ProviderConfig and its Secret: nothing that is derived from the secret itself leaves the process, for what identifies a
-password also serves to guess it. So a Secret that was only touched counts as changed, which is how people have it
-tried again at once.
+Repeated login failures lock a Snowflake user for all clients. A credential is identified by the versions of its
+ProviderConfig and Secret. Nothing derived from the secret leaves the process, because a password hash could be used to
+guess the password. Any update to the Secret therefore counts as a change, which lets users force a retry.
 """
 
 from __future__ import annotations
@@ -27,25 +26,23 @@ from freehold.snowflake.settings import ConnectionSettings
 from freehold.turns import LocalTurns, Turns
 
 QUIET = timedelta(minutes=30)
-"""How long what was refused isn't tried again: it may have been mended in Snowflake, of which nothing tells us."""
+"""Time before rejected credentials are retried. They may have been fixed in Snowflake, which we cannot observe."""
 
 PATIENCE = timedelta(minutes=2)
-"""How long a log-in waits for others of the same user."""
+"""Maximum wait for other logins of the same user."""
 
 _KEPT = 50
-"""Refusals that are kept at most: of so many ProviderConfigs with one user, or of so many attempts within `QUIET`."""
+"""Rejections kept per user, across all ProviderConfigs and all attempts within `RETRY_INTERVAL`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """A refused log-in, as it is told to other processes.
+    """A rejected login, serialized to share it with other processes.
 
     Attributes:
-        revision: of the settings.
-        at: when.
-        message: for people.
-        number: the server's number.
-        error_class: of the error.
+        revision: Revision of the connection settings that were rejected.
+        at: Time of the rejection.
+        number: Snowflake error number.
     """
 
     revision: str
@@ -63,24 +60,21 @@ _NOTE = TypeAdapter(tuple[Refusal, ...])
 
 
 class Guard:
-    """Lets log-ins begin."""
+    """Allows one login at a time per user and suppresses logins that are known to fail."""
 
     def __init__(self, turns: Turns | None = None) -> None:
-        """
-        Args:
-            turns: taken with whoever logs in as the same users; by default among the tasks of this process.
-        """
+        """`locks` are shared by all processes that log in as the same users. The default covers only this process."""
         self._turns = turns or LocalTurns()
-        # Also what no note tells: the API server may not have taken it, or somebody may have deleted it.
+        # Local copy, in case the lock annotation could not be written or was deleted.
         self._refused: dict[str, tuple[Refusal, ...]] = {}
 
     @asynccontextmanager
     async def attempt(self, settings: ConnectionSettings) -> AsyncIterator[None]:
-        """Log in within this context: it waits until nobody else does so, and remembers what was refused.
+        """Hold the user's login lock for the duration of the context, and record a rejected login.
 
         Raises:
-            CredentialsRefused: the same was refused before, and isn't to be tried again yet.
-            NotTried: others were at it for too long.
+            CredentialsRefused: The same settings were rejected recently.
+            LoginNotAttempted: Waiting for the lock timed out.
         """
         name = _name(settings)
         heed = partial(self._heed, name, settings)
@@ -102,10 +96,10 @@ class Guard:
                 raise
 
     async def check(self, settings: ConnectionSettings) -> None:
-        """Make sure that nobody knows these settings to be refused.
+        """Check that no process has recently had these settings rejected.
 
         Raises:
-            CredentialsRefused: somebody does, and they aren't to be tried again yet.
+            CredentialsRefused: The settings were rejected and must not be retried yet.
         """
         name = _name(settings)
         self._heed(name, settings, await self._turns.note(name))
@@ -121,21 +115,21 @@ class Guard:
                 raise each.error
 
     def _remember(self, name: str, settings: ConnectionSettings, error: CredentialsRefused) -> str:
-        """Keep a refusal in mind; answers with the note that tells others of it."""
+        """Record a rejection and return the lock annotation that shares it with other processes."""
         new = Refusal(settings.revision, self._turns.now, error.message, error.number, error.error_class)
         self._refused[name] = (*self._refused.get(name, ()), new)[-_KEPT:]
         return _NOTE.dump_json(self._refused[name]).decode()
 
 
 def _name(settings: ConnectionSettings) -> str:
-    """What stands for a user of an account; where the credential alone says who it is, for the ProviderConfig."""
+    """Return the lock name for a user of an account. If no user is set, the ProviderConfig takes its place."""
     who = settings.user.upper() if settings.user else settings.provider
     user = json.dumps([settings.host.lower(), settings.account.upper(), who]).encode()
     return "login-" + base64.b32encode(hashlib.sha256(user).digest()).decode().lower().rstrip("=")
 
 
 def _refusals(note: str) -> tuple[Refusal, ...]:
-    """What a note tells; where another version has written it in another form, nothing."""
+    """Parse a lock annotation. An unknown format, written by another version, yields no rejections."""
     try:
         return _NOTE.validate_json(note) if note else ()
     except ValidationError:

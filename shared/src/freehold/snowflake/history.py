@@ -1,9 +1,3 @@
-"""What SHOW ... HISTORY proves: that an incarnation was dropped, itself or with what contained it.
-
-Where SHOW has no row of an object, absent and invisible look the same. Source: "SHOW DATABASES", "SHOW SCHEMAS" and
-"SHOW TABLES" in Snowflake's documentation: dropped_on is set in the rows of what was dropped and can be restored.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator, Sequence
@@ -19,23 +13,20 @@ from freehold.snowflake.errors import SnowflakeError
 from freehold.sql import Sql
 
 Query = Callable[[Sql], Awaitable[Sequence[Row]]]
-"""The rows of a query."""
+"""Runs a query and returns its rows."""
 
 _UNANSWERED = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
-"""Classes of answers that tell nothing of what was asked for."""
+"""Error classes that say nothing about the object's history."""
 
 
 async def was_dropped(query: Query, kind: Kind, target: Target, evidence: Evidence) -> bool:
-    """Whether the object that evidence speaks of is known to be gone.
+    """Return True if SHOW ... HISTORY proves that the owned object instance or its container was dropped.
 
-    Args:
-        query: asks Snowflake.
-        kind: the object's kind.
-        target: the object.
-        evidence: of its incarnation.
+    The `dropped_on` column is set for dropped objects that can still be restored (SHOW DATABASES, SHOW SCHEMAS and SHOW
+    TABLES in the Snowflake documentation).
 
     Raises:
-        SnowflakeError: there is no answer.
+        SnowflakeError: The query failed.
     """
     if kind.history and any(is_end_of(row, evidence) for row in await _incarnations(query, kind, target)):
         return True
@@ -46,26 +37,28 @@ async def was_dropped(query: Query, kind: Kind, target: Target, evidence: Eviden
 
 
 def is_end_of(row: Row, evidence: Evidence) -> bool:
-    """Whether a row is of this very incarnation, and it was dropped."""
+    """Return True if the row describes the owned object instance and it was dropped."""
     return row.get("created_on") == evidence.created_on and isinstance(row.get("dropped_on"), datetime)
 
 
 def is_end_around(row: Row, evidence: Evidence) -> bool:
-    """Whether a row is of the container in which the object was seen when the evidence was written, and it was dropped
-    later: whatever was in it then has gone along."""
+    """Return True if the row describes the container that held the object, and it was dropped with its contents.
+
+    The container must have existed when the proof of ownership was recorded.
+    """
     began, ended = row.get("created_on"), row.get("dropped_on")
     return isinstance(began, datetime) and isinstance(ended, datetime) and began <= evidence.time < ended
 
 
 def _containers(target: Target) -> Iterator[tuple[Kind, Target]]:
-    """What an object lies in, inside out."""
+    """Yield the object's containers, innermost first."""
     for depth in range(len(target.parts) - 1, 0, -1):
         kind = KINDS[("Database", "Schema")[depth - 1]]
         yield kind, kind.target(target.parts[:depth])
 
 
 async def _incarnations(query: Query, kind: Kind, target: Target) -> Sequence[Row]:
-    """The rows of all incarnations of a name."""
+    """Return the rows of all object instances with the target's name."""
     try:
         rows = await query(kind.show(target, history=True))
     except SnowflakeError as error:

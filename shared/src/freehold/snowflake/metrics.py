@@ -1,7 +1,7 @@
-"""What is counted, timed and traced of the talk with Snowflake.
+"""Metrics and traces of the Snowflake client.
 
-Only gauges are told apart by provider, `<namespace>/<name>`: they are asked for at each scrape, so that a
-ProviderConfig that is gone leaves nothing behind. No series tells of a resource's name, of SQL or of a message.
+Only gauges have a provider label (`<namespace>/<name>`). They are computed at scrape time, so a deleted ProviderConfig
+leaves no stale series. Labels never contain resource names, SQL or messages.
 """
 
 from __future__ import annotations
@@ -89,12 +89,7 @@ SNAPSHOT_ROWS = LiveGauge("freehold_snowflake_snapshot_rows", "Rows that snapsho
 
 @contextmanager
 def sending(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
-    """Count, time and trace a statement while it is under way.
-
-    Args:
-        statement: what is sent.
-        tag: the resource that it serves; None for none.
-    """
+    """Count, time and trace a statement. `tag` is None if the statement belongs to no resource."""
     verb, kind = statement.shown.split(maxsplit=1)[0], tag.kind if tag else ""
     attributes = {"db.system.name": "snowflake", "db.operation.name": verb, "freehold.kind": kind}
     result, begun = "failed", time.monotonic()
@@ -118,7 +113,7 @@ def sending(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
 
 @contextmanager
 def logging_in() -> Iterator[None]:
-    """Count, time and trace a log-in while it is under way."""
+    """Count, time and trace a login."""
     result = "failed"
     with tracing.span("log-in", {"db.system.name": "snowflake"}) as span, _LOGIN_DURATION.time():
         try:

@@ -1,8 +1,3 @@
-"""Access tokens by the grant `client_credentials` (RFC 6749, 4.4).
-
-The connector could fetch them, too, but would follow redirects to hosts that nobody allowed, and pass by the proxy.
-"""
-
 from __future__ import annotations
 
 import re
@@ -21,26 +16,22 @@ from freehold.snowflake.errors import CredentialsRefused, LoginFailed, RoleNotGr
 from freehold.snowflake.settings import ConnectionSettings, Proxy
 
 _ERROR_CODE = re.compile(r"[a-z_]{1,64}")
-"""Form of the codes in RFC 6749, 5.2. Nothing else of an answer is shown: it may hold anything."""
+"""Format of the error codes in RFC 6749, 5.2. The rest of a response could contain anything and is never shown."""
 _BUSY = 429
 
 
 async def fetch_token(credential: ClientCredentials, settings: ConnectionSettings, seconds: float) -> str:
-    """Ask the token endpoint for an access token, once.
+    """Request an access token with the `client_credentials` grant (RFC 6749, 4.4). Does not retry.
 
-    Args:
-        credential: what to ask with.
-        settings: of the session that it is for.
-        seconds: time limit.
+    The connector could do this, but it would follow redirects to hosts that are not allowed and bypass the proxy.
 
     Raises:
-        LoginFailed: one of its subclasses, with a message for people; CredentialsRefused where asking again before
-            something is changed leads nowhere.
+        LoginFailed: No token was issued. CredentialsRefused means that a retry is useless until something changes.
     """
     form = {"grant_type": "client_credentials"}
     if scope := credential.scope or (f"session:role:{settings.role}" if settings.role else None):
         form["scope"] = scope
-    # "2.3.1. Client Password": both are encoded before they are joined.
+    # RFC 6749, 2.3.1: both values are URL-encoded before they are joined.
     user, password = quote_plus(credential.client_id), quote_plus(credential.client_secret)
     try:
         async with (
@@ -71,14 +62,14 @@ async def fetch_token(credential: ClientCredentials, settings: ConnectionSetting
 
 
 def _cause(error: Exception, settings: ConnectionSettings) -> str:
-    """What is the matter; the client's own text holds the address of an object, which is another one each time."""
+    """Return a stable, redacted description. aiohttp's own message contains a memory address that varies."""
     if isinstance(error, aiohttp.ClientResponseError):
         return f"the proxy answered with HTTP status {error.status}"
     return redaction.without(str(error.__cause__ or error), frozenset(redaction.secrets_of(settings)))
 
 
 def _through(proxy: Proxy | None, url: str) -> Mapping[str, Any]:
-    """What the client is told of the proxy."""
+    """Return the proxy arguments for aiohttp."""
     if proxy is None or proxy.bypasses(urlsplit(url).hostname or ""):
         return {}
     address = f"{proxy.scheme}://{proxy.host}:{proxy.port}"
@@ -89,7 +80,7 @@ def _through(proxy: Proxy | None, url: str) -> Mapping[str, Any]:
 
 
 def _token(status: int, body: bytes, credential: ClientCredentials) -> str:
-    """The token in an answer."""
+    """Return the access token from a response, or raise LoginFailed."""
     place = f"the token endpoint {credential.token_url}"
     if status >= 500 or status == _BUSY:
         raise LoginFailed(f"{place} answered with HTTP status {status}", error_class=ErrorClass.TRANSIENT)
@@ -108,7 +99,7 @@ def _token(status: int, body: bytes, credential: ClientCredentials) -> str:
         remedy = "redirects aren't followed: write the URL that it leads to into spec.oauth.tokenRequestURL"
     elif status == 200:
         remedy = "there is no access_token in the answer: correct spec.oauth.tokenRequestURL"
-    # A scope is refused for the role that it names: other roles may be open.
+    # A rejected scope affects only the role it names. Other roles may still work.
     failure = RoleNotGranted if code == "invalid_scope" else CredentialsRefused
     raise failure(
         f"{place} gave no token to client {credential.client_id} with {credential.source}: HTTP status {status}{told}; "

@@ -1,8 +1,3 @@
-"""Open sessions, one for each settings that are in use: opened once however many ask, closed when idle or outdated.
-
-One connection carries as many statements at a time as several would, so that a pool needs one for each log-in and role.
-"""
-
 from __future__ import annotations
 
 import asyncio
@@ -16,19 +11,19 @@ from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
 
 Open = Callable[[ConnectionSettings], Awaitable[Session]]
-"""Logs in; raises `LoginFailed`."""
+"""Opens a session or raises `LoginFailed`."""
 
 
 @dataclass(slots=True, eq=False)
 class _Entry:
-    """A session with its users.
+    """A pooled session and its reference count.
 
     Attributes:
-        opening: the log-in, finished or not.
-        as_of: of the latest settings that it was asked for with.
-        users: tasks that use the session or wait for it.
-        idle_since: monotonic time at which the last user left.
-        closing: whether it is being logged out.
+        opening: The login task, which may still be running.
+        as_of: Latest `as_of` of the settings that requested the session.
+        users: Number of tasks that use or wait for the session.
+        idle_since: Monotonic time at which the session was last released.
+        closing: True once the logout has started.
     """
 
     opening: asyncio.Task[Session]
@@ -39,7 +34,7 @@ class _Entry:
 
     @property
     def session(self) -> Session | None:
-        """The session; None while, or because, there is none."""
+        """The session, or None if the login is pending or has failed."""
         failed = not self.opening.done() or self.opening.cancelled() or self.opening.exception() is not None
         return None if failed else self.opening.result()
 
@@ -51,13 +46,14 @@ class _Entry:
 
 
 class Pool:
-    """Sessions by settings.
+    """Keeps one shared session per `ConnectionSettings`, and closes sessions that are idle or outdated.
+
+    One connection handles as many concurrent statements as several would, so one per login and role is enough.
 
     Args:
-        open_session: logs in.
-        capacity: sessions kept open at most, unless more are in use at a time.
-        idle_seconds: how long an unused session stays open; at most it is twice as long.
-        clock: monotonic seconds.
+        capacity: Maximum number of open sessions. It is exceeded only if more are in use at once.
+        idle_seconds: An unused session is closed after one to two times this interval.
+        clock: Returns monotonic seconds.
     """
 
     def __init__(
@@ -73,16 +69,16 @@ class Pool:
 
     @asynccontextmanager
     async def session(self, settings: ConnectionSettings) -> AsyncIterator[Session]:
-        """The session for these settings, shared with whoever else asks for them.
+        """Borrow the shared session for these settings, logging in if necessary.
 
         Raises:
-            LoginFailed: everybody who waits for the same log-in gets its one failure.
+            LoginFailed: The login failed. All tasks that wait for it get the same error.
         """
         entry = self._entries.get(settings) or self._add(settings)
         entry.as_of = max(entry.as_of, settings.as_of)
         entry.users += 1
         try:
-            # Shielded: whoever gives up waiting must not take the log-in away from the others.
+            # Shield the login, so that a canceled waiter does not cancel it for the others.
             yield await asyncio.shield(entry.opening)
         finally:
             entry.users -= 1
@@ -93,27 +89,27 @@ class Pool:
                 self._log_out(entry)
 
     def is_open(self, settings: ConnectionSettings) -> bool:
-        """Whether there is a session for these settings that nobody has to wait for."""
+        """Return True if a session for these settings is available without waiting."""
         entry = self._entries.get(settings)
         return entry is not None and entry.session is not None
 
     def forget(self, settings: ConnectionSettings) -> None:
-        """Have the next one log in who asks for these settings; the session is closed by its last user."""
+        """Evict the session for these settings, so the next caller logs in again. Its last user closes it."""
         if entry := self._entries.get(settings):
             self._forget(settings, entry)
 
     def leave(self, provider: str) -> None:
-        """The same for all sessions of a ProviderConfig."""
+        """Evict all sessions of a ProviderConfig."""
         for settings, entry in list(self._entries.items()):
             if settings.provider == provider:
                 self._forget(settings, entry)
 
     def sessions(self) -> Iterable[tuple[tuple[str, str], int]]:
-        """How many there are, by provider and state: opening, used or idle."""
+        """Count the sessions by provider and state (opening, used or idle)."""
         return Counter((settings.provider, entry.state) for settings, entry in self._entries.items()).items()
 
     async def close(self) -> None:
-        """Log out everywhere, at once."""
+        """Close all sessions immediately, including those in use."""
         if self._tidying is not None:
             self._tidying.cancel()
         for settings, entry in list(self._entries.items()):
@@ -138,8 +134,8 @@ class Pool:
 
     async def _open(self, settings: ConnectionSettings) -> Session:
         session = await self._open_session(settings)
-        # A session of the credential before would go on working after its key is revoked, and hide that. Who began
-        # before the change still logs in with that one, and must not close those of the new one.
+        # Evict sessions with older credentials, which would keep working and hide a revoked key. Compare `as_of`, so
+        # that a late login with the old credentials does not evict the new sessions.
         for other, entry in list(self._entries.items()):
             earlier = other.provider == settings.provider and entry.as_of <= settings.as_of
             if earlier and not other.same_login(settings):
@@ -147,14 +143,13 @@ class Pool:
         return session
 
     def _make_room(self) -> None:
-        """Close the longest unused sessions, as many as the capacity asks for."""
+        """Evict the least recently used idle sessions until there is room for another one."""
         unused = [(settings, entry) for settings, entry in self._entries.items() if not entry.users]
         for settings, entry in sorted(unused, key=lambda each: each[1].idle_since):
             if len(self._entries) >= self._capacity:
                 self._forget(settings, entry)
 
     def _tidy(self) -> None:
-        """Close what has been unused for too long."""
         for settings, entry in list(self._entries.items()):
             if not entry.users and self._clock() - entry.idle_since >= self._idle_seconds:
                 self._forget(settings, entry)
@@ -166,7 +161,7 @@ class Pool:
         self._tidying = asyncio.get_running_loop().call_later(self._idle_seconds, self._tidy)
 
     def _forget(self, settings: ConnectionSettings, entry: _Entry) -> None:
-        """Let nobody else use a session; its last user closes it."""
+        """Remove a session from the pool. It is closed now if idle, or else by its last user."""
         if self._entries.get(settings) is entry:
             del self._entries[settings]
         if not entry.users:

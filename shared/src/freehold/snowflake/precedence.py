@@ -1,7 +1,3 @@
-"""Where a grant on objects to come in a database has no effect: in each schema that has such grants of its own on the
-same type, whatever the privilege and the role ("Considerations" of future grants in Snowflake's documentation). Nothing
-here writes."""
-
 from __future__ import annotations
 
 from freehold import slots, sql
@@ -14,10 +10,13 @@ from freehold.sql import Sql
 
 
 async def uncovered(sight: Sight) -> tuple[str, ...]:
-    """Quoted names of such schemas, as far as the role sees them; of any other slot, or an object, nothing is asked.
+    """Return the quoted names of the visible schemas in which a database-level future grant has no effect.
+
+    Any schema-level future grant on the same object type takes precedence, regardless of privilege and role (future
+    grants, "Considerations", in the Snowflake documentation). Other targets are not queried.
 
     Raises:
-        SnowflakeError: they can't be read, for another cause than the role's rights.
+        SnowflakeError: A query failed for a reason other than missing privileges.
     """
     found = slots.future_in_database(sight.target.slot) if sight.target.slot else None
     if found is None or found[0] == "SCHEMAS":

@@ -1,4 +1,4 @@
-"""Preflight: a first CREATE isn't tried where what is to contain the object is certainly not there."""
+"""Read-only checks before CREATE and DROP, and the statements that must accompany a DROP."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from freehold.snowflake.errors import SnowflakeError
 from freehold.snowflake.sight import Sight
 
 _CONTAINERS = ("Database", "Schema")
-"""Kinds of containers, outermost first."""
+"""Container kinds, outermost first."""
 
 
 def raw_parents(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
-    """The kinds of the containers that a spec gives by name, outermost first.
+    """Return the kinds of the containers that the spec gives by name, outermost first.
 
-    What is given by reference, and what contains that, is known to be there: the resource referred to is ready.
+    A container given by reference, and its own container, must exist because the referenced resource is ready.
     """
     raw = []
     for name in reversed(_CONTAINERS[: kind.level.value - 1]):
@@ -31,18 +31,13 @@ def raw_parents(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
 
 
 async def missing_parent(sight: Sight, spec: SnowflakeSpec) -> Stop | None:
-    """Look for the containers of an object that are given by name, and at what it is to be put on.
+    """Check the containers that are given by name, and the object's prerequisite.
 
-    Args:
-        sight: the object.
-        spec: what declares it.
-
-    Returns:
-        What to do about the first that is proved to be absent, or unfit. Whether one is absent or invisible is
-        Snowflake's to answer.
+    Return a blocker for the first one that is proved absent or is unsuitable. If absence cannot be proved, the CREATE
+    is attempted.
 
     Raises:
-        SnowflakeError: they can't be looked for, for a cause that the CREATE would meet as well.
+        SnowflakeError: A query failed for a reason that would also fail the CREATE.
     """
     for kind in raw_parents(sight.kind, spec):
         target = kind.target(sight.target.parts[: kind.level.value])
@@ -71,11 +66,7 @@ async def _unfit_foundation(sight: Sight, spec: SnowflakeSpec) -> Stop | None:
 
 
 async def missing_sight(sight: Sight) -> Stop | None:
-    """Look for the privilege without which the role doesn't see what it creates, and could neither keep nor drop it.
-
-    Returns:
-        What to do where the role hasn't got it.
-    """
+    """Block creation if the role lacks the privilege to see the new object, and so could not update or drop it."""
     privilege = sight.kind.shown_with
     if not privilege or await sight.holds_on_account(privilege):
         return None
@@ -93,5 +84,5 @@ async def _view(other: Sight) -> Observation | Absence:
     except SnowflakeError as error:
         if error.error_class is not ErrorClass.PERMISSION:
             raise
-        # The CREATE may be allowed all the same.
+        # The CREATE may still be allowed.
         return Absence.UNPROVED

@@ -1,5 +1,3 @@
-"""The query tag, which tells in Snowflake's query history which resource of which installation a statement served."""
-
 from __future__ import annotations
 
 import json
@@ -10,14 +8,7 @@ from freehold import tenure
 
 @dataclass(frozen=True, slots=True)
 class QueryTag:
-    """The resource that a statement serves.
-
-    Attributes:
-        kind: its kind.
-        namespace: its namespace.
-        name: its name.
-        uid: its uid.
-    """
+    """Identifies the resource behind a statement in Snowflake's query history."""
 
     kind: str
     namespace: str
@@ -25,18 +16,18 @@ class QueryTag:
     uid: str
 
     def text(self, installation: str, added: str = "") -> str:
-        """The tag as sent, with the present partition and epoch, within the 2000 characters that QUERY_TAG takes.
+        """Return the tag as JSON with the current shard and epoch. It fits the 2000-character limit of QUERY_TAG.
 
         Args:
-            installation: id of this installation.
-            added: what the ProviderConfig adds, in at most 1000 characters of which JSON escapes none.
+            installation: Installation ID.
+            custom_text: Text from the ProviderConfig. At most 1000 characters, none of which need JSON escaping.
         """
         held = tenure.present()
         return _json({"freehold": installation, **asdict(self), **(asdict(held) if held else {})}, added)
 
 
 def session_tag(installation: str, added: str = "") -> str:
-    """The tag of statements that serve the session itself; the arguments are those of `QueryTag.text`."""
+    """Return the tag for statements that belong to no resource. See `QueryTag.render` for the arguments."""
     return _json({"freehold": installation}, added)
 
 

@@ -1,9 +1,3 @@
-"""How the connector reaches an account, and that it reaches nothing else.
-
-It follows redirects, with the credential that it has sent, and can't be told not to. But it can be told of a proxy, and
-which hosts need none: whatever isn't the account's is left to the proxy that leads there, or to one that isn't there.
-"""
-
 from __future__ import annotations
 
 import re
@@ -15,16 +9,20 @@ from urllib.request import getproxies, proxy_bypass
 from freehold.snowflake.settings import ConnectionSettings, Proxy
 
 _NOWHERE = Proxy("http", "127.0.0.1", 1)
-"""Nobody listens on this port, which only root could."""
+"""A proxy that refuses all connections. Nothing listens on port 1, and only root could."""
 
 _PORTS = {"http": 80, "https": 443}
 
 _AWS = re.compile(r"AWS_([A-Z]+(?:_GOV)?_[A-Z]+_\d+)")
-"""A region as CURRENT_REGION() prints it, perhaps behind the name of a region group."""
+"""An AWS region as returned by CURRENT_REGION(), optionally preceded by a region group."""
 
 
 def options(settings: ConnectionSettings) -> Mapping[str, object]:
-    """The connector's arguments that lead to an account."""
+    """Return the proxy arguments that let the connector reach the account and no other host.
+
+    The connector always follows redirects and resends the credential. To contain that, traffic to all other hosts goes
+    through the configured proxy or, for direct connections, through an unreachable one.
+    """
     proxy = settings.proxy or _of_environment(settings.host)
     if proxy is None or proxy.bypasses(settings.host):
         return _told(replace(_NOWHERE, bypass=",".join(_direct(settings))))
@@ -32,11 +30,7 @@ def options(settings: ConnectionSettings) -> Mapping[str, object]:
 
 
 def storage(account_key: str) -> Iterator[str]:
-    """Where Snowflake leaves results that are too large for an answer: its cloud's storage, in the account's region.
-
-    Args:
-        account_key: of the account, as a log-in has proved it.
-    """
+    """Yield the cloud storage domains from which large results are downloaded, given a verified account key."""
     if aws := _AWS.search(account_key):
         region = aws[1].lower().replace("_", "-")
         yield from (".s3.amazonaws.com", f".s3.{region}.amazonaws.com{'.cn' if region.startswith('cn-') else ''}")
@@ -53,7 +47,7 @@ def _direct(settings: ConnectionSettings) -> Iterator[str]:
 
 
 def _of_environment(host: str) -> Proxy | None:
-    """The proxy that whoever runs this process lets everything go through, if it is to lead to a host."""
+    """Return the proxy that the process environment configures for a host, or None."""
     found = getproxies()
     url = found.get("https") or found.get("all")
     if not url or proxy_bypass(host):

@@ -1,10 +1,3 @@
-"""Scopes: what one SHOW answers as a whole, how it is asked for page by page, and when it is worth asking for. Pure.
-
-Source: "LIMIT rows [ FROM 'name_string' ]" in Snowflake's documentation of SHOW TABLES and others: rows that follow the
-first one whose name begins with the string, in exactly this case. Rows come in the order of their names inside of one
-container, so that a scope is never more than that: the last name of a page leads to the next one.
-"""
-
 from __future__ import annotations
 
 import math
@@ -17,24 +10,27 @@ from freehold.kinds.property import Target
 from freehold.sql import Sql
 
 SHOW_LIMIT = 10_000
-"""Rows that SHOW answers with at most: as many aren't all."""
+"""Maximum number of rows that SHOW returns. A result of this size may be truncated."""
 
 PAGE = 2_000
-"""Rows of a page: more would stop everything else in this process for longer than a moment while they are unpacked."""
+"""Rows per page. Decoding a larger page would block the event loop for too long."""
 
 _ROWS_PER_STATEMENT = 500
-"""Rows that are about as much work, at both ends, as another statement."""
+"""Number of rows that cost about as much as one more statement, on both the client and the server."""
 
 
 @dataclass(frozen=True, slots=True)
 class Scope:
-    """What one SHOW answers.
+    """The set of objects that one SHOW lists.
+
+    Pagination uses "LIMIT rows [ FROM 'name_string' ]" (see SHOW TABLES in the Snowflake documentation). It returns the
+    rows after the first one whose name starts with the string, case-sensitively. Rows are sorted by name only within a
+    container, so a scope never spans containers.
 
     Attributes:
-        query: the SHOW.
-        named_by: column by whose exact value rows are told apart; several rows may share one.
-        paged: whether the SHOW takes LIMIT … FROM.
-        divisible: whether there is a SHOW of a single object, too, which is less.
+        name_column: Column whose exact value identifies an object. Several rows may have the same value.
+        paginated: True if the SHOW supports LIMIT ... FROM.
+        filterable: True if there is also a cheaper SHOW for a single object.
     """
 
     query: Sql
@@ -43,24 +39,19 @@ class Scope:
     divisible: bool = True
 
     def page(self, after: str | None) -> Sql:
-        """The query of one page.
-
-        Args:
-            after: the last name of the page before; None for the first page.
-        """
+        """Return the query for the page that follows the name `after`, or for the first page if it is None."""
         if not self.paged:
             return self.query
         page = sql.sql("{query} LIMIT {rows}", query=self.query, rows=sql.number(PAGE))
         return page if after is None else sql.sql("{page} FROM {after}", page=page, after=sql.literal(after))
 
     def cut(self, rows: Sized) -> bool:
-        """Whether an answer is as long as a page, so that there may be another."""
+        """Return True if the rows fill a page, so another page may follow."""
         return self.paged and len(rows) >= PAGE
 
 
 def around(kind: Kind, target: Target) -> Scope:
-    """All objects of a kind in the schema, database or account that contains one of them; of a slot, all that its query
-    tells of others as well."""
+    """Return the scope of all objects of the kind in the target's container, or of a binding's list query."""
     if kind.filling and target.slot:
         listing = kind.filling.show(target.slot)
         return Scope(listing.query, listing.column, paged=False, divisible=False)
@@ -68,16 +59,15 @@ def around(kind: Kind, target: Target) -> Scope:
 
 
 def worth_it(scope: Scope, askers: int, rows: int | None) -> bool:
-    """Whether a scope as a whole is cheaper than a SHOW for each of those who ask.
+    """Return True if reading the whole scope is cheaper than one SHOW per object.
 
     Args:
-        scope: the scope.
-        askers: how many have asked lately, and may again while a snapshot serves.
-        rows: how many the scope had when it was last read; None before.
+        requesters: Number of objects that were requested recently and may be again while the result is cached.
+        rows: Size of the scope when it was last read. None if it never was.
     """
     if not scope.divisible:
         return True
     if rows is None:
-        # The first may be the only one. From the second on, it is found out.
+        # The first request may be the only one. On the second, read the scope to learn its size.
         return askers > 1
     return askers > 1 and askers >= math.ceil((rows + 1) / PAGE) + rows / _ROWS_PER_STATEMENT

@@ -1,5 +1,3 @@
-"""The credential of a ProviderConfig, out of its Secret's data."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -15,25 +13,20 @@ from freehold.snowflake.errors import ConfigurationError, NotSupported, SecretNo
 
 @dataclass(frozen=True, slots=True)
 class SecretValues:
-    """What a Secret holds, for whoever refers to a key of it.
-
-    Attributes:
-        namespace: the Secret's.
-        data: values by key; None when there is no such Secret.
-    """
+    """The data of a Secret, accessed by key reference. `data` is None if the Secret does not exist."""
 
     namespace: str
     data: Mapping[str, bytes] | None = field(repr=False)
 
     def source(self, reference: SecretKeyReference) -> str:
-        """Where a value is, for messages."""
+        """Describe the location of a value, for messages."""
         return f"Secret {self.namespace}/{reference.name}, key {reference.key}"
 
     def value(self, reference: SecretKeyReference) -> bytes:
-        """The value of a key.
+        """Return the raw value of a key.
 
         Raises:
-            SecretNotFound: there is none.
+            SecretNotFound: The Secret or the key is missing, or the value is empty.
         """
         name, key = f"{self.namespace}/{reference.name}", reference.key
         if self.data is None:
@@ -45,20 +38,20 @@ class SecretValues:
         return self.data[key]
 
     def text(self, reference: SecretKeyReference) -> str:
-        """The value of a key as it was typed.
+        """Return the value of a key as a string, without a trailing newline.
 
         Raises:
-            SecretNotFound: there is none.
-            ConfigurationError: it is no text.
+            SecretNotFound: The Secret or the key is missing, or the value is empty.
+            ConfigurationError: The value is not valid UTF-8.
         """
         return credentials.text(self.value(reference), self.source(reference))
 
 
 def credential(spec: ProviderConfigSpec, values: SecretValues, policy: LoginPolicy) -> Credential:
-    """What a ProviderConfig logs in with.
+    """Build the credential of a ProviderConfig.
 
     Raises:
-        ConfigurationError: it can't be used; the message names the field, or Secret and key.
+        ConfigurationError: The credential is unusable. The message names the field, or the Secret and key.
     """
     if spec.authentication_type == "WorkloadIdentity":
         return _workload_identity(spec, policy)

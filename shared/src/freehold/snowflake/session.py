@@ -1,4 +1,4 @@
-"""A session that acts in one role only, and the facts that its log-in has proved."""
+"""Snowflake sessions that are restricted to a single role, and the pool that shares them."""
 
 from __future__ import annotations
 
@@ -22,25 +22,20 @@ FACTS = sql.words(
     'CURRENT_ACCOUNT_NAME() AS ACCOUNT_NAME, CURRENT_USER() AS "USER", CURRENT_ROLE() AS "ROLE", '
     "CURRENT_SECONDARY_ROLES() AS SECONDARY_ROLES, CURRENT_VERSION() AS VERSION"
 )
-"""Asks who and where we are."""
+"""Query for the account, user and roles of the session."""
 
 _ROLE_REFUSED = frozenset({2003, 2043, 3013})
-"""USE ROLE: the role isn't granted to the user (3013), or doesn't exist for it."""
+"""USE ROLE errors: the role is not granted to the user (3013), or is missing or invisible."""
 
 
 @dataclass(frozen=True, slots=True)
 class AccountFacts:
-    """What the server says of a session.
+    """The account, user and roles of a session, as reported by the server.
 
     Attributes:
-        region: CURRENT_REGION().
         locator: CURRENT_ACCOUNT().
-        organization: CURRENT_ORGANIZATION_NAME().
-        account_name: CURRENT_ACCOUNT_NAME().
-        user: CURRENT_USER().
-        role: CURRENT_ROLE().
-        secondary_roles: CURRENT_SECONDARY_ROLES(), JSON.
-        version: CURRENT_VERSION().
+        secondary_roles: CURRENT_SECONDARY_ROLES(), a JSON string.
+        version: Snowflake version.
     """
 
     region: str
@@ -54,28 +49,23 @@ class AccountFacts:
 
     @property
     def key(self) -> str:
-        """What identities are computed from; a rename of the account doesn't change it."""
+        """The account key used in identities. It does not change when the account is renamed."""
         return f"{self.region}.{self.locator}"
 
     @property
     def name(self) -> str:
-        """The account for people."""
+        """The display name of the account, ORGANIZATION.ACCOUNT."""
         return f"{self.organization}.{self.account_name}"
 
     @property
     def active_secondary_roles(self) -> str:
-        """The secondary roles by name, empty when none acts."""
+        """The names of the active secondary roles. Empty if there are none."""
         return str(json.loads(self.secondary_roles)["roles"]) if self.secondary_roles else ""
 
 
 @dataclass(frozen=True, slots=True)
 class Session:
-    """An open connection in which nothing acts but its primary role.
-
-    Attributes:
-        connection: the connection. Its role never changes.
-        facts: what its log-in proved.
-    """
+    """An open connection with a fixed primary role and no secondary roles. `info` was verified at login."""
 
     connection: Connection
     facts: AccountFacts
@@ -88,13 +78,13 @@ class Session:
         statement_timeout: timedelta,
         fence: Callable[[], None] = lambda: None,
     ) -> Self:
-        """Log in, activate exactly the wanted role, and make sure where we are.
+        """Log in, activate only the requested role, and verify the account.
 
-        With secondary roles, which are on by default, a session could drop what its role doesn't own. `fence` is
-        called right before each statement, and raises when that must not go out.
+        Secondary roles are on by default and would let the session drop objects that its role does not own. `fence` is
+        called immediately before each statement and raises to prevent sending it.
 
         Raises:
-            LoginFailed: one of its subclasses; no statement of a resource was sent.
+            LoginFailed: The login or setup failed. No statement was sent for a resource.
         """
         connection = await Connection.open(settings, query_tag, statement_timeout)
         try:
@@ -105,24 +95,24 @@ class Session:
 
 
 def facts_of(rows: Sequence[Row]) -> AccountFacts:
-    """What the server has answered to `FACTS`."""
+    """Parse the result of `SESSION_INFO_QUERY`."""
     (row,) = rows
     return AccountFacts(**{name: str(value or "") for name, value in row.items()})
 
 
 def statements(settings: ConnectionSettings) -> int:
-    """How many statements set a session up, after its log-in."""
+    """Return the number of statements that set up a session after login."""
     return len([*_uses(settings), FACTS])
 
 
 def _uses(settings: ConnectionSettings) -> Mapping[Sql, Collection[ErrorClass]]:
-    """What is activated, in this order, each with the refusals that do no harm."""
+    """Return the USE statements in order, each with the error classes to ignore."""
     uses: dict[Sql, Collection[ErrorClass]] = {}
     if settings.role is not None and not isinstance(settings.credential, NamesRole):
         uses[sql.sql("USE ROLE {role}", role=sql.identifier(settings.role))] = ()
     uses[sql.words("USE SECONDARY ROLES NONE")] = ()
     if warehouse := settings.context.warehouse or settings.warehouse:
-        # Few statements need it, and Freehold may be yet to create it.
+        # Few statements need a warehouse, and Freehold may not have created it yet.
         harmless = (ErrorClass.MISSING, ErrorClass.PERMISSION)
         uses[sql.sql("USE WAREHOUSE {name}", name=sql.identifier(warehouse))] = harmless
     if namespace := settings.context.namespace:
@@ -162,11 +152,11 @@ async def _use(connection: Connection, statement: Sql, harmless: Collection[Erro
 
 
 def _set_up_failed(error: SnowflakeError, settings: ConnectionSettings) -> LoginFailed:
-    # The same numbers tell of a database or schema that isn't there.
+    # USE DATABASE and USE SCHEMA fail with the same error numbers.
     role_refused = error.number in _ROLE_REFUSED and not settings.context.namespace
     failure = RoleNotGranted if role_refused else LoginFailed
     user = settings.user or "..."
-    # Without a role of its own, a session begins in that of its user.
+    # If no role is configured, the session starts with the user's default role.
     role = f"role {settings.role}" if settings.role is not None else f"the default role of user {user}"
     remedy = f". Create the role or grant it: GRANT ROLE ... TO USER {user}" if role_refused else ""
     return failure(

@@ -1,4 +1,4 @@
-"""All that a session depends on: where to, as whom, with what. Pure: from a ProviderConfig and its Secret's data."""
+"""Connection settings, built from a ProviderConfig and the data of its Secret. No I/O."""
 
 from __future__ import annotations
 
@@ -24,15 +24,12 @@ _REFUSALS: Mapping[str, type[ConfigurationError]] = {
 
 @dataclass(frozen=True, slots=True)
 class Proxy:
-    """An HTTP proxy on the way to Snowflake.
+    """An HTTP proxy for connections to Snowflake.
 
     Attributes:
-        scheme: how it is spoken to, http or https.
-        host: its host.
-        port: its port.
-        user: whom it knows us as; None where it asks for nobody.
-        password: the proof.
-        bypass: hosts and domains that are reached without it, separated by commas; empty for none.
+        scheme: http or https.
+        user: None if the proxy requires no authentication.
+        bypass: Comma-separated hosts and domains that are reached directly.
     """
 
     scheme: str
@@ -43,20 +40,20 @@ class Proxy:
     bypass: str = ""
 
     def bypasses(self, host: str) -> bool:
-        """Whether a host is reached directly; a domain stands for all names below it."""
+        """Return True if the host is reached directly. A domain also matches its subdomains."""
         names = (each.strip().lower().removeprefix(".") for each in self.bypass.split(","))
         return any(name and (host.lower() == name or host.lower().endswith(f".{name}")) for name in names)
 
 
 @dataclass(frozen=True, slots=True)
 class SessionContext:
-    """What the session of one resource has of its own.
+    """Session settings that are specific to one resource.
 
     Attributes:
-        warehouse: warehouse of the session; None for that of the log-in.
-        namespace: database, or database and schema, that names lie in; none by default.
-        statement_timeout: time limit of statements; None for that of the log-in, which is never exceeded.
-        most_rows: of a result, where it is cut off; 0 for no limit.
+        warehouse: Overrides the warehouse of the ProviderConfig.
+        namespace: Current database, or database and schema. Empty by default.
+        statement_timeout: Can only lower the statement timeout of the ProviderConfig.
+        max_rows: Results are truncated to this many rows. 0 means no limit.
     """
 
     warehouse: str | None = None
@@ -67,28 +64,23 @@ class SessionContext:
 
 @dataclass(frozen=True, slots=True)
 class ConnectionSettings:
-    """As whom and where to. Equal settings share a session; a changed Secret makes other settings.
+    """All inputs of a session. Equal settings share a session, and a changed credential makes them unequal.
 
     Attributes:
-        provider: the ProviderConfig, `<namespace>/<name>`.
-        account: as ORGANIZATION-ACCOUNT, or a legacy locator.
-        host: host to connect to.
-        port: TCP port.
-        user: login name; None where the credential alone says who logs in.
-        role: stored name of the session's role; None for the user's default role.
-        warehouse: warehouse of the session, where one is needed.
-        credential: what to log in with.
-        ca_bundle: trusted root certificates in PEM in place of the public ones.
-        account_key: key of the account that a log-in proved before; a log-in that ends elsewhere fails.
-        proxy: what the way leads through.
-        domains: below which the host may refer us to others, `.example.com`; to nowhere else.
-        login_timeout: time limit of a log-in; None for the usual one.
-        statement_timeout: time limit of statements; None for the process's, which is never exceeded.
-        query_tag: what is added to the tag of every statement; empty for nothing.
-        parameters: further session parameters by name.
-        context: what the session has of its own, whoever logs in.
-        revision: what the settings were read from, the versions of ProviderConfig and Secret; makes no other settings.
-        as_of: monotonic time at which they were read, neither.
+        provider: The ProviderConfig, as `<namespace>/<name>`.
+        account: ORGANIZATION-ACCOUNT, or a legacy locator.
+        user: Login name. None if the credential identifies the user.
+        role: Exact name of the role. None means the user's default role.
+        ca_bundle: Root certificates in PEM, trusted instead of the public CAs.
+        account_key: Key of the previously verified account. A login to any other account fails.
+        domains: The only domains that the host may redirect to, such as `.example.com`.
+        login_timeout: None means the default.
+        statement_timeout: Can only lower the statement timeout of the process.
+        query_tag: Text added to the tag of every statement.
+        parameters: Additional session parameters as (name, value) pairs.
+        context: Resource-specific session settings.
+        revision: Versions of the ProviderConfig and Secret. Ignored in comparisons.
+        as_of: Monotonic time at which those were read. Ignored in comparisons.
     """
 
     provider: str
@@ -112,19 +104,19 @@ class ConnectionSettings:
     as_of: float = field(default=0.0, compare=False)
 
     def acting_as(self, role: str | None) -> Self:
-        """The same log-in for another role; None leaves the role as it is."""
+        """Return a copy with another role. None keeps the current role."""
         return self if role is None else replace(self, role=role)
 
     def within(self, context: SessionContext) -> Self:
-        """The same log-in for a session with a context of its own."""
+        """Return a copy with a resource-specific session context."""
         return replace(self, context=context)
 
     def without_role(self) -> Self:
-        """The log-in itself, whatever role acts, and in which context."""
+        """Return a copy without role and context, which identifies the login."""
         return replace(self, role=None, context=SessionContext())
 
     def same_login(self, other: Self) -> bool:
-        """Whether both differ in nothing but role and context."""
+        """Return True if the settings differ at most in role and context."""
         return self.without_role() == other.without_role()
 
 
@@ -139,20 +131,15 @@ def settings_from(
     revision: str = "",
     as_of: float = 0.0,
 ) -> ConnectionSettings:
-    """The settings that a ProviderConfig describes.
+    """Build the connection settings of a ProviderConfig.
 
     Args:
-        spec: its spec.
-        namespace: its namespace, which is its Secret's too.
-        name: its name.
-        secret: data of the Secret that it refers to; None when there is no such Secret.
-        policy: what the installation lets it do.
+        namespace: Namespace of the ProviderConfig and its Secret.
+        secret: Data of the referenced Secret. None if it does not exist.
         account_key: `status.account.key`, once verified.
-        revision: as `ConnectionSettings` has it.
-        as_of: likewise.
 
     Raises:
-        ConfigurationError: one of its subclasses; nothing may be sent.
+        ConfigurationError: The ProviderConfig is invalid or violates the login policy. Nothing may be sent.
     """
     if forbidden := login_policy.check(policy, namespace, spec):
         raise _REFUSALS[forbidden.reason](forbidden.message)
@@ -205,7 +192,7 @@ def _checked_parameters(parameters: Mapping[str, str]) -> tuple[tuple[str, str],
     return tuple(sorted(parameters.items()))
 
 
-@lru_cache(maxsize=64)  # each pass over a resource asks, and a bundle may hold a hundred certificates
+@lru_cache(maxsize=64)  # Called on every reconcile, and a bundle can have a hundred certificates.
 def _checked_bundle(bundle: str | None) -> str | None:
     if bundle is not None:
         try:

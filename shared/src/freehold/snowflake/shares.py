@@ -1,12 +1,12 @@
-"""Shares of an account's budget: members divide it among them by what each has announced. Pure.
+"""Divide the rate limit of an account among replicas, based on the reports they publish. No I/O.
 
-A member announces of an account what it wants, its demand, and what it may use at most, its share. It uses more only
-after it has heard all others, at a moment when its announcement was there to be heard, and no more than theirs leave;
-it uses less before it announces that. So of any two members, whoever listens later hears what the other one may use,
-and the sum never exceeds the budget, however late anybody listens.
+For each account, a replica reports its demand and its share, the most it may use. It raises its usage only after
+reading all reports at a time when its own was visible, and never beyond what the other shares leave. It lowers its
+usage before publishing a lower share. Of any two replicas, the one that reads later thus sees the other's share, and
+the total never exceeds the limit, however late reports are read.
 
-An account is named only while somebody wants more of it than the equal share. That is one of more shares than there are
-members, so that whoever joins needn't wait for the others.
+Reports list an account only while some replica demands more than the equal share. The equal share reserves room for one
+more replica, so a new replica does not have to wait for the others.
 """
 
 from __future__ import annotations
@@ -16,40 +16,35 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pydantic import BaseModel, Field
 
 WHOLE = 100_000
-"""A whole budget. Shares are whole numbers, so that their sum is exact."""
+"""The whole limit of an account. Shares are integers so that their sum is exact."""
 
 UNNAMED = ""
-"""Stands for any account that no announcement names, and of which a member therefore has the equal share."""
+"""Placeholder key for any account that no report lists. Each replica has the equal share of such an account."""
 
 MUCH_MORE = 2
-"""A demand that has grown by this factor is announced, and answered, at once."""
+"""Demand that grows by this factor is published and responded to immediately."""
 
 _FLOORS = WHOLE * 3 // 100
-"""What is kept for those who want nothing, all together: enough to begin with."""
+"""Total share reserved for idle replicas, so that they can start sending."""
 
 _WORTH_TELLING = WHOLE // 200
-"""The least that is given up at once, since that takes a write."""
+"""The smallest reduction of a share that justifies an immediate write."""
 
 
 class Part(BaseModel, frozen=True):
-    """What a member says of an account.
-
-    Attributes:
-        demand: what it wants.
-        share: what it may use.
-    """
+    """The demand and the maximum share of one replica for one account."""
 
     demand: int = Field(ge=0, le=WHOLE)
     share: int = Field(ge=0, le=WHOLE)
 
 
 class Announcement(BaseModel, frozen=True):
-    """What a member tells the others.
+    """The demands and shares that a replica publishes.
 
     Attributes:
-        revision: number of the announcement among this member's.
-        equal: its share of, and demand for, each account that isn't named.
-        accounts: the others, by account key.
+        revision: Sequence number among this replica's reports.
+        equal: Share of, and demand for, every account that is not listed.
+        accounts: Listed accounts by account key.
     """
 
     revision: int = 0
@@ -60,17 +55,12 @@ class Announcement(BaseModel, frozen=True):
         return self.accounts.get(account) or Part(demand=self.equal, share=self.equal)
 
     def wants_more(self, account: str) -> bool:
-        """Whether the equal share of an account isn't enough."""
+        """Return True if the demand for an account exceeds the equal share."""
         return self.of(account).demand > self.equal
 
 
 def fair(demand: int, others: Sequence[int]) -> int:
-    """The share of who wants so much: nobody has more than he wants while another one, who has less, lacks something.
-
-    Args:
-        demand: its own.
-        others: what the others want.
-    """
+    """Return the max-min fair share for a demand, given the demands of the other replicas."""
     count = len(others) + 1
     floor = _FLOORS // count
     left, mine = WHOLE, max(demand, floor)
@@ -83,12 +73,11 @@ def fair(demand: int, others: Sequence[int]) -> int:
 
 
 def announce(before: Announcement, demands: Mapping[str, int], others: Collection[Announcement]) -> Announcement:
-    """What a member is to announce; what it has announced before, where that stays true.
+    """Return the next report of a replica, or `previous` itself if nothing changed.
 
     Args:
-        before: its latest announcement.
-        demands: what it wants, by account; nothing of those that aren't named.
-        others: the latest announcements of all others.
+        demands: The replica's demand by account key. A missing account has no demand.
+        peers: The latest reports of all other replicas.
     """
     equal = WHOLE // (len(others) + 2)
     named = {account for account, demand in demands.items() if demand > equal}
@@ -100,13 +89,13 @@ def announce(before: Announcement, demands: Mapping[str, int], others: Collectio
 
 
 def is_awaited(told: Announcement, next_: Announcement, before: Announcement | None, other: Announcement) -> bool:
-    """Whether another member, who has just joined or run short, waits for a member's next announcement.
+    """Return True if a peer that just joined or ran short is waiting for our next report.
 
     Args:
-        told: what the member has announced.
-        next_: what it is to announce.
-        before: what the other had announced until now; None where it is new.
-        other: what that announces now.
+        published: Our published report.
+        pending: Our next report.
+        peer_previous: The peer's previous report. None if the peer is new.
+        peer_current: The peer's current report.
     """
     if before is None:
         return next_ != told
@@ -119,10 +108,10 @@ def _part(account: str, demand: int, others: Collection[Announcement]) -> Part:
 
 
 class Shares:
-    """What one member announces, and what it may use.
+    """Tracks the report of one replica and the shares it may use.
 
     Attributes:
-        announced: what is to be announced, until `hear` changes it.
+        report: The report to publish. `update_peers` replaces it.
     """
 
     def __init__(self) -> None:
@@ -131,17 +120,17 @@ class Shares:
         self._others: tuple[Announcement, ...] = ()
 
     def begin(self) -> None:
-        """Begin a term as a member: nothing may be used before the others could hear of it."""
+        """Start a new membership term. Shares are zero until the new report is visible to peers."""
         self.announced = self.announced.model_copy(update={"revision": self.announced.revision + 1})
         self._ceilings = ()
 
     def hear(self, heard: int | None, demands: Mapping[str, int], others: Collection[Announcement]) -> None:
-        """Take in what all have announced, as of one moment.
+        """Update the shares from a consistent snapshot of all reports.
 
         Args:
-            heard: revision of our own announcement among them; None where it isn't.
-            demands: what we want, as `announce` has it.
-            others: what the others have announced.
+            visible_revision: Revision of our own report in the snapshot. None if it is missing.
+            demands: Our demand by account key.
+            peers: Reports of the other replicas.
         """
         if heard == self.announced.revision:
             self._ceilings = (self.announced,)
@@ -149,11 +138,11 @@ class Shares:
         before = self.announced
         self.announced = announce(before, demands, others)
         if self._ceilings and self.announced is not before:
-            # Not more than any that others may hear before they hear the latest.
+            # Peers may still read any of these reports, so stay within all of them.
             self._ceilings += (self.announced,)
 
     def of(self, account: str) -> int:
-        """What may be used of an account now."""
+        """Return the share of an account's limit that may be used now."""
         if not self._ceilings:
             return 0
         return max(0, min(self._offered(account)))

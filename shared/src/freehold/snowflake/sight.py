@@ -1,4 +1,8 @@
-"""One object in Snowflake, as it is looked at: one log-in, one role, one query tag. Nothing here can write."""
+"""Read-only observation of one Snowflake object: its state, its owner, and proof of its absence.
+
+SHOW omits both absent and invisible objects. Absence is proved only if the query is complete, the role can see every
+object, or SHOW ... HISTORY records the drop.
+"""
 
 from __future__ import annotations
 
@@ -25,17 +29,13 @@ from freehold.sql import Sql
 
 @dataclass(frozen=True, slots=True)
 class Sight:
-    """An object in an account, as a role sees it.
+    """Reads one object with a fixed login, role and query tag.
 
     Attributes:
-        snowflake: the client.
-        settings: the log-in, in the role that looks.
-        role: the role that owns and changes the object.
-        kind: the object's kind.
-        target: the object.
-        tag: of every statement.
-        details: the kind's further queries that a deep look needs.
-        spec: what declares the object; None where nothing of it may be quoted by Snowflake.
+        settings: Connection settings, with the role that runs the queries.
+        role: The role that owns and changes the object.
+        details: Detail queries to run in a deep observation.
+        spec: The object's spec, used to redact error messages. None if there is nothing to redact.
     """
 
     snowflake: Snowflake
@@ -48,7 +48,7 @@ class Sight:
     spec: SnowflakeSpec | None = None
 
     async def look(self, depth: Depth, not_before: float | None = None) -> Observation | None:
-        """The object as it is now, or was after `not_before`; None when the role doesn't see it."""
+        """Observe the object, accepting cached rows read after `not_before`. Return None if it is not visible."""
         try:
             seen = await self.snowflake.observe(
                 self.settings, self.kind, self.target, depth, self.tag, details=self.details, not_before=not_before
@@ -63,12 +63,11 @@ class Sight:
     async def view(
         self, depth: Depth, evidence: Evidence | None = None, *, not_before: float | None = None
     ) -> Observation | Absence:
-        """The object as it is now, or what it means that the role doesn't see it.
+        """Observe the object. If it is not visible, return whether its absence is proved.
 
         Args:
-            depth: how much to read.
-            evidence: of the incarnation that is looked for.
-            not_before: monotonic time; how others have seen the object after it will do.
+            proof: Proof of ownership of the expected object instance.
+            not_before: Monotonic time. Cached rows read after it are acceptable.
         """
         seen = await self.look(depth, not_before)
         if seen is None and self._told_in_full:
@@ -76,7 +75,7 @@ class Sight:
         return seen or await self._absence(evidence)
 
     async def view_anyway(self, evidence: Evidence | None = None) -> Observation | Absence:
-        """The same, also where what contains the object is absent or invisible."""
+        """Like `observe_or_absence`, but tolerate an absent or invisible container."""
         try:
             return await self.view("deep" if self.kind.spared else "shallow", evidence)
         except SnowflakeError as error:
@@ -85,33 +84,33 @@ class Sight:
         return await self._absence(evidence)
 
     async def now(self) -> datetime:
-        """Snowflake's time, in the clock and precision of created_on."""
+        """Return Snowflake's current time, with the same clock and precision as `created_on`."""
         return await self.snowflake.clock(self.settings, self.tag)
 
     async def query(self, query: Sql) -> tuple[Row, ...]:
-        """The rows of a query."""
+        """Run a query and return its rows."""
         return await self.snowflake.query(self.settings, query, self.tag)
 
     async def sees_all(self) -> bool:
-        """Whether the role sees every object of the account, so that what it doesn't see isn't there."""
+        """Return True if the role can see every object in the account, so that invisible means absent."""
         return await self.snowflake.sees_all(self.settings, self.tag)
 
     async def holds_on_account(self, privilege: str) -> bool:
-        """Whether the role has a privilege on the account, itself or by a role that it inherits from."""
+        """Return True if the role has the account privilege, directly or by inheritance."""
         return await self.snowflake.holds_on_account(self.settings, frozenset({privilege}), self.tag)
 
     def _redact(self, message: str) -> str:
-        """What Snowflake says of the object without what it quotes of the texts that it was made of."""
+        """Remove quoted parts of the spec's confidential values from a Snowflake message."""
         if self.spec is None:
             return message
-        # What can't be put into a statement Snowflake never saw.
+        # A spec that cannot be rendered was never sent, so there is nothing to redact.
         with suppress(InvalidName):
             return planning.create(self.kind, self.target, self.spec).redact(message)
         return message
 
     @property
     def _told_in_full(self) -> bool:
-        """Whether what the role is shown is all there is, unlike SHOW, which leaves out what the role may not see."""
+        """True if the query returns all rows. SHOW of objects omits those that the role cannot see."""
         filling, slot = self.kind.filling, self.target.slot
         return filling is not None and slot is not None and filling.show(slot).complete
 

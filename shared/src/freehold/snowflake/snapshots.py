@@ -1,8 +1,8 @@
-"""Snapshots: scopes as they were at an instant, read once for all who ask.
+"""Cache of SHOW results, so that one query serves all objects in a scope.
 
-A snapshot is good for those alone who log in alike (`ConnectionSettings`), in the same role: what others see is none of
-their business, and a log-in that is refused is its own affair. What a role doesn't see, or what a page has missed while
-names changed, is missing from it: whoever doesn't find an object in a snapshot asks for that object itself.
+Results are shared only between callers with equal `ConnectionSettings`, including the role. This keeps visibility and
+login failures separate. A result lacks objects that the role cannot see or that were renamed during pagination, so a
+caller that does not find an object must query it directly.
 """
 
 from __future__ import annotations
@@ -24,18 +24,18 @@ from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 
 Read = Callable[[ConnectionSettings, Sql], Awaitable[Sequence[Row]]]
-"""Sends a query."""
+"""Sends a query and returns its rows."""
 
 LARGEST = 50_000
-"""Rows of a scope beyond which it isn't read to its end."""
+"""Pagination stops once a scope has this many rows."""
 _CAPACITY = 100_000
-"""Rows that are kept at most, of all scopes."""
+"""Maximum number of cached rows across all scopes."""
 _MOST_SCOPES = 4_096
-"""Scopes, of all log-ins, that anything is remembered of."""
+"""Maximum number of tracked scopes across all logins."""
 _MOST_ASKERS = 128
-"""Askers of a scope that are remembered: enough to make the largest worth it."""
+"""Recent requests tracked per scope. This is enough to justify caching the largest scope."""
 _OLDEST = 900.0
-"""Seconds after which a snapshot is let go: hardly anybody is content with it any more."""
+"""Older results are evicted, because few callers would accept them."""
 
 _log = logging.getLogger(__name__)
 
@@ -44,11 +44,11 @@ _Values = tuple[object, ...]
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """The rows of a scope.
+    """The cached rows of a scope.
 
     Attributes:
-        begun: monotonic time at which they were asked for; they are as they were then or later.
-        size: how many there are.
+        started_at: Monotonic time at which the read started. The rows are at least this recent.
+        size: Number of rows.
     """
 
     begun: float
@@ -57,12 +57,12 @@ class Snapshot:
     _rows: Mapping[str, tuple[_Values, ...]]
 
     def named(self, name: str) -> tuple[Row, ...]:
-        """The rows of an exact name."""
+        """Return the rows with exactly this name."""
         return tuple(dict(zip(self._columns, values, strict=True)) for values in self._rows.get(name, ()))
 
 
 class _Pages:
-    """Rows as they come in, packed: values alone, and equal texts once."""
+    """Accumulates pages compactly, storing rows as tuples and deduplicating strings."""
 
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
@@ -74,9 +74,9 @@ class _Pages:
         self.last: str | None = None
 
     def add(self, page: Sequence[Row]) -> bool:
-        """Take a page; answers whether it brought a new name."""
+        """Add a page. Return True if it contained a new name."""
         last, names = self.last, len(self._rows)
-        # FROM leads past the first of several rows of one name only: the others come again.
+        # FROM skips only the first row with a name, so other rows with that name are returned again.
         again = () if last is None else tuple(self._rows[last])
         for row in page:
             name = row.get(self._scope.named_by)
@@ -99,31 +99,26 @@ class _Pages:
 
 
 class _Flight:
-    """A scope that is being read, for as long as anybody waits for it.
+    """A shared read of a scope, which is canceled when its last waiter leaves.
 
     Attributes:
-        begun: monotonic time at which it was begun.
-        abandoned: whether nobody waits any more, so that it is ending.
+        started_at: Monotonic start time.
+        abandoned: True once the read has been canceled for lack of waiters.
     """
 
     def __init__(self, begun: float, read: Coroutine[None, None, Snapshot], ended: Callable[[], None]) -> None:
-        """
-        Args:
-            begun: now.
-            read: reads the scope.
-            ended: called when it has ended in any way, before those who wait go on.
-        """
+        """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""
         self.begun = begun
         self.abandoned = False
         self._waiting = 0
         self._ended = ended
-        # Nobody's own: it serves all who wait, in logs and traces, too.
+        # The read serves all waiters, so it must not inherit the priority, log or trace context of one of them.
         self._urgency, context = urgency.shared()
         self._task = asyncio.create_task(read, context=context)
         self._task.add_done_callback(self._end)
 
     async def join(self) -> Snapshot:
-        """Wait for what it brings, or for why it fails."""
+        """Wait for the result, or raise the error of the read."""
         self._waiting += 1
         self._urgency.raise_to(urgency.present())
         try:
@@ -135,27 +130,27 @@ class _Flight:
                 self._task.cancel()
 
     async def over(self) -> None:
-        """Wait for its end, whatever that is."""
+        """Wait for the read to end, ignoring its outcome."""
         await asyncio.wait([self._task])
 
     def _end(self, task: asyncio.Task[Snapshot]) -> None:
         self._ended()
         if not task.cancelled():
-            # Whoever waits is told; where nobody does, asyncio would log it.
+            # Retrieve the exception, or asyncio would log it when there are no waiters.
             task.exception()
 
 
 @dataclass(slots=True, eq=False)
 class _Known:
-    """What is known of a scope to one log-in.
+    """Cache state of one scope for one login.
 
     Attributes:
-        snapshot: the latest.
-        flight: the one that is under way.
-        rows: how many the scope had when it was last read.
-        asked: when somebody asked, and for which name, the latest last.
-        told: whether a row that couldn't be read was told of.
-        unreadable_until: monotonic time until which it isn't asked for as a whole, which the server couldn't tell.
+        snapshot: The latest result.
+        flight: The read in progress.
+        rows: Size of the scope when it was last read.
+        requests: Time and object name of recent requests, oldest first.
+        warned: True once the warning about rows without a name has been logged.
+        bypass_until: Monotonic time until which objects are queried individually, after a full read failed.
     """
 
     snapshot: Snapshot | None = None
@@ -167,14 +162,14 @@ class _Known:
 
 
 class Snapshots:
-    """The snapshots of a process."""
+    """The SHOW cache of a process."""
 
     def __init__(self, read: Read, clock: Callable[[], float], *, capacity: int = _CAPACITY) -> None:
-        """
+        """Initialize the cache.
+
         Args:
-            read: sends a query.
-            clock: monotonic seconds.
-            capacity: rows that are kept at most; the longest unused snapshots go first.
+            clock: Returns monotonic seconds.
+            capacity: Maximum number of cached rows. The least recently used results are evicted first.
         """
         self._read = read
         self._clock = clock
@@ -183,16 +178,14 @@ class Snapshots:
         metrics.SNAPSHOT_ROWS.read_from(lambda: [((), self._size)])
 
     async def rows(self, settings: ConnectionSettings, scope: Scope, not_before: float) -> Snapshot:
-        """The rows of a scope, read once for all who ask meanwhile.
+        """Return the rows of a scope. Concurrent callers share one read.
 
         Args:
-            settings: the log-in.
-            scope: what is asked for.
-            not_before: monotonic time; what was begun to be read earlier won't do. Whoever has written asks for nothing
-                older than the end of that.
+            not_before: Monotonic time. Reads that started earlier are not used. After a write, pass at least the time
+                at which the write ended.
 
         Raises:
-            SnowflakeError: whatever the reading failed by. All who wait fail by it, and whoever asks next tries anew.
+            SnowflakeError: The read failed. All waiters get the error, and the next call retries.
         """
         known = self._of(settings, scope)
         not_before = min(not_before, self._clock())
@@ -206,30 +199,26 @@ class Snapshots:
             if flight.begun >= not_before and not flight.abandoned:
                 metrics.SNAPSHOT_REQUESTS.labels("joined" if found else "read").inc()
                 return await flight.join()
-            # One after the other: who comes too late for one shares the next with all who do.
+            # Reads run one at a time. All callers that are too late for this one share the next.
             await flight.over()
 
     async def worth(self, settings: ConnectionSettings, scope: Scope, not_before: float, asker: str) -> Snapshot | None:
-        """The same where it is there, or costs less than a SHOW for each who asks; None where it costs more, or the
-        server can't tell it.
+        """Like `get`, but return None if the caller should query the object directly.
 
-        Args:
-            settings: likewise.
-            scope: likewise.
-            not_before: likewise.
-            asker: name of the object that is looked for.
+        That is the case if nothing is cached and single queries are cheaper, or if the server cannot list the whole
+        scope.
         """
         known, now = self._of(settings, scope), self._clock()
         since = min(not_before, now)
         known.asked.append((now, asker))
         there = any(each is not None and each.begun >= since for each in (known.snapshot, known.flight))
-        # Twice as far back as a snapshot would serve lies the latest resync of all who look at the same interval.
+        # Look back twice the acceptable age, which covers the last resync of all resources with the same interval.
         askers = {each for asked, each in known.asked if asked >= since - (now - since)}
         if there or (now >= known.unreadable_until and worth_it(scope, len(askers), known.rows)):
             try:
                 return await self.rows(settings, scope, since)
             except OutcomeUnknown as error:
-                # An answer, of a server for which all, or one of them, is too much: the others it can still tell.
+                # The server failed on the whole scope or on one object in it. Single queries may still succeed.
                 if error.number is None or not scope.divisible:
                     raise
                 known.unreadable_until = self._clock() + _OLDEST
@@ -237,7 +226,7 @@ class Snapshots:
         return None
 
     def forget(self, provider: str) -> None:
-        """Keep nothing of a ProviderConfig that is gone, `<namespace>/<name>`."""
+        """Discard all entries of a deleted ProviderConfig, given as `<namespace>/<name>`."""
         for key in [key for key in self._known if key[0].provider == provider]:
             del self._known[key]
 
@@ -248,7 +237,7 @@ class Snapshots:
         return known.flight
 
     async def _whole(self, settings: ConnectionSettings, scope: Scope, known: _Known, begun: float) -> Snapshot:
-        """Read a scope, page after page, and keep it."""
+        """Read all pages of a scope and cache the result."""
         pages, more = _Pages(scope), True
         while more:
             page = await self._read(settings, scope.page(pages.last))
@@ -270,7 +259,7 @@ class Snapshots:
         return known
 
     def _make_room(self) -> None:
-        """Let go of what is too old, and then of what wasn't used for longest."""
+        """Evict expired results, and the least recently used ones that exceed the capacity."""
         oldest, room = self._clock() - _OLDEST, self._capacity
         for known in reversed(self._known.values()):
             if known.snapshot is None:
@@ -282,5 +271,4 @@ class Snapshots:
 
     @property
     def _size(self) -> int:
-        """Rows that are kept."""
         return sum(known.snapshot.size for known in self._known.values() if known.snapshot)

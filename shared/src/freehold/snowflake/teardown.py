@@ -1,5 +1,3 @@
-"""The statements around a DROP, which depend on what is on an object and around it. Nothing here writes."""
-
 from __future__ import annotations
 
 from collections.abc import Collection
@@ -17,14 +15,14 @@ from freehold.sql import Sql
 
 
 def statement(sight: Sight, spec: SnowflakeSpec, seen: Observation, *, force: bool) -> Sql:
-    """What drops an object, empties a slot, or takes back what that has given away; arguments as of `statements`."""
+    """Build the statement that drops an object, unbinds a binding or reverts an ownership transfer."""
     if back := transfer.back(sight, spec):
         return planning.create(sight.kind, sight.target, back)
     return planning.drop(sight.kind, sight.target, seen.row, force=force)
 
 
 async def hindrance(sight: Sight, subject: Subject, tracked: Collection[str], *, force: bool) -> Stop | None:
-    """What is on an object, around it or inside, and stands in the way of that; arguments likewise."""
+    """Return the reason a foreign attachment, a blocked transfer or the contents prevent the DROP, or None."""
     if foreign := (await clearance(sight, tracked)).foreign:
         return kept_by_others(subject, foreign)
     if isinstance(stop := await _transfer(sight, subject.spec), Stop):
@@ -40,17 +38,14 @@ async def _transfer(sight: Sight, spec: SnowflakeSpec) -> transfer.Running | Sto
 async def statements(
     sight: Sight, spec: SnowflakeSpec, seen: Observation, tracked: Collection[str], *, force: bool
 ) -> list[Sql]:
-    """The statements by which an object is dropped, in their order.
+    """Return all statements needed to drop the object, in order.
 
     Args:
-        sight: the object.
-        spec: of its resource.
-        seen: how it is.
-        tracked: names of the fields that were ever sent.
-        force: whether the user wants it dropped with all that is inside.
+        tracked: Names of the fields that have been applied.
+        force: Drop the object with all its contents.
 
     Raises:
-        SnowflakeError: what is on it, or around it, can't be read.
+        SnowflakeError: The object's attachments or related objects cannot be read.
     """
     steps = await around(sight, spec)
     return [
@@ -62,7 +57,7 @@ async def statements(
 
 
 async def clearance(sight: Sight, tracked: Collection[str]) -> Clearance:
-    """What is to be taken off an object first."""
+    """Plan the removal of attachments that must precede the DROP."""
     kind = sight.kind
     if kind.clear is None or kind.cleared not in tracked:
         return Clearance()
@@ -72,7 +67,7 @@ async def clearance(sight: Sight, tracked: Collection[str]) -> Clearance:
 
 
 async def around(sight: Sight, spec: SnowflakeSpec) -> tuple[Step, ...]:
-    """What suspends and resumes what hangs together with an object, or is taken back while it runs."""
+    """Return the steps that suspend and resume related objects, or a running object that is transferred back."""
     if isinstance(runs := await _transfer(sight, spec), transfer.Running):
         return Step(runs.suspend), Step(runs.resume, resumes=runs.target)
     kind = sight.kind

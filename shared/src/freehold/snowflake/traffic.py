@@ -1,12 +1,14 @@
-"""The one way of every statement to Snowflake: what may hold it back, in order, and what is learnt from its end.
+"""The single path on which statements are tagged and sent to Snowflake.
 
-1. A session, where there is none yet, once the budget has a token for each statement that sets it up: those who wait
-   for it would otherwise have their tokens already, and all go out at once.
-2. The budget: a token for each statement. Before the rest, for the wait may be long, and all that follows is to be
-   fresh; where the breaker wouldn't let it pass, it takes none.
-3. The breaker, before each log-in, which it holds back as well and learns from.
-4. The session again, which may have ended meanwhile.
-5. The process's fence and the caller's own condition, right before the statement goes out.
+Each statement goes through these steps:
+
+1. Open a session if there is none, taking a rate limit token for each setup statement. This comes first, or all tasks
+   that wait for the session would already hold tokens and send at once.
+2. Take a rate limit token. The wait can be long, so it precedes the checks that must be current. No token is taken
+   while the circuit breaker is open.
+3. Pass the circuit breaker, which also covers logins and records their outcome.
+4. Get the session again, since it may have ended in the meantime.
+5. Check the fence of the process and the caller's precondition, immediately before sending.
 """
 
 from __future__ import annotations
@@ -30,29 +32,27 @@ from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 
 ATTEMPTS = 3
-"""How often a read is sent at most."""
 PAUSES = Backoff(first=0.4, most=2.0)
-"""Between two of these."""
 QUICK = 5.0
-"""Seconds after which a read that gets no answer isn't tried again at once: who waits for it has waited enough."""
+"""A read that fails after more than this time is not retried, because the caller has waited long enough."""
 
 
 class Budget(Protocol):
-    """How many statements may be sent."""
+    """Limits the rate of statements."""
 
     async def take(self, settings: ConnectionSettings) -> None:
-        """Wait until one more may be sent over this log-in."""
+        """Wait until one more statement may be sent with these settings."""
 
 
 class Unlimited:
-    """The budget of who sends little, such as the command line."""
+    """A limiter that never waits, for low-volume clients such as the CLI."""
 
     async def take(self, settings: ConnectionSettings) -> None:
-        """Wait for nothing."""
+        """Return immediately."""
 
 
 class Traffic:
-    """Sends statements."""
+    """Sends statements through the session pool, the rate limiter and the circuit breakers."""
 
     def __init__(
         self,
@@ -65,15 +65,13 @@ class Traffic:
         clock: Callable[[], float] = time.monotonic,
         pauses: Backoff = PAUSES,
     ) -> None:
-        """
+        """Initialize the executor.
+
         Args:
-            pool: where sessions come from.
-            installation: id of this installation, part of every query tag.
-            breakers: what keep statements from where nothing answers.
-            budget: what holds statements back.
-            fence: raises when this process must send nothing.
-            clock: monotonic seconds.
-            pauses: between the attempts to read something.
+            installation: Installation ID, included in every query tag.
+            fence: Raises if this process must not send statements.
+            clock: Returns monotonic seconds.
+            backoff: Delays between the attempts of a read.
         """
         self._pool = pool
         self._installation = installation
@@ -92,19 +90,17 @@ class Traffic:
         limit: timedelta | None = None,
         require: Callable[[], None] = lambda: None,
     ) -> Result:
-        """Send a statement, once: whether repeating it is harmless, only the caller knows.
+        """Send a statement exactly once. Only the caller knows whether a retry is safe.
 
         Args:
-            settings: the log-in.
-            statement: what is sent.
-            tag: the resource that it serves; None when it serves the session itself.
-            limit: how long it may run; None for as long as the session's statements may.
-            require: raises when the statement must not go out.
+            tag: The resource behind the statement. None uses the session's tag.
+            timeout: Overrides the session's statement timeout.
+            precondition: Raises to prevent sending.
 
         Raises:
-            LoginFailed: nothing was sent; as CircuitOpen, not even a log-in.
-            OutcomeUnknown: the statement may have run.
-            SnowflakeError: the server refused it.
+            LoginFailed: The statement was not sent. With CircuitOpen, no login was attempted either.
+            OutcomeUnknown: The statement may have run.
+            SnowflakeError: The server rejected the statement.
         """
         breaker = self._breakers.of(settings)
         breaker.require()
@@ -123,11 +119,11 @@ class Traffic:
                     return await session.connection.execute(statement, text, limit)
 
     async def read(self, settings: ConnectionSettings, query: Sql, tag: QueryTag | None) -> tuple[Row, ...]:
-        """The rows of a statement that changes nothing; a failure that may be over in a moment is tried again.
+        """Return the rows of a read-only statement, retrying short-lived failures.
 
         Raises:
-            CircuitOpen: nothing is sent any more, be it by reason of this very failure.
-            SnowflakeError: as `send`.
+            CircuitOpen: The breaker is open, possibly because of this failure.
+            SnowflakeError: See `send`.
         """
         begun, failures = self._clock(), 0
         while True:
@@ -137,17 +133,17 @@ class Traffic:
                 failures += 1
                 pause = self._pause(error, failures, self._clock() - begun)
                 if pause is None:
-                    # Whoever opens the breaker, as a probe that fails does, learns what all others are told.
+                    # If this failure opened the breaker, raise the same CircuitOpen that other callers get.
                     self._breakers.of(settings).require()
                     raise
             await asyncio.sleep(pause)
 
     def _pause(self, error: SnowflakeError, failures: int, seconds: float) -> float | None:
-        """Seconds until a read that took `seconds` is worth another try; None where it isn't, or others see to that."""
+        """Return the seconds to wait before retrying a read, or None if it should not be retried here."""
         if failures == ATTEMPTS or isinstance(error, LoginFailed):
             return None
         if error.error_class is ErrorClass.SESSION:
-            # It is opened anew, and may have ended while the read waited for its budget.
+            # The session may have expired during the rate limit wait. The retry opens a new one.
             return 0.0
         passing = error.error_class is ErrorClass.TRANSIENT and seconds <= QUICK
         return self._pauses.delay(failures) if passing else None

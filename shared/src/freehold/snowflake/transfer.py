@@ -1,6 +1,3 @@
-"""What runs while it is to get another owner, such as a task: it must stand still for that, and the new owner must be
-able to run it ("Usage notes" of GRANT OWNERSHIP in Snowflake's SQL reference). Nothing here writes."""
-
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -19,12 +16,13 @@ from freehold.sql import Sql
 
 @dataclass(frozen=True, slots=True)
 class Running:
-    """An object that runs.
+    """An object, such as a started task, that must be suspended while its ownership is transferred.
+
+    The new owner must be able to run it (GRANT OWNERSHIP, "Usage notes", in the Snowflake SQL reference).
 
     Attributes:
-        target: the object.
-        privileges: on the account, which its owner needs for that.
-        suspend, resume: the statements before and after its transfer.
+        privileges: Account privileges that the owner needs to run the object.
+        suspend, resume: Statements to run before and after the transfer.
     """
 
     target: Target
@@ -34,7 +32,7 @@ class Running:
 
 
 def moved(sight: Sight) -> Sight | None:
-    """The object that a slot gives another owner, if it is of a kind that runs."""
+    """Return an observer for the object that the binding transfers, or None unless it is of a runnable kind."""
     if sight.target.slot is None or (found := sight.kind.moves(sight.target.slot)) is None:
         return None
     words, name = found
@@ -43,10 +41,10 @@ def moved(sight: Sight) -> Sight | None:
 
 
 async def running(sight: Sight) -> Running | None:
-    """The object that a slot gives another owner, if the role sees it run.
+    """Return the object that the binding transfers if the role sees it running, or None.
 
     Raises:
-        SnowflakeError: it can't be looked for.
+        SnowflakeError: The query failed.
     """
     it = moved(sight)
     return _running(it, await it.query(it.kind.show_all(it.target))) if it else None
@@ -61,10 +59,10 @@ def _running(it: Sight, rows: tuple[Row, ...]) -> Running | None:
 
 
 async def prospect(sight: Sight, spec: SnowflakeSpec) -> Running | Stop | None:
-    """What has to stand still while a slot gives an object the owner that a spec names, or why that isn't done.
+    """Return the object to suspend during the transfer, the reason the transfer is blocked, or None.
 
     Raises:
-        SnowflakeError: the object, or the owner's privileges, can't be read.
+        SnowflakeError: The object or the new owner's privileges cannot be read.
     """
     if (it := moved(sight)) is None:
         return None
@@ -76,13 +74,13 @@ async def prospect(sight: Sight, spec: SnowflakeSpec) -> Running | Stop | None:
 
 
 def back(sight: Sight, spec: SnowflakeSpec) -> SnowflakeSpec | None:
-    """The spec that returns to our role what a resource has given away; None where its end is no transfer."""
+    """Return the spec that transfers ownership back to our role, or None if deletion does not revert it."""
     filling = sight.kind.filling
     return filling.taken_back(sight.role) if filling and filling.takes_back(spec) else None
 
 
 async def _unfit_owner(sight: Sight, spec: SnowflakeSpec, runs: Running) -> Stop | None:
-    """What to do where the owner that a spec names couldn't run the object."""
+    """Block the transfer if the new owner lacks a privilege needed to run the object."""
     roles = sight.kind.recipients(spec)
     for privilege in runs.privileges:
         if roles and await sight.snowflake.holds_on_account(sight.settings, {privilege}, sight.tag, roles[0]):
@@ -96,10 +94,10 @@ async def _unfit_owner(sight: Sight, spec: SnowflakeSpec, runs: Running) -> Stop
 
 
 async def planned(sight: Sight, spec: SnowflakeSpec, statements: Sequence[Sql]) -> Sequence[Sql] | Stop:
-    """The statements of a plan with those around them where they transfer what runs, or why none would be sent.
+    """Wrap statements that transfer a running object in SUSPEND and RESUME, or return the reason they are blocked.
 
     Raises:
-        SnowflakeError: as `prospect`.
+        SnowflakeError: See `plan_transfer`.
     """
     if not statements or (runs := await prospect(sight, spec)) is None:
         return statements

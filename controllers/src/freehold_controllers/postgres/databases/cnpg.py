@@ -1,4 +1,8 @@
-"""Databases and roles by way of CloudNativePG. No other module of this package knows the shapes of its objects."""
+"""Manage databases and roles through CloudNativePG.
+
+No other module in this package depends on the structure of CloudNativePG objects. `sync_roles` is the only writer of a
+cluster's role list. PostgresDatabases request roles in their status, and their claims decide which requests count.
+"""
 
 from __future__ import annotations
 
@@ -25,11 +29,10 @@ from freehold_controllers.postgres.services import Services
 
 @dataclass(slots=True)
 class Provisioned:
-    """A cluster that the provisioner runs, with the roles that it is asked for.
+    """A CloudNativePG Cluster and its list of managed roles.
 
     Attributes:
-        objects: what is made, in the API server.
-        live: its Cluster, as it was read or written last.
+        live: The Cluster as last read or written.
     """
 
     objects: Objects
@@ -37,7 +40,7 @@ class Provisioned:
 
     @classmethod
     async def read(cls, objects: Objects, cluster: Key) -> Provisioned | None:
-        """The one of a PostgresCluster's name, whoever's it is; None where there is none, or it is going."""
+        """Return the Cluster with this name, regardless of owner, or None if it is missing or terminating."""
         with suppress(NotServed):
             live = await objects.get(CNPG_CLUSTERS, cluster.name, cluster.namespace)
             if live is not None and not live.deleting:
@@ -46,46 +49,46 @@ class Provisioned:
 
     @property
     def usable(self) -> bool:
-        """Whether it has a healthy primary."""
+        """True if the primary is healthy."""
         return phases.usable(self.live)
 
     @property
     def primary(self) -> str:
-        """DNS name that leads to the primary, past any pooler."""
+        """DNS name of the primary, bypassing any pooler."""
         names = ClusterNames(self.live.namespace, self.live.name)
         return names.host(names.service("rw"))
 
     @property
     def ca_secret(self) -> str | None:
-        """Name of the Secret with the key ca.crt; None before there is one."""
+        """Name of the Secret with the key `ca.crt`, or None if it does not exist yet."""
         return connection.ca_secret(self.live)
 
     def listed(self, role: str) -> str | None:
-        """Name of the Secret that a role is asked for with; empty where it has none, None where it isn't listed."""
+        """Return the name of a role's password Secret, "" if it has none, or None if the role is not listed."""
         item = next((each for each in self._roles if each.get("name") == role), None)
         return None if item is None else str((item.get("passwordSecret") or {}).get("name", ""))
 
     def applied(self, role: str, secret: Object) -> bool:
-        """Whether a role is as listed, and has the password that its Secret has now."""
+        """Return True if CloudNativePG has reconciled the role with the current version of its Secret."""
         said = self.live.status.get("managedRolesStatus") or {}
         version = ((said.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
         reconciled = role in ((said.get("byStatus") or {}).get("reconciled") or ())
         return reconciled and self.listed(role) == secret.name and version == secret.resource_version
 
     def arbitrate(self, claimants: Iterable[Claimant], known: Known) -> Arbitration:
-        """Who gets which role, in the light of those that are listed."""
+        """Merge the role requests with the Cluster's current role list."""
         return arbitrate(claimants, replace(known, listed=self._roles))
 
     def roles_status(self, arbitration: Arbitration) -> ManagedRolesStatus:
-        """What has become of the roles."""
+        """Return the status of the merged roles."""
         return roles_status(arbitration, self.live)
 
     async def ask_for(self, arbitration: Arbitration) -> None:
-        """Write the list of roles, where it differs.
+        """Write the role list if it differs.
 
         Raises:
-            Undone: it is refused.
-            Conflict: it changed meanwhile.
+            ReconcileError: The write was denied.
+            Conflict: The Cluster changed concurrently.
         """
         if patch := arbitration.change(self.live):
             with refusals("the list of roles"):
@@ -98,13 +101,13 @@ class Provisioned:
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """A request of ours for a database with another's data.
+    """A CloudNativePG Database of ours that copies a template database.
 
     Attributes:
-        request: as it was read.
-        asker: uid of the PostgresDatabase.
-        database: what is asked for.
-        template: what it is made from.
+        request: The CloudNativePG Database as read.
+        requester_uid: UID of the PostgresDatabase.
+        database: Name of the database to create.
+        template: Name of the database to copy.
     """
 
     request: Object
@@ -115,12 +118,10 @@ class Copy:
 
 @dataclass(slots=True)
 class Requests:
-    """The requests for databases on a cluster, whoever has made them.
+    """All CloudNativePG Databases of a cluster, regardless of owner.
 
     Attributes:
-        objects: what is made, in the API server.
-        cluster: the PostgresCluster.
-        live: the Databases, by their own names.
+        live: The Databases, keyed by `metadata.name`.
     """
 
     objects: Objects
@@ -128,23 +129,23 @@ class Requests:
     live: dict[str, Object] = field(default_factory=dict)
 
     async def read(self, services: Services) -> None:
-        """Read them all. Without their type there are none."""
+        """Load the Databases. There are none if the CRD is not installed."""
         with suppress(NotServed):
             found = await services.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
             self.live |= {each.name: each for each in found if each.spec["cluster"]["name"] == self.cluster.name}
 
     def stands(self, names: DatabaseNames, owner: Owner) -> bool:
-        """Whether a resource's request for a database is there."""
+        """Return True if the owner has a CloudNativePG Database for this database."""
         live = self.live.get(names.cnpg_database)
         return live is not None and placing.belongs(live, owner)
 
     def rival(self, names: DatabaseNames, owner: Owner) -> str | None:
-        """Somebody else's request for the same database, for people; None where there is none."""
+        """Describe a foreign CloudNativePG Database that manages the same database, or return None."""
         same = (each for each in self.live.values() if each.spec["name"] == names.database)
         return next((f"CloudNativePG's {each.key}" for each in same if not placing.belongs(each, owner)), None)
 
     def copies(self) -> Iterator[Copy]:
-        """Those of ours that name a template."""
+        """Yield our Databases that use a template other than template0."""
         for each in self.live.values():
             controller, template = controller_of(each) or {}, each.spec.get("template", cnpg_database.EMPTY)
             asker = (
@@ -154,15 +155,15 @@ class Requests:
                 yield Copy(each, asker, each.spec["name"], template)
 
     def reference(self, names: DatabaseNames) -> ObjectReference:
-        """A request that is there, for a status."""
+        """Return a status reference to an existing Database."""
         live = self.live[names.cnpg_database]
         return ObjectReference(api_version=CNPG_DATABASES.api_version, kind=live.kind, name=live.name, uid=live.uid)
 
     async def make(self, entry: DatabaseDefinition, names: DatabaseNames, owner: Owner, *, granted: bool) -> Progress:
-        """Ask for a database, and tell how far it is. The arguments are those of `cnpg_database.desired`.
+        """Create or update the Database and return its progress. See `build_database` for the arguments.
 
         Raises:
-            Undone: the request is somebody else's, or refused.
+            ReconcileError: The Database has another owner, or the write was denied.
         """
         live = self.live.get(names.cnpg_database)
         wanted = cnpg_database.desired(entry, names, self.cluster.name, owner, live, granted=granted)
@@ -171,14 +172,14 @@ class Requests:
         return cnpg_database.progress(made.live)
 
     async def withdraw(self, names: DatabaseNames, owner: Owner) -> bool:
-        """Take a resource's request back, and tell whether it was still there. The database stays."""
+        """Delete the owner's Database and return True if it existed. The PostgreSQL database is kept."""
         if not self.stands(names, owner):
             return False
         await self.drop(self.live[names.cnpg_database])
         return True
 
     async def drop(self, live: Object) -> None:
-        """Delete a request of ours. The database stays."""
+        """Delete a Database of ours. The PostgreSQL database is kept."""
         if live.spec.get("databaseReclaimPolicy", "retain") != "retain":
             patch = {**owned_by(live), "spec": {"databaseReclaimPolicy": "retain"}}
             live = await self.objects.change(CNPG_DATABASES, live, patch)

@@ -1,5 +1,3 @@
-"""What is told of a PostgresDatabase: its conditions and phase, from how the steps for its databases have ended."""
-
 from __future__ import annotations
 
 from freehold.postgres.phases import Phase
@@ -21,11 +19,11 @@ _HOLDS = {
     CONFIG_MAP: ("ConfigMapsCreated", "all databases have their ConfigMaps"),
     REMOVED: ("NothingLeft", "nothing is left of what is no longer declared"),
 }
-"""Reason and message of each step's condition where it holds."""
+"""Reason and message of each step's condition when it is true."""
 
 
 def conclude(tenant: Tenant) -> None:
-    """Put what was found into the tenant's report. A condition whose step wasn't reached stays as it is."""
+    """Set the conditions and phase from the step results. Conditions of steps that did not run are unchanged."""
     report, state, found = tenant.report, tenant.host.state, tenant.found
     away = state if isinstance(state, Undone) else None
     if away:
@@ -39,7 +37,7 @@ def conclude(tenant: Tenant) -> None:
             first = tenant.stopped or next(iter(database.trouble.values()), away)
             database.note(ready=first is None and not database.gone, message=str(first) if first else None)
     report.note(databases=[each.known for each in tenant.databases] or None)
-    # What needs people is told before what takes its time.
+    # Report errors that need user action before those that only need time.
     undone = tenant.stopped or min(troubles, key=lambda each: each.waits, default=away)
     if undone:
         report.undone(CONVERGED, undone)
@@ -59,7 +57,7 @@ def conclude(tenant: Tenant) -> None:
 
 
 def _step(tenant: Tenant, type_: str) -> Undone | None:
-    """Tell how one step has ended for all databases, and answer with what is in its way."""
+    """Set a step's condition from its results for all databases, and return the combined error, if any."""
     troubles = {each.known.name: each.trouble[type_] for each in tenant.databases if type_ in each.trouble}
     if troubles:
         worst = min(troubles.values(), key=lambda each: each.waits)

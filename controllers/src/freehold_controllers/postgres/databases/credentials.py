@@ -1,4 +1,4 @@
-"""What applications log in with: the Secrets of a database's roles, their copies, and its ConfigMap."""
+"""Reconcile the role Secrets of a database, their cross-namespace copies and its ConfigMap."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from freehold_controllers.postgres.objects import Undone, by_owner
 
 
 async def secrets(database: Database, entry: DatabaseDefinition) -> None:
-    """See to the Secrets of all its roles.
+    """Reconcile the Secrets of all roles of a database.
 
     Raises:
-        Undone: one that people bring can't be used, or the name of one of ours is taken.
+        ReconcileError: A user-provided Secret is unusable, or the name of a generated Secret is taken.
     """
     for part, role in role_secrets.parts(entry).items():
         brought = role_secrets.external(entry, part)
@@ -32,10 +32,10 @@ async def secrets(database: Database, entry: DatabaseDefinition) -> None:
 
 
 async def config_map(database: Database, entry: DatabaseDefinition) -> None:
-    """See to the ConfigMap.
+    """Reconcile the ConfigMap of a database.
 
     Raises:
-        Undone: its name is taken, or it isn't known where the cluster is reached.
+        ReconcileError: The name is taken, or the cluster's endpoints are unknown.
     """
     host = database.host
     if not host.endpoints:
@@ -45,13 +45,13 @@ async def config_map(database: Database, entry: DatabaseDefinition) -> None:
 
 
 async def remove(database: Database, *, retained: bool) -> None:
-    """Delete the Secrets and the ConfigMap that are ours, or leave them behind as nobody's."""
+    """Delete our Secrets and ConfigMap, or orphan them if `retained` is set."""
     await remove_secrets(database, ("admin", "rw", "ro"), retained=retained)
     await _remove(database, CONFIG_MAPS, database.names.config_map, database.names.namespace, retained=retained)
 
 
 async def remove_secrets(database: Database, parts: Iterable[Part], *, retained: bool = False) -> None:
-    """As `remove`, of the Secrets of some roles."""
+    """Delete our Secrets for the given roles, or orphan them if `retained` is set."""
     names = database.names
     for part in parts:
         await _remove(database, SECRETS, names.role_secret(part), names.cluster_namespace, retained=retained)

@@ -1,4 +1,4 @@
-"""The claims of a PostgresDatabase to its databases and roles, and each step of their lives."""
+"""Lifecycle of the claims that a PostgresDatabase holds on its databases and roles."""
 
 from __future__ import annotations
 
@@ -14,15 +14,14 @@ from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.databases.host import Host
 
 Subject = tuple[str, str]
-"""A database or role: namespace class and name."""
+"""(namespace class, name) of a database or role."""
 
 
 class Holdings:
-    """What one resource holds. Methods that write raise `Conflict` where a claim has changed since it was read.
+    """The claims of one PostgresDatabase. Writes raise `Conflict` if a claim changed since it was read.
 
     Attributes:
-        holder: the resource.
-        held: its claims on the cluster.
+        held: The claims on the current cluster.
     """
 
     def __init__(self, host: Host, holder: Holder) -> None:
@@ -34,7 +33,7 @@ class Holdings:
         self._elsewhere: list[Claim] = []
 
     async def read(self) -> None:
-        """Read them. Without the PostgresCluster, those on any of its name count."""
+        """Load the claims. If the PostgresCluster does not exist, match claims by its namespace and name."""
         cluster = f"{self._host.key.namespace}/{self._host.key.name}"
         for claim in await self._services.store.of_holder(self.holder):
             account = claim.spec.identity.account
@@ -44,34 +43,34 @@ class Holdings:
                 self._elsewhere.append(claim)
 
     def evidence(self, subject: Subject) -> Evidence | None:
-        """How something came to be ours; None where it hasn't."""
+        """Return the proof of ownership, or None if there is none."""
         return self.held[subject].spec.evidence if subject in self.held else None
 
     def telling(self, subject: Subject) -> bool:
-        """Whether something may be ours by now."""
+        """Return True if the holder owns the object or may have created it."""
         return subject in self.held and self.held[subject].spec.telling
 
     def marked(self, subject: Subject) -> bool:
-        """Whether something wasn't there, and may have been asked for since."""
+        """Return True if the object was absent and its creation may have been requested since."""
         return subject in self.held and self.held[subject].spec.mark is not None
 
     def standing(self, subject: Subject, *, requested: bool = False) -> Standing:
-        """What something on the server is to us: see `evidence.standing`."""
+        """Return the ownership state of an object on the server. See `classify_ownership`."""
         server, claim = self._host.server(), self.held.get(subject)
         return standing(claim.spec if claim else None, server.observed.get(subject), server.uid, requested=requested)
 
     async def hold(self, subject: Subject) -> None:
-        """Claim something, as admission has unless it was down or the cluster came later.
+        """Acquire a claim. Admission has already done so, unless it was down or the cluster was created later.
 
         Raises:
-            Undone: another resource holds it.
+            ReconcileError: Another resource holds the claim.
         """
         if subject not in self.held and (account := self._account):
             identity = Identity(account.key, subject[0], Name((subject[1],)))
             self.held[subject] = await claims.hold(self._services, self._host.key, self.holder, identity, account.name)
 
     async def settle(self, subject: Subject, *, requested: bool) -> Standing:
-        """As `standing`, and keep in the claim what has come of a request: the answer is never MADE."""
+        """Record the outcome of a create attempt and return the ownership state, which is never CREATED."""
         await self._inherit(subject)
         stands = self.standing(subject, requested=requested)
         if stands is Standing.MADE:
@@ -82,40 +81,42 @@ class Holdings:
         return stands
 
     async def mark(self, subject: Subject) -> None:
-        """Keep that something wasn't there, before it is asked for."""
+        """Record that the object is absent. Call this before requesting its creation."""
         if not self.marked(subject):
             mark = Mark(attempt=1, since=self._services.now, outcome="sent")
             await self._write(subject, mark=mark, evidence=None, intent=None)
 
     async def prove(self, subject: Subject, how: Literal["created", "adopted"]) -> None:
-        """Keep that what is there is ours. PostgreSQL doesn't tell when it was made."""
+        """Record ownership of the observed object. PostgreSQL has no creation time, so the current time is used."""
         server, now = self._host.server(), self._services.now
         uid = server.observed[subject].uid(server.uid)
         proof = Evidence(how=how, created_on=now, role=self._services.manager, time=now, uid=uid)
         await self._write(subject, evidence=proof, mark=None, intent=None)
 
     async def keep(self, subject: Subject, listing: Listing) -> None:
-        """Keep what is to become of something once it is no longer listed."""
+        """Record the deletion policy that applies once the spec no longer lists the object."""
         await self._write(subject, listing=listing)
 
     async def intend(self, subject: Subject, *, drop: bool) -> None:
-        """Keep that what is ours is about to be dropped, or no longer."""
+        """Set or clear the intent to drop an owned object."""
         proof = self.evidence(subject)
         intent = Intent(statement="DROP", created_on=proof.created_on) if drop and proof else None
         await self._write(subject, intent=intent)
 
     async def release(self, subjects: Collection[Subject]) -> None:
-        """Give up claims, with their evidence."""
+        """Delete the claims, including their proof of ownership."""
         for subject in sorted(self.held.keys() & subjects):
             await self._services.store.delete(self.held.pop(subject))
 
     async def hand_over(self, heir: Holder) -> None:
-        """Give all claims, with their evidence, to another resource."""
+        """Transfer all claims, with their proof of ownership, to another resource."""
         for subject, claim in list(self.held.items()):
             await self._write(subject, holder=claim_rules.hand_over(claim, heir, self._services.now).holder)
 
     async def _inherit(self, subject: Subject) -> None:
-        """A PostgresCluster that has taken retained servers back is another account; what was proven there holds."""
+        """Copy proof of ownership from an earlier cluster. A PostgresCluster that reclaims retained data is a new
+        account.
+        """
         server = self._host.server()
         for claim in self._elsewhere:
             same = _subject(claim) == subject and subject in self.held

@@ -1,5 +1,3 @@
-"""A cluster as the PostgresDatabases on it see it: read once for them all."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -22,14 +20,12 @@ from freehold_controllers.postgres.services import Services
 
 @dataclass(slots=True)
 class Server:
-    """A cluster that answers.
+    """A cluster whose primary is reachable.
 
     Attributes:
-        report: of the PostgresCluster.
-        provisioned: what is run for it.
-        primary: its primary.
-        observed: its databases and roles.
-        refusal: why the list of its roles couldn't be written in this pass.
+        status: Status writer of the PostgresCluster.
+        observed: The databases and roles in the catalog.
+        roles_error: Error from writing the role list in this reconcile, if any.
     """
 
     report: Report[PostgresClusterStatus]
@@ -40,27 +36,23 @@ class Server:
 
     @property
     def spec(self) -> cluster.PostgresClusterSpec:
-        """Of the PostgresCluster. No tenant is worked on where it can't be read."""
+        """Spec of the PostgresCluster. No PostgresDatabase is reconciled if it is invalid."""
         return self.report.found.parsed(cluster.PostgresClusterSpec)
 
     @property
     def uid(self) -> str:
-        """What tells it from any other server."""
+        """UID of the CloudNativePG Cluster."""
         return self.provisioned.live.uid
 
 
 class Host:
-    """The cluster that PostgresDatabases name, be it there or not.
+    """The cluster that PostgresDatabases reference, read once for all of them. It may not exist.
 
     Attributes:
-        services: the outside world.
-        objects: what is made, in the API server.
-        key: of the PostgresCluster.
-        found: the PostgresCluster; None where there is none.
-        requests: for databases on it.
-        state: its server, or why that can't be talked to.
-        lost: whether it has no data that is ours to see to, or none for long: nothing is left to drop.
-        endpoints: where applications reach it; empty where that isn't known.
+        resource: The PostgresCluster, or None if it does not exist.
+        state: The reachable server, or the error that makes it unreachable.
+        data_gone: True if nothing is left to drop, because we own no Cluster or its data is about to be deleted.
+        endpoints: Connection details for applications. Empty if unknown.
     """
 
     def __init__(self, services: Services, objects: Objects, key: Key, found: Object | None) -> None:
@@ -76,21 +68,23 @@ class Host:
 
     @property
     def paused(self) -> bool:
-        """Whether nothing on the cluster is to be changed."""
+        """True if the PostgresCluster is paused."""
         return self.found is not None and bool(self.found.spec.get("paused"))
 
     def server(self) -> Server:
-        """Its server.
+        """Return the reachable server.
 
         Raises:
-            Undone: that can't be talked to.
+            ReconcileError: The server is unreachable.
         """
         if isinstance(self.state, Undone):
             raise self.state
         return self.state
 
     async def read(self) -> None:
-        """Read the provisioner's objects, and after them the catalogue: what they tell of as made is in it."""
+        """Read the CloudNativePG objects and then the catalog, so that the catalog has everything they report as
+        created.
+        """
         await self.requests.read(self.services)
         if self.found is None:
             return
@@ -119,6 +113,6 @@ class Host:
         )
         if told is not None and placing.belongs(told, owner):
             data = {key: value for key, value in (told.raw.get("data") or {}).items() if "SUPER_USER" not in key}
-            # Applications in other namespaces can't read the authority's Secret, and none should: it has the key.
+            # Publish only the certificate. The CA Secret has the private key and is unreadable from other namespaces.
             self.endpoints = {**data, "SERVER_CA_CERT": primary.login.ca}
         return Server(report, provisioned, primary, await primary.observe())

@@ -1,4 +1,8 @@
-"""How a declared database comes about and stays so: claims, Secrets, roles, the database itself, privileges."""
+"""Create and maintain a declared database: claims, Secrets, roles, the database and its privileges.
+
+CloudNativePG copies templates as the superuser, which can copy any database. This module therefore enforces
+PostgreSQL's rule for other roles (see "Template Databases" in the PostgreSQL documentation).
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,7 @@ _NOT_OURS = {
 
 
 async def prepare(database: Database, entry: DatabaseDefinition) -> None:
-    """All that comes before the arbiter of roles. Claims and Secrets are seen to without the server as well."""
+    """Run the steps that precede `sync_roles`. Claims and Secrets are reconciled even if the server is unreachable."""
     answers = isinstance(database.host.state, Server)
     with database.step(CLAIMED):
         for subject in _declared(database, entry):
@@ -51,7 +55,10 @@ async def prepare(database: Database, entry: DatabaseDefinition) -> None:
 
 
 async def finish(database: Database, entry: DatabaseDefinition) -> None:
-    """All that comes after it. Pods that wait for the ConfigMap start when the database can be used."""
+    """Run the steps that follow `sync_roles`.
+
+    The ConfigMap comes last, so that pods that wait for it start only when the database is usable.
+    """
     if SECRETS not in database.passed or not isinstance(database.host.state, Server):
         return
     with database.step(ROLES):
@@ -69,7 +76,10 @@ def _declared(database: Database, entry: DatabaseDefinition) -> list[Subject]:
 
 
 async def _own(database: Database, entry: DatabaseDefinition) -> None:
-    """See that the database and its roles are ours, or aren't there: the provisioner takes whatever has the name."""
+    """Ensure that the database and its roles are owned or absent, adopting them if allowed.
+
+    CloudNativePG takes over any object with a matching name.
+    """
     holdings, requests, subject = database.holdings, database.host.requests, database.subject
     stands = await database.settle()
     if stands[subject] is not Standing.OURS:
@@ -77,7 +87,7 @@ async def _own(database: Database, entry: DatabaseDefinition) -> None:
         if rival := requests.rival(database.names, database.owner):
             raise Undone("OwnedByOther", f"it is managed by {rival}: choose another name, or have that let go of it")
         if stands[subject] is not Standing.ABSENT or not holdings.marked(subject):
-            # A request that is left from before would have it changed, or made without our knowing.
+            # A leftover CloudNativePG Database would alter the database, or create it without a recorded attempt.
             await requests.withdraw(database.names, database.owner)
     if stands[subject] is Standing.VANISHED:
         remedy = (
@@ -101,7 +111,7 @@ async def _own(database: Database, entry: DatabaseDefinition) -> None:
 
 
 def _require_unlisted(database: Database, entry: DatabaseDefinition, stands: Mapping[Subject, Standing]) -> None:
-    """A role that somebody asks the provisioner for past us is theirs, and not to be adopted."""
+    """Reject roles that another user has listed in the CloudNativePG Cluster. They are never adopted."""
     server = database.host.server()
     said = server.report.before.managed_roles_status
     for part, role in role_secrets.parts(entry).items():
@@ -113,7 +123,10 @@ def _require_unlisted(database: Database, entry: DatabaseDefinition, stands: Map
 
 
 def _require_unprivileged(database: Database, entry: DatabaseDefinition, stands: Mapping[Subject, Standing]) -> None:
-    """The provisioner would lock an administrator out; and it sets the new password before it revokes memberships."""
+    """Reject the adoption of privileged roles.
+
+    CloudNativePG would lock out an administrator. It also sets the new password before it revokes memberships.
+    """
     for field, role in entry.role_fields.items():
         if stands[ROLE_CLASS, role] in _NOT_OURS and database.host.server().observed[ROLE_CLASS, role].privileged:
             why = "is there already, with powers over the server or as a member of another role, and isn't adopted so"
@@ -146,14 +159,15 @@ async def _make(database: Database, entry: DatabaseDefinition) -> None:
         await database.holdings.mark(database.subject)
     closed = found is not None and not found.open and entry.allow_connections is False
     progress = await requests.make(entry, names, owner, granted=closed or database.known.database_ref is not None)
-    # Not while the provisioner is at work in it; but a bad extension doesn't leave it open to everybody.
+    # Wait until CloudNativePG has finished. Grant even if it failed, so that a bad extension does not leave the
+    # database open to all roles.
     if found is not None and (progress.done or progress.failed):
         lost: list[str] = []
         with database.step(PRIVILEGES):
             lost = [] if closed else _lost(entry, found.owner, await _grant(database, entry))
             database.note(database_ref=requests.reference(names))
         if lost and progress.done:
-            # The provisioner looks at each request once.
+            # CloudNativePG reconciles each generation only once, so recreate the Database object.
             await requests.withdraw(names, owner)
             raise Undone("DriftDetected", f"it has lost {', '.join(lost)}, and is asked for anew", waits=True)
         progress = await requests.make(entry, names, owner, granted=database.known.database_ref is not None)
@@ -164,7 +178,7 @@ async def _make(database: Database, entry: DatabaseDefinition) -> None:
 
 
 async def _grant(database: Database, entry: DatabaseDefinition) -> Catalogue:
-    """Send what the privileges lack, and answer with what is there afterwards."""
+    """Correct the privileges and return the resulting catalog."""
     primary, access = database.host.server().primary, Access.of(entry)
 
     async def look() -> Catalogue:
@@ -179,7 +193,7 @@ async def _grant(database: Database, entry: DatabaseDefinition) -> Catalogue:
         if database.known.database_ref is not None:
             database.tell("PrivilegesRepaired", "; ".join(map(str, statements)))
     if database.known.database_ref is None:
-        # Until now it was open to all roles of the cluster.
+        # Until now, every role in the cluster could connect.
         await primary.run([END_SESSIONS], entry.name)
     return found
 

@@ -1,5 +1,3 @@
-"""The primary of a cluster, as its superuser talks to it. What goes wrong is told in our own words."""
-
 from __future__ import annotations
 
 import base64
@@ -21,20 +19,18 @@ from freehold_controllers.postgres.services import Services
 from freehold_controllers.postgres.sql import Login, SqlError
 
 _MAINTENANCE = "postgres"
-"""The database from which all others, and roles, are seen to."""
+"""Database used for statements on roles and other databases."""
 
 _APPLYING = timedelta(minutes=2)
-"""How long after a change of its Secret the superuser's password may not have reached the server."""
+"""Time after a Secret change during which the server may still have the old superuser password."""
 
 
 @dataclass(frozen=True, slots=True)
 class Primary:
-    """A primary. Its methods raise `Undone` where it refuses or doesn't answer.
+    """Superuser client for a cluster's primary. Methods raise `ReconcileError` on SQL and connection errors.
 
     Attributes:
-        services: the outside world.
-        login: how it is reached.
-        applying: whether the password may be on its way to it still.
+        password_pending: True if the server may not have the current password yet.
     """
 
     services: Services
@@ -42,16 +38,16 @@ class Primary:
     applying: bool
 
     async def observe(self) -> Observation:
-        """All its databases and roles."""
+        """Return all databases and roles."""
         return {(class_, name): Observed(*rest) for class_, name, *rest in await self.rows(evidence.QUERY)}
 
     async def rows(self, query: Sql, database: str = _MAINTENANCE) -> Sequence[Sequence[Any]]:
-        """What a query answers with."""
+        """Run a query and return its rows."""
         with self._told():
             return await self.services.sql.rows(self.login, database, query)
 
     async def run(self, statements: Sequence[Sql], database: str = _MAINTENANCE) -> None:
-        """Run statements, all or none."""
+        """Run statements atomically."""
         if statements:
             with self._told():
                 await self.services.sql.run(self.login, database, statements)
@@ -68,16 +64,10 @@ class Primary:
 
 
 async def reach(services: Services, cluster: Key, status: PostgresClusterStatus, provisioned: Provisioned) -> Primary:
-    """The primary of a cluster.
-
-    Args:
-        services: the outside world.
-        cluster: the PostgresCluster.
-        status: its status.
-        provisioned: what is run for it.
+    """Return a client for the cluster's primary. No connection is opened yet.
 
     Raises:
-        Undone: it has none now, or what it takes to log in isn't there.
+        ReconcileError: The cluster has no healthy primary, or the password or CA certificate is missing.
     """
     selector = status.resources.super_user_secret_ref if status.resources else None
     if not provisioned.usable or selector is None or provisioned.ca_secret is None:

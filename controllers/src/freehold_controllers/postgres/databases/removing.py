@@ -1,5 +1,8 @@
-"""How a database goes: first the database, which its roles own, then the roles, then what applications log in with,
-last the claims. What isn't proven to be ours stays. Roles also go while their database stays."""
+"""Remove a database, or roles that it no longer declares.
+
+The database is dropped first, because its roles own it. The roles follow, then the Secrets and ConfigMap, then the
+claims. Objects without proof of ownership are kept.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +18,10 @@ from freehold_controllers.postgres.objects import Undone
 
 
 async def prepare(database: Database) -> None:
-    """Before the arbiter of roles: drop a database that is no longer declared and call its roles off, or let both go.
+    """Drop an undeclared database and request that its roles be dropped, or retain both. Runs before `sync_roles`.
 
     Raises:
-        Undone: something is in the way, or takes its time.
+        ReconcileError: Removal is blocked or still in progress.
     """
     host = database.host
     moved = _moved(database, database.roles)
@@ -39,10 +42,10 @@ async def prepare(database: Database) -> None:
 
 
 async def finish(database: Database) -> None:
-    """After it: once the roles are gone, all the rest goes.
+    """Delete or retain the Secrets, ConfigMap and claims once the roles are gone. Runs after `sync_roles`.
 
     Raises:
-        Undone: they aren't.
+        ReconcileError: Roles remain.
     """
     await _see_off(database, database.roles)
     retained = _retained(database)
@@ -55,10 +58,12 @@ async def finish(database: Database) -> None:
 
 
 async def dismiss(database: Database, entry: DatabaseDefinition) -> None:
-    """Before the arbiter: call off the roles that a declared database no longer has. Its owner gets what they own.
+    """Request the removal of roles that the database no longer declares. Runs before `sync_roles`.
+
+    Their objects are reassigned to the database owner.
 
     Raises:
-        Undone: the server refuses.
+        ReconcileError: The server rejected a statement.
     """
     for role in sorted(database.roles.keys() - entry.role_fields.values()):
         if _moved(database, [role]):
@@ -69,10 +74,10 @@ async def dismiss(database: Database, entry: DatabaseDefinition) -> None:
 
 
 async def tidy(database: Database, entry: DatabaseDefinition) -> None:
-    """After it: once these roles are gone, the Secret goes that is no longer needed.
+    """Delete the unused read-only Secret once the retired roles are gone. Runs after `sync_roles`.
 
     Raises:
-        Undone: they aren't.
+        ReconcileError: Roles remain.
     """
     await _see_off(database, _surplus(database))
     if entry.ro_role is None:
@@ -92,8 +97,10 @@ def _ours(database: Database, role: str) -> bool:
 
 
 def _moved(database: Database, roles: Collection[str]) -> set[str]:
-    """Those of a database's former roles that another one has now. They are remembered here while they have rights
-    here, but asked for there alone."""
+    """Mark and return the former roles that another database of the resource now declares.
+
+    They stay in this database's status while they have privileges here. Only the other database requests them.
+    """
     moved = database.tenant.wanted_roles.intersection(roles)
     database.ask(*(RoleStatus(name=each, exists=True) for each in moved))
     return moved
@@ -104,11 +111,11 @@ def _call_off(database: Database, roles: Collection[str]) -> None:
 
 
 async def _turn_out(database: Database, entry: DatabaseDefinition, role: str) -> bool:
-    """Take from a role all that it has in a database, and tell whether that could be done now."""
+    """Remove a role's objects and privileges from a database. Return False if that is not possible yet."""
     server = database.host.server()
     if database.observed is None or not _ours(database, role):
         return True
-    # REASSIGN OWNED gives databases away, too, whoever's they are.
+    # REASSIGN OWNED also transfers databases, including foreign ones.
     if not _ours(database, entry.admin_role) or any(each.owner == role for each in server.observed.values()):
         return False
     await server.primary.run([access.locking_out(role, entry.name)], entry.name)
@@ -117,13 +124,13 @@ async def _turn_out(database: Database, entry: DatabaseDefinition, role: str) ->
 
 
 async def _drop(database: Database) -> bool:
-    """Drop the database where it is ours, and tell whether its roles are to follow."""
+    """Drop the database if we own it. Return True if its roles should be dropped too."""
     server, holdings = database.host.server(), database.holdings
     if holdings.standing(database.subject) is Standing.OURS:
         if rival := database.host.requests.rival(database.names, database.owner):
             raise Undone("DeleteBlocked", f"{rival} asks for it, too: delete that, or set deletionPolicy to Retain")
         await holdings.intend(database.subject, drop=True)
-        # DROP takes a name, and no oid: nothing lies between the last look and the statement.
+        # DROP takes a name, not an OID, so observe again immediately before the statement.
         found = (await server.primary.observe()).get(database.subject)
         if found is None or found != database.observed:
             raise Undone("Deleting", "it has just changed, and is looked at anew", soon=True, waits=True)
@@ -131,14 +138,14 @@ async def _drop(database: Database) -> bool:
             await server.primary.run([statement])
         database.tell("Dropped", "it was dropped")
     elif database.observed and database.observed.owner in database.roles:
-        # What somebody has put in its place, from a dump perhaps, needs roles and Secrets.
+        # A replacement database, perhaps restored from a dump, still needs the roles and Secrets.
         database.note(deletion_policy="Retain")
         return False
     return True
 
 
 async def _see_off(database: Database, roles: Collection[str]) -> None:
-    """Forget roles that the cluster no longer has as ours."""
+    """Release the claims and requests of roles that the cluster no longer has as ours. Raise if any remain."""
     if not roles:
         return
     server = database.host.server()
@@ -154,7 +161,7 @@ async def _see_off(database: Database, roles: Collection[str]) -> None:
                 "Deleting", f"role {role} goes once it owns no database, and this one has its owner", waits=True
             )
         if said and role in (said.failed or ()) and _ours(database, role):
-            # The provisioner tries again only when its cluster changes, not when what was in the way has gone.
+            # CloudNativePG retries only when the Cluster changes, not when the dependent objects are gone.
             try:
                 await server.primary.run([removal.dropping_role(role)])
             except Undone as error:

@@ -1,5 +1,3 @@
-"""The one writer of a cluster's roles. Tenants ask in their status; their claims say whether they are heard."""
-
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
@@ -13,14 +11,13 @@ from freehold_controllers.postgres.objects import Undone
 
 
 async def arbitrate(server: Server, tenants: Sequence[Tenant]) -> None:
-    """Have the provisioner asked for the roles of all tenants, by one write, and keep whose each is.
+    """Write the roles of all PostgresDatabases to the Cluster in one patch, and record their owners.
 
     Args:
-        server: the cluster.
-        tenants: all that the API server has on it. Of one that is stopped, all stays as it is.
+        resources: All PostgresDatabases on the cluster. The roles of a blocked resource are left unchanged.
 
     Raises:
-        Conflict: the list or the cluster's status changed meanwhile.
+        Conflict: The role list or the cluster's status changed concurrently.
     """
     report, provisioned = server.report, server.provisioned
     said = report.before.managed_roles_status
@@ -36,7 +33,7 @@ async def arbitrate(server: Server, tenants: Sequence[Tenant]) -> None:
     )
     arbitration = provisioned.arbitrate(claimants, known)
     status = provisioned.roles_status(arbitration)
-    # An item without an owner is taken for somebody else's: owners are stored first, and forgotten last.
+    # A listed role without an owner counts as foreign, so add owners before the write and remove them after.
     report.note(
         managed_roles_status=status.model_copy(update={"role_owners": {**owners, **arbitration.owners} or None})
     )
@@ -44,7 +41,7 @@ async def arbitrate(server: Server, tenants: Sequence[Tenant]) -> None:
     try:
         await provisioned.ask_for(arbitration)
     except Undone as error:
-        # Who has all its roles doesn't notice.
+        # Only resources that are waiting for a role change report this error.
         server.refusal = error
         return
     report.note(managed_roles_status=status)

@@ -1,5 +1,3 @@
-"""The credential sweep of a cluster that was made from another's data: see `freehold.postgres.sweep`."""
-
 from __future__ import annotations
 
 import asyncio
@@ -12,17 +10,19 @@ from freehold_controllers.postgres.provisioner import owned
 from freehold_controllers.postgres.report import Verdict
 
 SWEPT = "CredentialsSwept"
-"""Condition of a cluster that was restored."""
+"""Condition type, set only on restored clusters."""
 
 _PATIENCE = 0.2
-"""Seconds after which those who hold a sweep up are put out; well below the time that it waits for a lock."""
+"""Seconds to wait before terminating sessions that block the sweep. Well below the lock timeout."""
 
 
 async def step(run: Pass) -> None:
-    """Sweep, where that is due. No role is asked for before the marker is stored, so a second sweep harms nobody.
+    """Run the credential sweep if it is due.
+
+    Repeating it is safe, because no role is requested until its completion is stored.
 
     Raises:
-        Undone: the server isn't there yet, or refuses.
+        ReconcileError: The primary is unavailable or rejected a statement.
     """
     restore = run.report.status.restore
     if restore is None:
@@ -36,10 +36,10 @@ async def step(run: Pass) -> None:
 
 
 async def sweep_roles(primary: Primary) -> None:
-    """Take password, log-in and sessions from the roles of a server, whoever is in the way.
+    """Remove the passwords and LOGIN from restored roles and terminate their sessions and any blocking ones.
 
     Raises:
-        Undone: the server refuses, or doesn't answer.
+        ReconcileError: The primary is unavailable or rejected a statement.
     """
     if statements := sweep.statements(sweep.Login(*each) for each in await primary.rows(sweep.QUERY)):
         sweeping = asyncio.create_task(primary.run([sweep.LOCK, *statements]))

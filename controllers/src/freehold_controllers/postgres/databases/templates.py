@@ -1,6 +1,3 @@
-"""Who may copy which database. The provisioner copies as the superuser, who may copy any tenant's data: PostgreSQL's
-rule for all others is ours to keep ("Template Databases")."""
-
 from __future__ import annotations
 
 from collections.abc import Sequence
@@ -13,10 +10,10 @@ from freehold_controllers.postgres.objects import Undone
 
 
 def require(tenant: Tenant, template: str | None) -> None:
-    """See that a tenant may ask for a copy.
+    """Check that the template is marked as a template or owned by the resource.
 
     Raises:
-        Undone: it may not.
+        ReconcileError: The resource may not copy the template.
     """
     if template is not None and not _allowed(tenant.host, tenant, template):
         remedy = "have its owner set isTemplate, or list this database anew with another template"
@@ -24,12 +21,13 @@ def require(tenant: Tenant, template: str | None) -> None:
 
 
 async def call_off(host: Host, tenants: Sequence[Tenant]) -> None:
-    """Withdraw requests for copies that aren't made yet, and no longer allowed. The provisioner keeps trying them,
-    be their tenant paused, stuck or gone.
+    """Delete the requests for pending copies that are no longer allowed.
+
+    CloudNativePG would keep retrying them, even if their resource is paused, blocked or deleted.
 
     Args:
-        host: a cluster that answers.
-        tenants: all that are on it.
+        cluster: A cluster whose server is reachable.
+        resources: All PostgresDatabases on the cluster.
     """
     by_uid = {each.found.uid: each for each in tenants}
     for copy in host.requests.copies():

@@ -1,4 +1,4 @@
-"""A PostgresDatabase during a pass, and each of its databases: what is known of them, and what has been found."""
+"""Reconcile state of a cluster, its PostgresDatabases and their individual databases."""
 
 from __future__ import annotations
 
@@ -25,15 +25,12 @@ from freehold_controllers.postgres.report import Report
 
 
 class Tenant:
-    """A PostgresDatabase on a cluster.
+    """Reconcile state of one PostgresDatabase.
 
     Attributes:
-        host: the cluster.
-        report: what is told in the end.
-        holdings: its claims.
-        role_owner: itself, as the arbiter of roles knows it.
-        databases: those that it declares, and those that are on their way out.
-        stopped: why nothing is done for it in this pass; None where all is.
+        role_owner: Identity of this resource in the cluster's `status.managedRolesStatus`.
+        databases: The declared databases and those being removed.
+        blocked: The error that stops work on this resource in this reconcile, if any.
     """
 
     def __init__(self, host: Host, found: Object) -> None:
@@ -46,24 +43,24 @@ class Tenant:
 
     @property
     def found(self) -> Object:
-        """The PostgresDatabase, as it was read or written last."""
+        """The PostgresDatabase as last read or written."""
         return self.report.found
 
     @property
     def gone(self) -> bool:
-        """Whether it is deleted, and all its databases are seen to."""
+        """True if the resource is being deleted and all its databases are dropped or retained."""
         return self.found.deleting and all(each.gone for each in self.databases)
 
     @property
     def wanted_roles(self) -> set[str]:
-        """The roles of all databases that it declares."""
+        """The roles of all declared databases."""
         return {role for each in self.databases if each.entry for role in each.entry.role_fields.values()}
 
     async def keep(self) -> None:
-        """Store what is known of its databases, before what follows from it is done.
+        """Store the status of the databases before acting on it.
 
         Raises:
-            Conflict: the resource changed since it was read.
+            Conflict: The resource changed since it was read.
         """
         self.report.note(databases=[each.known for each in self.databases] or None)
         await self.report.keep()
@@ -71,16 +68,15 @@ class Tenant:
 
 @dataclass(eq=False)
 class Database:
-    """A database of a tenant's.
+    """Reconcile state of one database of a PostgresDatabase.
 
     Attributes:
-        tenant: whose it is.
-        known: what the status has of it, or is going to.
-        entry: what is declared of it; None where it is on its way out.
-        secrets: those that the server takes passwords from, by role.
-        passed: conditions that hold of it.
-        trouble: what is in its way, by condition, the first of it first.
-        gone: whether all of it is dropped, or left behind.
+        status: Its status entry, including changes that are not written yet.
+        entry: Its spec entry, or None if it is being removed.
+        secrets: The password Secrets that CloudNativePG reads, keyed by role.
+        passed: Condition types of the steps that succeeded.
+        errors: The first error for each condition type, in order of occurrence.
+        removed: True once the database and its roles are dropped or retained.
     """
 
     tenant: Tenant
@@ -105,18 +101,18 @@ class Database:
 
     @property
     def subjects(self) -> list[Subject]:
-        """Itself and its roles, be they declared or on their way out."""
+        """Keys of the database and then its roles, including roles that are being removed."""
         roles = {*self.roles, *(self.entry.role_fields.values() if self.entry else ())}
         return [self.subject, *((ROLE_CLASS, each) for each in sorted(roles))]
 
     @property
     def observed(self) -> Observed | None:
-        """What the server has of its name."""
+        """The catalog entry with this name, or None."""
         return self.host.server().observed.get(self.subject)
 
     @property
     def roles(self) -> dict[str, RoleStatus]:
-        """The roles that the cluster is asked for, by name."""
+        """The roles requested from the cluster, keyed by name."""
         return {each.name: each for each in self.known.roles or ()}
 
     @property
@@ -126,16 +122,16 @@ class Database:
 
     @property
     def owner(self) -> Owner:
-        """The tenant as the owner of what is made for this database."""
+        """The PostgresDatabase as the owner of this database's child objects."""
         found, claim = self.tenant.found, self.holdings.held.get(self.subject)
         return Owner(DATABASES, found.namespace, found.name, found.uid, claims.reference(claim) if claim else None)
 
     def note(self, **facts: object) -> None:
-        """Keep fields of its status."""
+        """Set fields of the status entry."""
         self.known = self.known.model_copy(update=facts)
 
     def ask(self, *roles: RoleStatus, without: Iterable[str] = ()) -> None:
-        """Change what the cluster is asked for: these roles as given, and those not at all."""
+        """Add or replace role requests, and remove the requests named in `without`."""
         asked = self.roles | {each.name: each for each in roles}
         self.note(roles=[asked[name] for name in sorted(asked.keys() - without)] or None)
 
@@ -145,7 +141,7 @@ class Database:
 
     @contextmanager
     def step(self, type_: str) -> Iterator[None]:
-        """Keep how a step ends, for the condition that it is about."""
+        """Record the success or `ReconcileError` of a step under its condition type."""
         try:
             yield
         except Undone as error:
@@ -154,15 +150,15 @@ class Database:
             self.passed.add(type_)
 
     async def read(self, path: GroupResource, name: str, namespace: str) -> Object | None:
-        """An object, whose changes wake the cluster from now on."""
+        """Read an object and enqueue the cluster whenever it changes."""
         self.host.services.following.follow(self.host.key, Key(path.kind, namespace, name))
         return await self.host.objects.get(path, name, namespace)
 
     async def keep_listing(self) -> None:
-        """Keep in its claim what is to become of it, and go by that, whatever the status has said.
+        """Store the deletion policy in the claim and copy it to the status. The claim is authoritative.
 
         Raises:
-            Conflict: the claim changed since it was read.
+            Conflict: The claim changed since it was read.
         """
         found, claim = self.tenant.found, self.holdings.held.get(self.subject)
         if self.entry:
@@ -174,22 +170,22 @@ class Database:
             await self.holdings.keep(self.subject, listing)
 
     async def settle(self) -> dict[Subject, Standing]:
-        """What it and its roles are to the tenant; what was made at our request since the last pass is proven.
+        """Return the ownership state of the database and its roles, and record ownership of newly created ones.
 
         Raises:
-            Undone: the server can't be talked to.
+            ReconcileError: The server is unreachable.
         """
         _, *roles = self.subjects
         found = {each: await self.holdings.settle(each, requested=self._requested(each[1])) for each in roles}
-        # Our roles can't create databases: one that belongs to them was made for them.
+        # Our roles lack CREATEDB, so a database that they own was created for them.
         owned = self.observed is not None and self.holdings.standing((ROLE_CLASS, self.observed.owner)) is Standing.OURS
         return {self.subject: await self.holdings.settle(self.subject, requested=owned), **found}
 
     def _requested(self, role: str) -> bool:
-        """Whether the provisioner's list has a role for the tenant, by whichever of its databases."""
+        """Return True if the Cluster lists the role on behalf of any database of this resource."""
         server = self.host.server()
         secret = server.provisioned.listed(role)
         if secret is None or not still_ours(self.tenant.role_owner, [role], server.report.before.managed_roles_status):
             return False
-        # One that is listed to be dropped may have been made in the moment before it was called off.
+        # A role that is listed as absent may have been created just before the request was canceled.
         return bool(secret) or self.holdings.marked((ROLE_CLASS, role))

@@ -1,8 +1,10 @@
-"""The second half of a pass over a cluster: all PostgresDatabases on it.
+"""Reconcile all PostgresDatabases of a cluster, as the second half of the cluster's reconcile.
 
-Each says which roles it wants, the oldest first; one arbiter asks for them all; then each goes on as far as its own
-roles allow. All is read live, and whatever is done was stored before, in the status or a claim: the next pass makes up
-for a crash anywhere. What goes wrong for one tenant, or one of its databases, keeps no other from its work.
+Each resource requests its roles, oldest first. The requests are merged into one write. Each resource then continues as
+far as its own roles allow.
+
+Reads are uncached and every action is first recorded in the status or a claim, so the next reconcile recovers from any
+crash. A failure of one resource or database does not block the others.
 """
 
 from __future__ import annotations
@@ -34,23 +36,21 @@ from freehold_controllers.reconciler import finalizer
 from freehold_controllers.runtime.work import Done, Result
 
 AGAIN = timedelta(seconds=10)
-"""When to look again at what may pass without a sign. It doesn't grow: one tenant's trouble would slow the others."""
+"""Requeue delay after a retryable error. It has no backoff, because one failing resource would delay the others."""
 
 
 async def serve(services: Services, objects: Objects, key: Key, result: Result) -> Result:
-    """See to the PostgresDatabases that name a cluster, be it there, going or gone.
+    """Reconcile the PostgresDatabases that reference a cluster, even if it is terminating or missing.
 
     Args:
-        services: the outside world.
-        objects: what is made, in the API server.
-        key: of the PostgresCluster.
-        result: what comes next for the cluster's own sake.
+        key: Key of the PostgresCluster.
+        result: Result of reconciling the cluster itself.
 
     Returns:
-        What comes next.
+        The combined result.
 
     Raises:
-        ApiError: the API server doesn't let us.
+        ApiError: An API request failed.
     """
     found = await databases_on(services.kube, key)
     found = [each for each in found if not services.works_in or each.namespace in services.works_in]
@@ -84,7 +84,7 @@ async def serve(services: Services, objects: Objects, key: Key, result: Result) 
 
 @contextmanager
 def _alone(tenant: Tenant, failed: dict[Tenant, ApiError]) -> Iterator[None]:
-    """Let what goes wrong stop one tenant alone. What the API server fails at in passing is no matter for a status."""
+    """Confine errors to one resource. Transient API errors are collected in `failed` and kept out of the status."""
     try:
         with logs.about(kind=DATABASES.kind, namespace=tenant.found.namespace, resource=tenant.found.name):
             yield
@@ -131,7 +131,7 @@ async def _prepare(tenant: Tenant) -> None:
 
 
 async def _take_stock(tenant: Tenant, spec: PostgresDatabaseSpec) -> None:
-    """Put together what the spec lists and what status and claims remember."""
+    """Merge the databases in the spec with those recorded in the status and claims."""
     entries = {each.name: each for each in spec.databases}
     known = {each.known.name for each in tenant.databases}
     tenant.databases += [
@@ -143,9 +143,9 @@ async def _take_stock(tenant: Tenant, spec: PostgresDatabaseSpec) -> None:
 
 
 async def _give_notice(tenant: Tenant) -> None:
-    """Have all databases of a resource that is deleted be on their way out."""
+    """Mark all databases of a deleted resource for removal."""
     annotations = tenant.found.annotations
-    # Who deletes the CRD takes Freehold away, and means no harm to data.
+    # Deleting the CRD uninstalls Freehold and must not delete data.
     definition = await tenant.host.objects.get(DEFINITIONS, DATABASES.definition, "")
     kept = (
         (definition is not None and definition.deleting)
@@ -153,7 +153,7 @@ async def _give_notice(tenant: Tenant) -> None:
         or claim_rules.heir(tenant.holdings.holder, annotations)
     )
     for database in tenant.databases:
-        # The claims know of roles that a status has lost.
+        # Recover roles from the claims in case the status lost them.
         _, *held = database.subjects
         lacking = (each[1] for each in held if tenant.holdings.telling(each) and each[1] not in database.roles)
         database.ask(*(RoleStatus(name=role, exists=True) for role in lacking))
@@ -163,7 +163,7 @@ async def _give_notice(tenant: Tenant) -> None:
 
 
 def _in_hand(database: Database) -> bool:
-    """Whether the server answers, and has nothing in the database's place that isn't ours."""
+    """Return True if the server is reachable and the database passed the ownership check."""
     return CLAIMED in database.passed and isinstance(database.host.state, Server)
 
 
@@ -180,11 +180,12 @@ async def _finish(tenant: Tenant) -> None:
     holdings = tenant.holdings
     if not tenant.found.deleting:
         tenant.databases = [each for each in tenant.databases if not each.gone]
-        # What is retained is free for others. A claim that tells nothing may be admission's, for the next generation.
+        # Free retained objects for other resources. Keep unused claims, which admission may have acquired for the next
+        # generation.
         needed = {subject for each in tenant.databases for subject in each.subjects}
         await holdings.release([each for each in holdings.held.keys() - needed if holdings.telling(each)])
     elif tenant.gone:
-        # By the evidence that stays, a resource of this name takes back what is retained.
+        # Keep claims with proof of ownership, so that a resource with this name can reclaim the retained objects.
         await holdings.release([each for each in holdings.held if tenant.host.lost or not holdings.evidence(each)])
         if heir := claim_rules.heir(holdings.holder, tenant.found.annotations):
             await holdings.hand_over(heir)

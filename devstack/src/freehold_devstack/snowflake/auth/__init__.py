@@ -1,1 +1,1 @@
-"""Who is logging in: what a client sends, one module for each way to prove it, and the policies that may forbid it."""
+"""Login handling: request parsing, one module per authentication method, and login policies."""

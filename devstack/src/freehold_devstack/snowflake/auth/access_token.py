@@ -1,4 +1,4 @@
-"""Programmatic access tokens: secrets that stand for a user, and often for one role."""
+"""Authentication with programmatic access tokens, which may be restricted to one role."""
 
 import hashlib
 import hmac
@@ -9,25 +9,25 @@ from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value, m
 from freehold_devstack.snowflake.errors import LoginError
 
 TOKENS = "PROGRAMMATIC_ACCESS_TOKENS"
-"""The property of a user that holds its tokens by name."""
+"""User property that maps token names to tokens."""
 
 
 def hash_secret(secret: str) -> str:
-    """What is stored of a token."""
+    """Return the digest that is stored instead of a token's secret."""
     return hashlib.sha256(secret.encode()).hexdigest()
 
 
 class AccessTokens:
-    """Checks tokens against those of one account's users."""
+    """Authenticates programmatic access tokens for one account."""
 
     def __init__(self, catalog: Catalog) -> None:
         self._catalog = catalog
 
     def authenticate(self, login: Login, now: float) -> Proof:
-        """The user of the token.
+        """Return the token's user and role restriction.
 
         Raises:
-            LoginError: 394400 whatever is wrong with the token: its `cause` says what. 390101 for a disabled user.
+            LoginError: 394400 for any token problem, with details in `cause`. 390101 for a disabled user.
         """
         user, token = self._find(login.token)
         if str(user.properties["LOGIN_NAME"]) != login.login_name.upper():

@@ -1,4 +1,4 @@
-"""The ways to log in to one account, behind one door."""
+"""Entry point for all authentication methods of one account."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
@@ -25,8 +25,8 @@ class Authenticator:
 
     Args:
         integrations: The account's security integrations.
-        issuers: Whose signatures can be checked.
-        policy: What governs the log-ins of a user, by the user's name.
+        issuers: Public keys of the trusted token issuers.
+        policy: Returns the login policy for a user name.
     """
 
     def __init__(
@@ -49,10 +49,10 @@ class Authenticator:
         }
 
     def authenticate(self, login: Login, now: float) -> Proof:
-        """What the credentials prove, if they are good and no policy forbids them.
+        """Verify the credentials, enforce the login policy and record the login.
 
         Raises:
-            LoginError: They are not, or one does; 390139 for a way that there isn't.
+            LoginError: The credentials are invalid or a policy denies the login. 390139 for an unknown authenticator.
         """
         method = self._methods.get(login.authenticator)
         if method is None:
@@ -64,7 +64,7 @@ class Authenticator:
         return replace(proof, user=self._welcome(proof.user, now))
 
     def check_session(self, session: Session) -> None:
-        """Refuse a query of a session whose user has been dropped or disabled, or may not ask from there any more.
+        """Reject a query if the session's user was dropped or disabled, or its address is no longer allowed.
 
         Raises:
             LoginError: 390111, 390101 or 390420.
@@ -77,11 +77,11 @@ class Authenticator:
         self._governing(enabled(user)).check_address(session.authenticator, session.address)
 
     def _welcome(self, user: CatalogObject, now: float) -> CatalogObject:
-        """Keep when the user has logged in; that ends a lock."""
+        """Record the login time and clear any lock."""
         properties = {**user.properties, "LAST_SUCCESS_LOGIN": int(now * 1000), "LOCKED_UNTIL": None}
         return self._catalog.update(user, replace(user, properties=properties))
 
     def _governing(self, user: CatalogObject) -> LoginPolicy:
-        """What governs a user's log-ins: a network policy that is attached in the catalog comes before the seed's."""
+        """Return the user's login policy. A network policy attached in the catalog overrides the seeded one."""
         policy, attached = self._policy(user.name), governing(self._catalog, user)
         return policy if attached is None else replace(policy, admits=partial(admits, self._catalog, attached))

@@ -1,4 +1,4 @@
-"""Whose signatures the endpoint can check: the issuers that accounts may trust, and their keys."""
+"""Public keys of the token issuers that accounts may trust."""
 
 from collections.abc import Iterable, Mapping
 
@@ -7,26 +7,23 @@ from freehold_devstack.snowflake.jws import InvalidTokenError, PublicKey
 
 
 class Issuers:
-    """Public keys by the URL that stands in a token as `iss`.
+    """Public keys by issuer URL (the `iss` claim).
 
-    Snowflake fetches them from the issuer; the endpoint reaches nothing, so it is told them.
+    Snowflake fetches the keys from the issuer. The emulator makes no outbound requests, so they are configured.
     """
 
     def __init__(self, keys: Mapping[str, Iterable[PublicKey]] | None = None) -> None:
         self._keys = {url: tuple(known) for url, known in (keys or {}).items()}
 
     def trust(self, url: str, key: PublicKey) -> None:
-        """Know a further key."""
+        """Add a key for an issuer."""
         self._keys[url] = (*self._keys.get(url, ()), key)
 
     def verify(self, token: jws.Token) -> str:
-        """Check that a token's issuer has signed it.
-
-        Returns:
-            The issuer.
+        """Verify the token's signature and return the issuer URL.
 
         Raises:
-            InvalidTokenError: It has not, or none of its keys is known.
+            InvalidTokenError: No known key of the issuer matches the signature.
         """
         url = token.claim("iss", str)
         for key in self._keys.get(url, ()):

@@ -1,4 +1,4 @@
-"""JSON web tokens signed with a key that is registered for the user."""
+"""Key pair authentication: JWTs signed with a key registered for the user."""
 
 import base64
 import hashlib
@@ -12,35 +12,35 @@ from freehold_devstack.snowflake.errors import LoginError
 from freehold_devstack.snowflake.jws import InvalidTokenError
 
 MAX_LIFE = 3600
-"""Seconds from `iat` for which a token is good, whatever its `exp` says."""
+"""Maximum token lifetime counted from `iat`, regardless of `exp`."""
 CLOCK_SKEW = 60
-"""Seconds by which a token may have been issued in the future."""
+"""Tolerance for an `iat` in the future."""
 
 KEYS = ("RSA_PUBLIC_KEY", "RSA_PUBLIC_KEY_2")
-"""The properties that hold a user's keys, as they were written."""
+"""User properties that hold the public keys, stored verbatim."""
 
 
 def der_of(key: str) -> bytes:
-    """The DER that a key is the base64 of, whatever blanks and line breaks it is written with.
+    """Decode a base64 key to DER, ignoring whitespace.
 
     Raises:
-        ValueError: It is no base64.
+        ValueError: The key is not valid base64.
     """
     return base64.b64decode("".join(key.split()), validate=True)
 
 
 class KeyPairs:
-    """Checks tokens against the keys of one account's users."""
+    """Authenticates key pair JWTs for one account."""
 
     def __init__(self, identity: AccountIdentity, catalog: Catalog) -> None:
         self._identity = identity
         self._catalog = catalog
 
     def authenticate(self, login: Login, now: float) -> Proof:
-        """The user who signed the token.
+        """Return the user who signed the token.
 
         Raises:
-            LoginError: 390144 whatever is wrong with the token: its `cause` says what.
+            LoginError: 390144 for any token problem, with details in `cause`.
         """
         try:
             return Proof(enabled(self._signer(login, now)))
@@ -48,7 +48,7 @@ class KeyPairs:
             raise LoginError(390144, f"JWT token is invalid. [{uuid.uuid4()}]", cause=str(error)) from None
 
     def _signer(self, login: Login, now: float) -> CatalogObject:
-        """The user, if the token is this user's, good and current."""
+        """Verify the token's subject, times and signature, and return its user."""
         user = find_user(self._catalog, "LOGIN_NAME", login.login_name)
         if user is None:
             raise InvalidTokenError("no user has this login name")

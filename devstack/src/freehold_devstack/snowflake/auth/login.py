@@ -1,4 +1,4 @@
-"""What a client sends to log in, and what its credentials prove."""
+"""Login requests, authentication results and user checks shared by all methods."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -8,22 +8,22 @@ from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.errors import UNKNOWN_NUMBER, LoginError
 from freehold_devstack.snowflake.payloads import Credentials
 
-PASSWORD = "SNOWFLAKE"  # noqa: S105 - the driver's word for it
+PASSWORD = "SNOWFLAKE"  # noqa: S105 - authenticator name, not a password
 KEY_PAIR = "SNOWFLAKE_JWT"
-ACCESS_TOKEN = "PROGRAMMATIC_ACCESS_TOKEN"  # noqa: S105 - the same
+ACCESS_TOKEN = "PROGRAMMATIC_ACCESS_TOKEN"  # noqa: S105 - authenticator name, not a token
 OAUTH = "OAUTH"
 WORKLOAD_IDENTITY = "WORKLOAD_IDENTITY"
 
 
 @dataclass(frozen=True)
 class Login:
-    """What a client asks for.
+    """A client's login request.
 
     Attributes:
-        authenticator: The driver's word for the way it proves who it is.
-        provider: Who attests a workload's identity.
+        authenticator: The driver's name for the authentication method.
+        provider: Workload identity provider.
         address: The client's IP address.
-        role, database, schema, warehouse: As written in the connection; None where it names none.
+        role, database, schema, warehouse: As given in the connection, or None if omitted.
     """
 
     account: str
@@ -41,7 +41,7 @@ class Login:
 
     @classmethod
     def parse(cls, sent: Credentials, query: Mapping[str, str], address: str = "") -> "Login":
-        """Read what the body and the URL's query say."""
+        """Build a request from the body and the URL query parameters."""
         return cls(
             account=sent.account_name,
             login_name=sent.login_name,
@@ -60,12 +60,11 @@ class Login:
 
 @dataclass(frozen=True)
 class RoleLimit:
-    """The only roles that a session may use, because its token names them.
+    """Restricts a session to the roles that its token lists.
 
     Attributes:
-        roles: Their names.
-        refusal: The error for a role of another name.
-        default: What is primary in a connection that names no role; the user's default role where this is None.
+        denial: Builds the error for any other role.
+        default: Primary role if the connection names none. None means the user's default role.
     """
 
     roles: frozenset[str]
@@ -75,14 +74,14 @@ class RoleLimit:
 
 @dataclass(frozen=True)
 class Proof:
-    """The user that the credentials prove, and what else they say."""
+    """The authenticated user and the role restriction of the credentials, if any."""
 
     user: CatalogObject
     limit: RoleLimit | None = None
 
 
 def find_user(catalog: Catalog, attribute: str, value: str) -> CatalogObject | None:
-    """The user with this LOGIN_NAME or other attribute, in whatever case."""
+    """Return the user with a matching attribute such as LOGIN_NAME (case-insensitive), or None."""
     wanted = value.upper()
     return next(
         (user for user in catalog.members("USER") if str(user.properties.get(attribute) or "").upper() == wanted), None
@@ -90,10 +89,10 @@ def find_user(catalog: Catalog, attribute: str, value: str) -> CatalogObject | N
 
 
 def enabled(user: CatalogObject) -> CatalogObject:
-    """The user.
+    """Return the user if it is enabled.
 
     Raises:
-        LoginError: 390101 for one that is disabled.
+        LoginError: 390101 for a disabled user.
     """
     if user.properties.get("DISABLED"):
         raise LoginError(390101, "User access disabled. Contact your local system administrator.")
@@ -101,7 +100,7 @@ def enabled(user: CatalogObject) -> CatalogObject:
 
 
 def check_lock(user: CatalogObject, now: float) -> None:
-    """Refuse a user who is locked.
+    """Reject a locked user.
 
     Raises:
         LoginError: 390102.
@@ -116,7 +115,7 @@ def check_lock(user: CatalogObject, now: float) -> None:
 
 
 def check_periods(user: CatalogObject, now: float) -> None:
-    """Refuse a user who is locked (390102) or has expired (by no number of Snowflake's, since none is known)."""
+    """Reject a locked user (390102) or an expired user (Snowflake's error number is unknown)."""
     check_lock(user, now)
     expiry = user.properties.get("EXPIRES_AT")
     if isinstance(expiry, int) and expiry <= now * 1000:

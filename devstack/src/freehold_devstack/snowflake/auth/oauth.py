@@ -1,4 +1,4 @@
-"""Access tokens of external OAuth servers, which security integrations map to users and roles."""
+"""External OAuth authentication. Security integrations map access tokens to users and roles."""
 
 import uuid
 from collections.abc import Iterable
@@ -12,7 +12,7 @@ from freehold_devstack.snowflake.errors import LoginError
 from freehold_devstack.snowflake.jws import ExpiredTokenError, InvalidTokenError
 
 CLOCK_SKEW = 60
-"""Seconds by which a token may have been issued in the future."""
+"""Tolerance for an `iat` in the future."""
 
 _ROLE = "session:role:"
 _ANY_ROLE = "session:role-any"
@@ -20,14 +20,14 @@ _ANY_ROLE = "session:role-any"
 
 @dataclass(frozen=True)
 class ExternalOAuth:
-    """A security integration of the type EXTERNAL_OAUTH.
+    """A security integration of type EXTERNAL_OAUTH.
 
     Attributes:
-        user_claims: Claims that may name the user, the first that is there counts.
-        user_attribute: What of a user they name.
-        audiences: What `aud` may say; the account's own URL is not among them.
-        any_role: Whether the scope `session:role-any` opens all roles of the user.
-        blocked_roles: What no token opens.
+        user_claims: Claims that may identify the user. The first one present is used.
+        user_attribute: User attribute that the claim is compared with.
+        audiences: Accepted `aud` values. The account's own URL is not included.
+        any_role: Whether the scope `session:role-any` allows all of the user's roles.
+        blocked_roles: Roles that no token may use.
     """
 
     issuer: str
@@ -40,7 +40,7 @@ class ExternalOAuth:
     scope_delimiter: str
 
     def limit(self, token: jws.Token, held: Iterable[str]) -> RoleLimit:
-        """The roles that a token opens, of those that its user holds."""
+        """Return the roles that the token's scopes allow. `session:role-any` expands to `user_roles`."""
         written = token.claims.get(self.scope_claim, ())
         scopes = written.split(self.scope_delimiter) if isinstance(written, str) else [str(each) for each in written]
         named = {scope.removeprefix(_ROLE).upper() for scope in scopes if scope.startswith(_ROLE)}
@@ -50,7 +50,7 @@ class ExternalOAuth:
 
 
 class OAuthTokens:
-    """Checks access tokens against one account's security integrations."""
+    """Authenticates OAuth access tokens against one account's security integrations."""
 
     def __init__(self, catalog: Catalog, integrations: Iterable[ExternalOAuth], issuers: Issuers) -> None:
         self._catalog = catalog
@@ -58,11 +58,11 @@ class OAuthTokens:
         self._issuers = issuers
 
     def authenticate(self, login: Login, now: float) -> Proof:
-        """The user that the token is mapped to.
+        """Return the user that the token maps to.
 
         Raises:
-            LoginError: 390303 for a bad token, 390318 for an expired one, 390304 where no user is mapped, 390309 for
-                another user's. 390101 for a disabled user.
+            LoginError: 390303 for an invalid token, 390318 for an expired token, 390304 if no user matches, 390309 for
+                another user's token, 390101 for a disabled user.
         """
         try:
             integration, token = self._check(login.token, now)

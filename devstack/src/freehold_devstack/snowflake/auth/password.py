@@ -1,4 +1,4 @@
-"""Passwords, and the lock that too many wrong ones put on a user."""
+"""Password authentication, with lockout after repeated failures."""
 
 import hashlib
 import hmac
@@ -11,38 +11,38 @@ from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.errors import LoginError
 
 LOCK_AFTER = 5
-"""Wrong passwords in a row that lock a user."""
+"""Number of consecutive wrong passwords that locks a user."""
 LOCK_SECONDS = 15 * 60
 
 _WITHOUT = frozenset({"SERVICE", "SERVICE_AGENT"})
-"""Types of users that no password logs in, not even one from before."""
+"""User types that cannot log in with a password, even if one was set earlier."""
 
 
 def hash_password(password: str, salt: bytes | None = None) -> str:
-    """What is stored of a password: the salt, by default a new one, and the digest."""
+    """Return `salt$digest` for a password. The salt is random by default."""
     salt = secrets.token_bytes(8) if salt is None else salt
-    # A low cost: the emulator holds test passwords only, and every seeded user and every login needs a digest.
+    # Use a low cost: these are test passwords, and every seeded user and every login needs a digest.
     return f"{salt.hex()}${hashlib.scrypt(password.encode(), salt=salt, n=2**4, r=8, p=1).hex()}"
 
 
 def is_password(stored: str, password: str) -> bool:
-    """Whether a stored hash is that of a password."""
+    """Return True if the password matches the stored hash."""
     salt, _, _ = stored.partition("$")
     return hmac.compare_digest(stored, hash_password(password, bytes.fromhex(salt)))
 
 
 class Passwords:
-    """Checks passwords and counts the wrong ones."""
+    """Authenticates passwords and counts failed attempts."""
 
     def __init__(self, catalog: Catalog) -> None:
         self._catalog = catalog
         self._failures: Counter[int] = Counter()
 
     def authenticate(self, login: Login, now: float) -> Proof:
-        """The user with this password.
+        """Return the user if the password is correct.
 
         Raises:
-            LoginError: 390100 for a wrong password or user, 390101 for a disabled user, 390102 for a locked one.
+            LoginError: 390100 for a wrong password or user, 390101 for a disabled user, 390102 for a locked user.
         """
         user = find_user(self._catalog, "LOGIN_NAME", login.login_name)
         wrong = LoginError(390100, "Incorrect username or password was specified.")
@@ -58,7 +58,7 @@ class Passwords:
         return Proof(enabled(user))
 
     def _count(self, user: CatalogObject, now: float) -> None:
-        """Count a wrong password, the last of which locks the user."""
+        """Count a failed attempt and lock the user at the limit."""
         self._failures[user.id] += 1
         if self._failures[user.id] == LOCK_AFTER:
             del self._failures[user.id]

@@ -1,4 +1,4 @@
-"""What may forbid a log-in although the credentials are good: authentication policies and network policies."""
+"""Authentication policies and network policies, which can deny a login with valid credentials."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -9,10 +9,10 @@ from freehold_devstack.snowflake.auth.login import Login
 from freehold_devstack.snowflake.errors import LoginError
 
 Method = Literal["ALL", "KEYPAIR", "OAUTH", "PASSWORD", "PROGRAMMATIC_ACCESS_TOKEN", "WORKLOAD_IDENTITY"]
-"""How an authentication policy calls the ways to log in, as far as drivers without a browser have them."""
+"""Method names in an authentication policy. Browser-based methods are omitted."""
 
 NetworkPolicyEvaluation = Literal["ENFORCED_REQUIRED", "ENFORCED_NOT_REQUIRED", "NOT_ENFORCED"]
-"""Whether log-ins by programmatic access token need a network policy, and whether they are held to it."""
+"""Whether programmatic access tokens require a network policy, and whether it is enforced."""
 
 METHODS: dict[str, Method] = {
     words.PASSWORD: "PASSWORD",
@@ -21,16 +21,16 @@ METHODS: dict[str, Method] = {
     words.OAUTH: "OAUTH",
     words.WORKLOAD_IDENTITY: "WORKLOAD_IDENTITY",
 }
-"""The driver's words to the policy's."""
+"""Maps the driver's authenticator names to policy method names."""
 
 
 @dataclass(frozen=True)
 class LoginPolicy:
-    """What governs the log-ins of one user.
+    """The login restrictions of one user.
 
     Attributes:
-        methods: The ways that are admitted.
-        admits: Tells whether a client at an address is let in; None without a network policy.
+        methods: Allowed authentication methods.
+        allows_address: Checks a client's IP address. None if there is no network policy.
     """
 
     methods: frozenset[Method] = frozenset({"ALL"})
@@ -38,11 +38,11 @@ class LoginPolicy:
     access_tokens: NetworkPolicyEvaluation = field(default="ENFORCED_REQUIRED")
 
     def check(self, login: Login) -> None:
-        """Admit a log-in.
+        """Check that the policy allows a login.
 
         Raises:
-            LoginError: 390202 by the authentication policy, 390420 by the network policy, 390432 for an access token
-                without one.
+            LoginError: 390202 from the authentication policy, 390420 from the network policy, 390432 for an access
+                token without a required network policy.
         """
         method = METHODS[login.authenticator]
         if self.methods.isdisjoint({"ALL", method}):
@@ -53,10 +53,10 @@ class LoginPolicy:
         self.check_address(login.authenticator, login.address)
 
     def check_address(self, authenticator: str, address: str) -> None:
-        """Admit a request from an address, in a session that was logged in to in this way.
+        """Check that the network policy allows an address for a session with this authenticator.
 
         Raises:
-            LoginError: 390420 by the network policy.
+            LoginError: 390420.
         """
         if self.admits is None or (authenticator == words.ACCESS_TOKEN and self.access_tokens == "NOT_ENFORCED"):
             return

@@ -1,4 +1,4 @@
-"""Identity tokens of workloads, by OpenID Connect: the user is whoever has the token's issuer and subject."""
+"""OIDC workload identity authentication. The token's issuer and subject identify the user."""
 
 from collections.abc import Mapping
 
@@ -11,24 +11,24 @@ from freehold_devstack.snowflake.jws import InvalidTokenError
 
 PROPERTY = "WORKLOAD_IDENTITY"
 DEFAULT_AUDIENCE = "snowflakecomputing.com"
-"""What `aud` has to say for a user that lists no audiences."""
+"""Required `aud` value for a user without an audience list."""
 CLOCK_SKEW = 60
-"""Seconds by which a token may have been issued in the future."""
+"""Tolerance for an `iat` in the future."""
 
 
 class WorkloadIdentities:
-    """Checks identity tokens against the workloads of one account's users."""
+    """Authenticates workload identity tokens for one account."""
 
     def __init__(self, catalog: Catalog, issuers: Issuers) -> None:
         self._catalog = catalog
         self._issuers = issuers
 
     def authenticate(self, login: Login, now: float) -> Proof:
-        """The user of the workload.
+        """Return the user that has the token's workload identity.
 
         Raises:
-            LoginError: Whatever is wrong with the token, by no number of Snowflake's, since none is known; its `cause`
-                says what. 390101 for a disabled user.
+            LoginError: For any token problem, with details in `cause` (Snowflake's error number is unknown). 390101 for
+                a disabled user.
         """
         try:
             return Proof(enabled(self._user(login, now)))

@@ -1,6 +1,6 @@
-"""What stands inside a definition: the query of a view, the expression of a policy, a function, a task or a default.
+"""SQL embedded in definitions: view queries and the expressions of policies, functions, tasks and defaults.
 
-The text is kept as it was written; it is only read for what it refers to and what comes out of it.
+The text is stored verbatim. It is parsed only to find its references and result types.
 """
 
 from freehold_devstack.snowflake.bodies.expressions import Expression, parse_expression

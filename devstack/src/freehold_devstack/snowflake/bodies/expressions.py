@@ -1,4 +1,4 @@
-"""Expressions: of policies, defaults, SQL functions, conditions."""
+"""SQL expressions in policies, defaults, SQL functions and conditions."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -22,19 +22,18 @@ from freehold_devstack.snowflake.datatypes import DataType
 from freehold_devstack.snowflake.parser import Name
 
 _GIVEN = "given"
-"""The relation that an expression selects from: its columns are the arguments."""
+"""Name of the synthetic relation whose columns are the expression's arguments."""
 
 
 @dataclass(frozen=True)
 class Expression:
-    """One expression.
+    """A parsed expression. Names are qualified only as far as they are in the text.
 
     Attributes:
-        text: As written.
-        identifiers: The columns or arguments that it uses outside of subqueries, as far qualified as they are written.
-        tables: What its subqueries read.
-        functions: The functions that it calls and that are not known to be Snowflake's own, as far qualified as they
-            are written.
+        text: The original text.
+        identifiers: Columns or arguments used outside subqueries.
+        tables: Tables that its subqueries read.
+        functions: Called functions that are not known built-ins.
     """
 
     text: str
@@ -46,37 +45,37 @@ class Expression:
 
     @property
     def is_literal(self) -> bool:
-        """Whether it is a constant as written: a string, a number with or without a sign, TRUE, FALSE or NULL."""
+        """True for a string, an optionally signed number, TRUE, FALSE or NULL."""
         tree = self._tree.this if isinstance(self._tree, exp.Neg) else self._tree
         return isinstance(tree, exp.Literal | exp.Boolean | exp.Null)
 
     @property
     def is_plain(self) -> bool:
-        """Whether it is a column or a cast, whose type is exactly known."""
+        """True for a column or a cast, whose type is known exactly."""
         return isinstance(self._tree, exp.Column | exp.Cast)
 
     @property
     def unstable(self) -> str | None:
-        """A function in it whose answer depends on more than its arguments; None where there is none."""
+        """The name of a nondeterministic function in the expression, or None."""
         found = next((call for call in self._tree.find_all(exp.Func) if _is_unstable(call)), None)
         return None if found is None else found.sql(DIALECT).partition("(")[0]
 
     @property
     def is_scalar(self) -> bool:
-        """Whether it takes one row at a time: no aggregate, no window function, no subquery."""
+        """True if the expression has no aggregate, window function or subquery."""
         return self._tree.find(exp.AggFunc, exp.Window, exp.Query) is None
 
     def type(
         self, arguments: Iterable[Output], relations: Relations | None = None, container: Name = (_GIVEN, _GIVEN)
     ) -> DataType | None:
-        """What comes out; None where it can't be told.
+        """Return the result type, or None if it cannot be inferred.
 
         Args:
-            arguments: The columns or arguments that it may use.
-            relations, container: As of `Query.outputs`.
+            arguments: Columns or arguments that the expression may use.
+            relations, container: See `Query.outputs`.
 
         Raises:
-            SqlError: 000904 for what is neither an argument nor a column.
+            SqlError: 000904 for an identifier that is neither an argument nor a column.
         """
         query = exp.select(exp.alias_(self._tree.copy(), _GIVEN, quoted=True)).from_(exp.Table(this=quoted(_GIVEN)))
         known = {**(relations or {}), (*container, _GIVEN): tuple(arguments)}
@@ -89,13 +88,10 @@ def _is_unstable(call: exp.Func) -> bool:
 
 @lru_cache(maxsize=1_000)
 def parse_expression(text: str, place: Place = START, *, fold_quoted: bool = False) -> Expression:
-    """Read one expression.
-
-    Args:
-        place, fold_quoted: As of `parse_query`.
+    """Parse one expression. See `parse_query` for the arguments.
 
     Raises:
-        SqlError: 001003 for what is no expression.
+        SqlError: 001003 if the text is not an expression.
     """
     tree = parse(text, place, is_query=False, fold_quoted=fold_quoted)
     if not isinstance(tree, exp.Condition | exp.Subquery | exp.Interval):

@@ -1,4 +1,4 @@
-"""What GROUP BY and aggregate functions ask of a query's other columns.
+"""Validation of ungrouped columns in queries with GROUP BY or aggregate functions.
 
 https://docs.snowflake.com/en/sql-reference/constructs/group-by
 """
@@ -12,17 +12,17 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.bodies.reading import Place, position_of
 
 _OF_FUNCTIONS = (exp.IgnoreNulls, exp.RespectNulls, exp.WithinGroup)
-"""What may stand between a function and its OVER."""
+"""Nodes that may appear between a function and its OVER clause."""
 
 
 def check_grouping(query: exp.Query, place: Place) -> None:
-    """Refuse columns that are neither grouped nor aggregated.
+    """Reject columns that are neither grouped nor aggregated.
 
     Args:
-        query: With every column qualified and every alias and number in GROUP BY resolved.
+        query: Must have all columns qualified, and all aliases and ordinals in GROUP BY resolved.
 
     Raises:
-        SqlError: 001104 for a column beside GROUP BY, 000979 for one beside an aggregate function alone or in HAVING.
+        SqlError: 001104 for a selected column with GROUP BY. 000979 without GROUP BY, or for a column in HAVING.
     """
     for scope in traverse_scope(query):
         if isinstance(scope.expression, exp.Select):
@@ -55,9 +55,9 @@ def _keys(keys: Iterable[exp.Expr]) -> Iterator[exp.Expr]:
 
 
 def _ungrouped(scope: Scope, nodes: Iterable[exp.Expr], grouped: frozenset[exp.Expr]) -> Iterator[exp.Column]:
-    """The query's own columns in some expressions, but for those that are grouped or aggregated.
+    """Yield the scope's own columns in `nodes` that are neither grouped nor aggregated.
 
-    What a function that the library doesn't know makes of its arguments can't be told.
+    Functions unknown to sqlglot are skipped because they might be aggregates.
     """
     for node in nodes:
         if node in grouped or isinstance(node, exp.Query | exp.Anonymous):

@@ -1,4 +1,4 @@
-"""What comes out of a query or an expression: names and types of columns."""
+"""Inference of the column names and types that a query or expression returns."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -22,11 +22,11 @@ from freehold_devstack.snowflake.parser import Name
 
 @dataclass(frozen=True, slots=True)
 class Output:
-    """A column as a relation has it or a query returns it.
+    """A column of a relation or query result.
 
     Attributes:
-        name: Empty where an expression has none.
-        type: None where it can't be told.
+        name: Empty for an unnamed expression.
+        type: None if it cannot be inferred.
     """
 
     name: str
@@ -34,7 +34,7 @@ class Output:
 
 
 Relations = Mapping[Name, Sequence[Output]]
-"""The columns of tables and views by their fully-qualified names."""
+"""Columns of tables and views, by FQN."""
 
 
 def quoted(name: str) -> exp.Identifier:
@@ -61,7 +61,7 @@ def outputs_of(tree: exp.Query, relations: Relations, container: Name, place: Pl
 
 
 def _qualified(tree: exp.Query, container: Name) -> exp.Query:
-    """Give every table its full name and an alias: the library would fold the case of those that it makes up."""
+    """Fully qualify and alias every table. sqlglot would fold the case of the aliases it generates."""
     for scope in traverse_scope(tree):
         for table in (source for source in scope.sources.values() if isinstance(source, exp.Table)):
             if not isinstance(table.this, exp.Identifier):
@@ -74,12 +74,12 @@ def _qualified(tree: exp.Query, container: Name) -> exp.Query:
 
 
 def _schema(relations: Relations) -> MappingSchema:
-    """The relations as the library takes them."""
+    """Convert the relations to a sqlglot schema."""
     schema = MappingSchema(dialect=DIALECT, normalize=False)
     for path, columns in relations.items():
         *qualifiers, name = map(quoted, path)
         table = exp.Table(this=name, **dict(zip(("db", "catalog"), reversed(qualifiers), strict=False)))
-        # A name that is given as a text the library reads as SQL; it takes identifiers, though its types say texts.
+        # sqlglot parses string keys as SQL. It also accepts identifiers, despite its type hints.
         types: dict[Any, str] = {quoted(column.name): str(column.type or "UNKNOWN") for column in columns}
         schema.add_table(table, types, normalize=False, match_depth=False)
     return schema
@@ -109,7 +109,7 @@ def _type(select: exp.Expr) -> DataType | None:
 
 
 def _literal_type(literal: exp.Literal) -> DataType:
-    """Of a constant, Snowflake tells the exact length."""
+    """Return the type of a literal with its exact length, as Snowflake does."""
     if literal.is_string:
         return DataType("VARCHAR", (max(len(literal.name), 1),))
     whole, _, fraction = literal.name.partition(".")

@@ -1,4 +1,4 @@
-"""Queries: of views, of SQL functions, of tables made by them."""
+"""Queries in views, SQL functions and CREATE TABLE AS SELECT."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -21,12 +21,12 @@ from freehold_devstack.snowflake.parser import Name
 
 @dataclass(frozen=True)
 class Query:
-    """One SELECT, with or without WITH, UNION and the like.
+    """A parsed SELECT, possibly with WITH or set operators. Names are qualified only as far as they are in the text.
 
     Attributes:
-        text: As written.
-        tables: What it reads, as far qualified as it is written.
-        functions: As of `Expression`.
+        text: The original text.
+        tables: Tables and views that the query reads.
+        functions: Called functions that are not known built-ins.
     """
 
     text: str
@@ -36,16 +36,16 @@ class Query:
     _place: Place = field(repr=False, compare=False)
 
     def outputs(self, relations: Relations, container: Name, arguments: Iterable[Output] = ()) -> tuple[Output, ...]:
-        """The columns that come out.
+        """Return the result columns.
 
         Args:
             relations: The columns of all `tables`.
-            container: Database and schema in which names that are less than fully qualified are looked up.
-            arguments: What it may use besides columns; it hides columns of the same name that are not qualified.
+            container: Database and schema for resolving names that are not fully qualified.
+            arguments: Function arguments. They shadow unqualified columns of the same name.
 
         Raises:
-            SqlError: 000904 for a column that no table has, 002028 for one that several have, 000979 and 001104 for
-                one that is neither grouped nor aggregated, 000002 for `*` of something whose columns can't be told.
+            SqlError: 000904 for an unknown column, 002028 for an ambiguous column, 000979 or 001104 for an ungrouped
+                column, 000002 for `*` on a source with unknown columns.
         """
         tree = _with_arguments(self._tree.copy(), arguments)
         named = [select.this if isinstance(select, exp.Subquery) else select for select in tree.selects]
@@ -57,7 +57,7 @@ class Query:
 
     @property
     def untrackable(self) -> str | None:
-        """What in it no change tracking allows for; None where there is nothing.
+        """The construct in the query that prevents change tracking, or None.
 
         https://docs.snowflake.com/en/user-guide/streams-intro#streams-on-views
         """
@@ -71,7 +71,7 @@ class Query:
 
 
 def _is_source(query: exp.Expr) -> bool:
-    """Whether a query is the whole, or what another one selects from."""
+    """Return True for the top-level query and for queries in FROM, JOIN or WITH."""
     outer = query.parent
     while isinstance(outer, exp.Subquery | exp.SetOperation):
         outer = outer.parent
@@ -92,7 +92,7 @@ _UNTRACKABLE: Mapping[type[exp.Expr], str] = {
 
 
 def _with_arguments(tree: exp.Query, arguments: Iterable[Output]) -> exp.Query:
-    """The query with a value of the right type in the place of each argument."""
+    """Replace each reference to an argument with a NULL of the argument's type."""
     types = {argument.name: argument.type for argument in arguments}
     for column in list(tree.find_all(exp.Column)):
         if len(column.parts) == 1 and column.name in types:
@@ -103,14 +103,14 @@ def _with_arguments(tree: exp.Query, arguments: Iterable[Output]) -> exp.Query:
 
 @lru_cache(maxsize=1_000)
 def parse_query(text: str, place: Place = START, *, fold_quoted: bool = False) -> Query:
-    """Read one query.
+    """Parse one query.
 
     Args:
-        place: Where the text begins in the statement.
-        fold_quoted: QUOTED_IDENTIFIERS_IGNORE_CASE of the session.
+        origin: Position of the text in its statement.
+        fold_quoted: The session's QUOTED_IDENTIFIERS_IGNORE_CASE.
 
     Raises:
-        SqlError: 001003 for what is no query, 000002 for a query of what is neither a table nor a view.
+        SqlError: 001003 if the text is not a query, 000002 if it selects from neither a table nor a view.
     """
     tree = parse(text, place, is_query=True, fold_quoted=fold_quoted)
     if not isinstance(tree, exp.Query):

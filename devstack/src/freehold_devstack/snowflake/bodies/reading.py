@@ -1,4 +1,4 @@
-"""How the text of a body is read, and what is found in it: tables, columns, functions."""
+"""Parsing of SQL bodies with sqlglot, and extraction of the tables, columns and functions they use."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -17,35 +17,35 @@ from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 DIALECT = "snowflake"
 
 _MOST_TOKENS = 10_000
-"""The library takes minutes for more than that, where they make one long chain."""
+"""sqlglot needs minutes to parse a single chain of more tokens than this."""
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """Where a body begins in its statement, for what errors say: lines count from 1, positions from 0."""
+    """Position of a body in its statement, for error messages. Lines are 1-based and positions 0-based."""
 
     line: int = 1
     position: int = 0
 
     def syntax(self, token: str, line: int, position: int) -> SqlError:
-        """The syntax error at a place in the body."""
+        """Return a syntax error for a position in the body."""
         return errors.syntax(token, *self.in_statement(line, position))
 
     def invalid_identifier(self, name: str, line: int, position: int) -> SqlError:
-        """The unknown column at a place in the body; line 0 stands for no place."""
+        """Return an invalid identifier error for a position in the body. Line 0 means no position."""
         return errors.invalid_identifier(name, *(self.in_statement(line, position) if line else ()))
 
     def in_statement(self, line: int, position: int) -> tuple[int, int]:
-        """A place in the body as one in the statement."""
+        """Convert a position in the body to a position in the statement."""
         return self.line + line - 1, position + (self.position if line == 1 else 0)
 
 
 START = Place()
-"""Of a text that is no part of a statement."""
+"""Origin of a text that is not part of a statement."""
 
 
 def parse(text: str, place: Place, *, is_query: bool, fold_quoted: bool) -> exp.Expr:
-    """The one tree of a text, its identifiers folded as Snowflake folds them."""
+    """Parse the text into a single tree, with identifiers case-folded as in Snowflake."""
     tokens = tokenize(text)
     if len(tokens) > _MOST_TOKENS:
         raise errors.unnumbered(f"A query or expression has more than {_MOST_TOKENS} tokens.")
@@ -54,7 +54,7 @@ def parse(text: str, place: Place, *, is_query: bool, fold_quoted: bool) -> exp.
     _check_tokens(tokens, place)
     dialect = Dialect.get_or_raise(DIALECT)
     try:
-        # To the library an expression might as well be a statement, or a command that it doesn't know.
+        # Parse expressions as conditions. Otherwise sqlglot could read them as statements or unknown commands.
         trees = dialect.parse(text) if is_query else dialect.parse_into(exp.Condition, text)
     except ParseError as error:
         found = error.errors[0]
@@ -73,14 +73,13 @@ def parse(text: str, place: Place, *, is_query: bool, fold_quoted: bool) -> exp.
 
 
 _STARTS = ("SELECT", "WITH", "(")
-"""How a query begins."""
 
 
 def _is_incomplete(node: exp.Expr) -> bool:
-    """Whether the library has let something pass that it should have missed."""
+    """Return True for incomplete syntax that sqlglot accepts."""
     match node:
         case exp.Dot():
-            # Of dots that follow each other, a name with nothing in between.
+            # Consecutive dots produce an empty name part.
             return isinstance(node.this, str)
         case exp.Select():
             return not node.expressions
@@ -96,7 +95,7 @@ def _is_incomplete(node: exp.Expr) -> bool:
 
 
 def position_of(identifier: exp.Expr) -> tuple[int, int]:
-    """Line and position where an identifier stands in its text; line 0 and position -1 for what is not written."""
+    """Return the line and position of an identifier, or (0, -1) if it is not in the source text."""
     line, column, start, end = map(identifier.meta_get, ("line", "col", "start", "end"))
     return (line, column - (end - start + 1)) if line else (0, -1)
 
@@ -108,7 +107,7 @@ _NO_NAMES = frozenset(
         WITH
     """)
 )
-"""Words that the library takes for names where it meets them too early."""
+"""Keywords that sqlglot accepts as identifiers when they are misplaced."""
 
 
 _UNFINISHED = frozenset({",", *phrases("AS, BY, EXCLUDE, FETCH, FROM, IN, IS, ON, SAMPLE, TABLESAMPLE, USING")})
@@ -116,7 +115,7 @@ _ENDS = frozenset({",", ")", "]", "}", *phrases("FROM, GROUP, HAVING, ORDER, QUA
 
 
 def _check_tokens(tokens: Sequence[Token], place: Place) -> None:
-    """Refuse what the library overlooks: what has no beginning or no end, and a statement after the first."""
+    """Reject errors that sqlglot ignores: missing operands and a second statement."""
     for before, token in zip((None, *tokens), tokens, strict=False):
         headless = token.keyword in {",", "FROM"} and (before is None or before.keyword == "(")
         ends = token.keyword in _ENDS or token.kind is TokenKind.END
@@ -130,7 +129,7 @@ def unexpected_start(text: str, place: Place) -> SqlError:
 
 
 def tables_of(tree: exp.Query) -> tuple[Name, ...]:
-    """The tables and views that a query reads, common table expressions left out."""
+    """Return the tables and views that a query reads, excluding common table expressions."""
     sources = [source for scope in traverse_scope(tree) for source in scope.sources.values()]
     found = [source for source in sources if isinstance(source, exp.Table)]
     for table in found:
@@ -144,7 +143,7 @@ def name_of(named: exp.Column | exp.Table) -> Name:
 
 
 def functions_of(tree: exp.Expr) -> tuple[Name, ...]:
-    """The functions that are called and that are not known to be Snowflake's own."""
+    """Return the called functions that are not known built-ins."""
     return distinct(map(_function, tree.find_all(exp.Anonymous)))
 
 

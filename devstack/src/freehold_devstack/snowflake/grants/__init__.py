@@ -1,4 +1,4 @@
-"""GRANT, REVOKE and SHOW GRANTS: privileges, roles, ownership, future grants and what is granted to shares."""
+"""GRANT, REVOKE and SHOW GRANTS for privileges, roles, ownership, future grants and shares."""
 
 from freehold_devstack.snowflake.grants.parsing import parse_grant, parse_revoke
 from freehold_devstack.snowflake.grants.show import parse_show_future_grants, parse_show_grants

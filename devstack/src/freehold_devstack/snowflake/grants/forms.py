@@ -1,4 +1,4 @@
-"""What GRANT and REVOKE of privileges are understood as, on objects that are there and on those yet to be made."""
+"""Normalized forms of GRANT and REVOKE of privileges on existing and future objects."""
 
 from collections.abc import Sequence
 
@@ -14,13 +14,13 @@ def _what(privileges: Sequence[str], on: _On) -> str:
 
 
 def grant_form(privileges: Sequence[str], on: _On, grantee: Grantee, *, grant_option: bool) -> Form:
-    """The form of GRANT; no privileges stand for ALL."""
+    """Return the form of a GRANT. Empty `privileges` means ALL."""
     option = " WITH GRANT OPTION" if grant_option else ""
     return Form("GRANT", "", (), f"{_what(privileges, on)} TO {grantee}{option}")
 
 
 def revoke_form(privileges: Sequence[str], on: _On, grantee: Grantee, *, option_only: bool, cascade: bool) -> Form:
-    """The form of REVOKE; no privileges stand for ALL."""
+    """Return the form of a REVOKE. Empty `privileges` means ALL."""
     option = "GRANT OPTION FOR " if option_only else ""
     ending = " CASCADE" if cascade else ""
     return Form("REVOKE", "", (), f"{option}{_what(privileges, on)} FROM {grantee}{ending}")

@@ -1,4 +1,4 @@
-"""GRANT and REVOKE of privileges on objects that are yet to be made; what they do then is in `future_grants`."""
+"""GRANT and REVOKE on future objects. `future_grants` applies them when an object is created."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -30,7 +30,7 @@ _WITHOUT = frozenset(
         PROJECTION POLICY, ROW ACCESS POLICY, SESSION POLICY, SNAPSHOT, STORAGE LIFECYCLE POLICY, TAG
     """)
 )
-"""Kinds that have no future grants: https://docs.snowflake.com/en/sql-reference/sql/grant-privilege."""
+"""Kinds that do not support future grants: https://docs.snowflake.com/en/sql-reference/sql/grant-privilege"""
 
 _WITHOUT_OWNERSHIP = frozenset(
     phrases("""
@@ -38,14 +38,14 @@ _WITHOUT_OWNERSHIP = frozenset(
         POLICY, SNAPSHOT SET, STREAMLIT
     """)
 )
-"""Kinds whose ownership can't be given away before they are made."""
+"""Kinds that do not support future grants of OWNERSHIP."""
 
 
 def check_type(objects: FutureObjects, privileges: Sequence[str]) -> None:
-    """Refuse kinds without future grants.
+    """Check that the kind supports future grants of these privileges.
 
     Raises:
-        SqlError: 999999; 003008 for a privilege that the kind does not have.
+        SqlError: 999999 for an unsupported kind, 003008 for a privilege that the kind does not have.
     """
     kind = objects.object_type.kind
     if kind in _WITHOUT or (OWNERSHIP in privileges and kind in _WITHOUT_OWNERSHIP):
@@ -54,16 +54,16 @@ def check_type(objects: FutureObjects, privileges: Sequence[str]) -> None:
 
 
 def may_grant(context: Context, container: CatalogObject) -> bool:
-    """Whether the session decides what new objects in a container are granted."""
+    """Return True if the session may manage future grants in the container."""
     managed = container.kind == "SCHEMA" and bool(container.properties.get("MANAGED ACCESS"))
     return manages_grants(context) or (managed and context.authority.owns(container))
 
 
 def check_future_grantee(context: Context, container: CatalogObject, grantee: CatalogObject) -> None:
-    """Refuse grantees that have no future grants.
+    """Check that the grantee can receive future grants.
 
     Raises:
-        SqlError: 003001 for a database role whose database the role may not use, 999999.
+        SqlError: 003001 for a database role if the session lacks USAGE on its database, otherwise 999999.
     """
     _check_grantee_kind(grantee.kind)
     if grantee.kind != DATABASE_ROLE or grantee.parent is None:
@@ -81,7 +81,7 @@ def _check_grantee_kind(kind: str) -> None:
 
 @dataclass(frozen=True)
 class _FuturePrivileges:
-    """What GRANT and REVOKE say alike; no privileges stand for ALL."""
+    """Fields shared by GRANT and REVOKE. Empty `privileges` means ALL."""
 
     privileges: Sequence[str]
     objects: FutureObjects
@@ -122,8 +122,7 @@ class GrantFuture(_FuturePrivileges):
 class RevokeFuture(_FuturePrivileges):
     """REVOKE [GRANT OPTION FOR] <privileges> ON FUTURE <plural> IN <scope> FROM { ROLE | DATABASE ROLE } <role>.
 
-    Attributes:
-        cascade: Whether the statement says so; nothing depends on a future grant.
+    CASCADE is accepted but has no effect, because nothing depends on a future grant.
     """
 
     option_only: bool
@@ -159,7 +158,7 @@ class RevokeFuture(_FuturePrivileges):
 def future_instances(
     context: Context, container: CatalogObject, objects: FutureObjects, grantee: CatalogObject | None = None
 ) -> list[Grant]:
-    """The future grants on a kind in a container, to one grantee or all."""
+    """Return the container's future grants on a kind, optionally only those to one grantee."""
     return [
         grant
         for grant in context.catalog.future_grants(container)
@@ -176,7 +175,7 @@ def add_future(
     *,
     grant_option: bool = False,
 ) -> None:
-    """Store a future grant; one that is there already at most gains the grant option."""
+    """Store a future grant. An existing one is unchanged, except that it may gain the grant option."""
     known = [grant for grant in future_instances(context, container, objects, grantee) if grant.privilege == privilege]
     if not known:
         by, kind = represented(context, container), objects.object_type.kind

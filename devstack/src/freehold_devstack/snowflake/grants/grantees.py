@@ -1,4 +1,4 @@
-"""Whom something is granted to: account and database roles, users and shares."""
+"""Grantees: account roles, database roles, users and shares."""
 
 from dataclasses import dataclass
 
@@ -13,7 +13,7 @@ KINDS = (DATABASE_ROLE, ROLE, USER, SHARE)
 
 @dataclass(frozen=True)
 class Grantee:
-    """A role, user or share as it is written."""
+    """An unresolved reference to a role, user or share."""
 
     kind: str
     name: Name
@@ -22,10 +22,10 @@ class Grantee:
         return f"{self.kind} {print_name(self.name)}"
 
     def resolve(self, context: Context, verb: str) -> CatalogObject:
-        """The grantee; its name is known to everybody who may grant, but the database of a database role is not.
+        """Return the grantee object. It need not be visible to the session, but a database role's database must be.
 
         Raises:
-            SqlError: 002003 when it or its database is missing, 090105 without a current database.
+            SqlError: 002003 if the grantee or its database is missing, 090105 without a current database.
         """
         object_type = context.types.get(self.kind)
         parent = context.catalog.account
@@ -38,10 +38,10 @@ class Grantee:
 
 
 def parse_grantee(parser: Parser, *kinds: str) -> Grantee:
-    """Take a kind of grantee and its name.
+    """Parse a grantee kind and name.
 
     Raises:
-        SqlError: 001003 when it is none of these kinds, 000002 for an application.
+        SqlError: 001003 if the kind is not in `kinds`, 000002 for an application.
     """
     if parser.at("APPLICATION"):
         raise errors.unsupported("GRANT TO APPLICATION")

@@ -1,4 +1,4 @@
-"""GRANT and REVOKE of privileges on objects that are there."""
+"""GRANT and REVOKE of privileges on existing objects."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -31,14 +31,14 @@ _NEVER_IN_BULK = frozenset({"PIPE", "TAG", "MASKING_POLICY"})
 
 @dataclass(frozen=True)
 class _Privileges:
-    """What GRANT and REVOKE say alike; no privileges stand for ALL."""
+    """Fields shared by GRANT and REVOKE. Empty `privileges` means ALL."""
 
     privileges: Sequence[str]
     securable: Existing
     grantee: Grantee
 
     def _wanted(self, context: Context, obj: CatalogObject) -> list[str]:
-        """The privileges that are meant on an object; IMPORTED PRIVILEGES is kept as USAGE."""
+        """Return the privileges for one object, with ALL expanded. IMPORTED PRIVILEGES is stored as USAGE."""
         if self.privileges:
             return [USAGE if privilege == IMPORTED else privilege for privilege in self.privileges]
         every = sorted(grantable(context, obj))
@@ -80,7 +80,7 @@ class GrantPrivileges(_Privileges):
         return self._counted(len(objects)) if isinstance(self.securable, AllObjects) else DONE
 
     def _grant(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
-        """Grant on one object, and say which privileges the session may not grant."""
+        """Grant on one object and return the privileges that the session may not grant."""
         wanted = self._wanted(context, obj)
         check_imported(context, obj, self.privileges, "Grant")
         check_stage(context, obj, wanted)
@@ -135,7 +135,7 @@ class RevokePrivileges(_Privileges):
         return self._counted(sum(outcome.revoked > 0 for outcome in outcomes))
 
     def _refusals(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
-        """The privileges that the session has no say in: it neither may grant them nor did so."""
+        """Return the privileges that the session may not revoke, because it neither granted them nor may grant them."""
         own = {grant.privilege for grant in revocable(context, obj, _instances(context, obj, grantee))}
         return {
             privilege
@@ -167,7 +167,7 @@ def _held(context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[s
 
 
 def check_imported(context: Context, obj: CatalogObject, privileges: Sequence[str], verb: str) -> None:
-    """On a database that was made from a share only IMPORTED PRIVILEGES can be granted, and on others they can't be."""
+    """Check that IMPORTED PRIVILEGES is used on imported databases only, and that nothing else is granted on them."""
     imported = any(shares.is_imported(step) for step in context.catalog.lineage(obj))
     wants_imported = IMPORTED in privileges
     if imported and obj.kind != "DATABASE":

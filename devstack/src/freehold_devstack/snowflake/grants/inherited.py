@@ -1,4 +1,4 @@
-"""Inherited grants: privileges on all objects of a kind that the account, a database or a schema holds or will."""
+"""Inherited grants: privileges on all current and future objects of a kind in an account, database or schema."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -25,12 +25,12 @@ _PREPOSITIONS = {"GRANT": "TO", "REVOKE": "FROM"}
 
 
 def is_enabled(context: Context) -> bool:
-    """Whether the account has opted in."""
+    """Return True if the account has enabled inherited grants."""
     return context.parameter(context.catalog.account, "FEATURE_RBAC_INHERITED_GRANTS").value == "ENABLED"
 
 
 def is_inherited(grant: Grant) -> bool:
-    """Whether a grant that is kept beside the future ones of a container is such a one."""
+    """Return True for an inherited grant. These are stored among a container's future grants."""
     return (grant.future or "").startswith(INHERITED)
 
 
@@ -68,7 +68,7 @@ class Inherited:
 
 
 def parse_inherited(verb: str, parser: Parser, types: Types) -> Statement:
-    """Read what follows GRANT INHERITED or REVOKE INHERITED."""
+    """Parse the rest of GRANT INHERITED or REVOKE INHERITED."""
     start = parser.token
     privileges = parse_privileges(parser, types)
     objects = parse_securable(parser, types, in_account=True)

@@ -1,4 +1,4 @@
-"""GRANT OWNERSHIP: of an object, of all objects of a kind, and of those yet to be made."""
+"""GRANT OWNERSHIP on one object, on all objects of a kind, or on future objects."""
 
 from dataclasses import dataclass, replace
 
@@ -21,7 +21,7 @@ from freehold_devstack.snowflake.object_type import Form
 from freehold_devstack.snowflake.results import DONE, Result, status
 
 TARGET_IS_ACTIVE = "2026_07"
-"""Since this bundle ownership goes only to a role that is active in the session, or takes MANAGE GRANTS."""
+"""From this bundle on, the new owner must be active in the session unless the session has MANAGE GRANTS."""
 
 _NEVER_TRANSFERRED = frozenset({SHARE})
 _NEVER_IN_BULK = frozenset({"PIPE"})
@@ -53,7 +53,7 @@ class GrantOwnership:
             try:
                 self._transfer(context, obj, role)
             except SqlError as error:
-                # What was moved before the first object that can't be stays moved.
+                # Transfers made before the first failure are not rolled back.
                 error.keeps_changes = moved > 0
                 raise
         if isinstance(self.securable, AllObjects):
@@ -66,7 +66,7 @@ class GrantOwnership:
             raise errors.unnumbered(f"OWNERSHIP can't be granted to a {role.kind.lower()}.")
         return role
 
-    # --- future objects ------------------------------------------------------------------------------------------
+    # --- Future objects ---
 
     def _grant_future(self, context: Context, objects: FutureObjects) -> Result:
         if self.current_grants == "REVOKE":
@@ -85,7 +85,7 @@ class GrantOwnership:
         add_future(context, container, objects, role, OWNERSHIP)
         return DONE
 
-    # --- objects that are there ----------------------------------------------------------------------------------
+    # --- Existing objects ---
 
     def _transfer(self, context: Context, obj: CatalogObject, role: CatalogObject) -> None:
         self._check(context, obj, role)
@@ -123,7 +123,7 @@ class GrantOwnership:
             )
 
     def _settle_grants(self, context: Context, obj: CatalogObject, new_owner: CatalogObject) -> None:
-        """Copy or revoke what is granted on the object, as the statement says; roles keep their holders."""
+        """Apply COPY or REVOKE CURRENT GRANTS. Without either clause, a role keeps its grantees."""
         grants = [grant for grant in context.catalog.grants_on(obj) if grant.by is not None]
         match self.current_grants:
             case None if grants and obj.kind not in ROLE_KINDS:
@@ -147,7 +147,7 @@ class GrantOwnership:
 
 
 def _check_subordinate(context: Context, schema: CatalogObject, role: CatalogObject) -> None:
-    """In a managed access schema only roles below the schema's owner can own objects."""
+    """Check that the role is subordinate to the schema owner, as a managed access schema requires."""
     if schema.owner is None or role.id not in context.catalog.inherited_roles(schema.owner):
         raise errors.unnumbered(
             f"Ownership of objects in managed access schema '{context.print_path(schema)}' can only be transferred to "
@@ -157,7 +157,7 @@ def _check_subordinate(context: Context, schema: CatalogObject, role: CatalogObj
 
 @dataclass(frozen=True)
 class RevokeOwnership:
-    """REVOKE OWNERSHIP ON <securable> FROM <role>, which is never possible."""
+    """REVOKE OWNERSHIP ON <securable> FROM <role>. Always fails."""
 
     securable: Existing
     grantee: Grantee

@@ -1,4 +1,4 @@
-"""The grammar of GRANT and REVOKE."""
+"""Parsers for GRANT and REVOKE."""
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
@@ -16,7 +16,7 @@ from freehold_devstack.snowflake.parser import Parser
 
 
 def parse_grant(parser: Parser, types: Types) -> Statement:
-    """Read what follows GRANT."""
+    """Parse the rest of a GRANT statement."""
     if parser.accept("INHERITED"):
         return parse_inherited("GRANT", parser, types)
     if role := _parse_role(parser):
@@ -39,7 +39,7 @@ def parse_grant(parser: Parser, types: Types) -> Statement:
 
 
 def parse_revoke(parser: Parser, types: Types) -> Statement:
-    """Read what follows REVOKE."""
+    """Parse the rest of a REVOKE statement."""
     if parser.accept("INHERITED"):
         return parse_inherited("REVOKE", parser, types)
     option_only = parser.accept("GRANT", "OPTION", "FOR")
@@ -59,7 +59,7 @@ def parse_revoke(parser: Parser, types: Types) -> Statement:
 
 
 def _parse_role(parser: Parser) -> Grantee | None:
-    """Take the role that is granted, if the statement is about one."""
+    """Parse the granted role. Return None if the statement is not about a role."""
     if parser.accept("DATABASE", "ROLE"):
         return Grantee(DATABASE_ROLE, parser.name(parts=2))
     if parser.accept("ROLE"):

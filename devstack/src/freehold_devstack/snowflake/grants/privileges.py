@@ -1,4 +1,4 @@
-"""Privileges: their words, what can be granted on which object, and who may grant it in whose name."""
+"""Privilege parsing, the privileges valid on each object, and the rules for choosing the grantor."""
 
 from collections.abc import Collection, Iterable
 
@@ -20,14 +20,14 @@ _RENAMED = {"CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
 _OF_CLASSES = frozenset(
     f"CREATE SNOWFLAKE.{name}" for name in ("CORE.BUDGET", "ML.ANOMALY_DETECTION", "ML.CLASSIFICATION", "ML.FORECAST")
 )
-"""Privileges on a schema to create instances of classes: https://docs.snowflake.com/en/sql-reference/snowflake-db-classes"""
+"""Schema privileges for creating class instances: https://docs.snowflake.com/en/sql-reference/snowflake-db-classes"""
 
 
 def parse_privileges(parser: Parser, types: Types) -> list[str]:
-    """Take the list before ON; ALL is the empty list.
+    """Parse the privilege list before ON. Return an empty list for ALL.
 
     Raises:
-        SqlError: 001003 at the first word of what is no privilege, 999999 for OWNERSHIP beside another one.
+        SqlError: 001003 at the first word of an unknown privilege, 999999 if OWNERSHIP is listed with others.
     """
     if parser.accept("ALL"):
         parser.accept("PRIVILEGES")
@@ -50,7 +50,7 @@ def _parse_of_class(parser: Parser) -> str | None:
 
 
 def check_kind(privileges: Iterable[str], securable: Existing | FutureObjects) -> None:
-    """Refuse with 003008 a privilege that the kind of object does not have."""
+    """Raise 003008 for a privilege that the object kind does not have."""
     is_policy = securable.kind.endswith("_POLICY") and securable.kind != "NETWORK_POLICY"
     kind = "POLICY" if is_policy else securable.kind
     special = {"DATABASE": frozenset({IMPORTED, REFERENCE_USAGE}), "SCHEMA": _OF_CLASSES}.get(securable.kind, ())
@@ -60,7 +60,7 @@ def check_kind(privileges: Iterable[str], securable: Existing | FutureObjects) -
 
 
 def grantable(context: Context, obj: CatalogObject) -> frozenset[str]:
-    """What can be granted on this very object besides OWNERSHIP: what ALL stands for."""
+    """Return the privileges that ALL expands to on this object. OWNERSHIP is excluded."""
     if obj.id == ACCOUNT_ID:
         return ACCOUNT_PRIVILEGES
     privileges = context.types[obj.kind].rights.grantable
@@ -70,14 +70,14 @@ def grantable(context: Context, obj: CatalogObject) -> frozenset[str]:
 
 
 def check_stage(context: Context, obj: CatalogObject, privileges: Iterable[str]) -> None:
-    """Refuse with 003038 what the kind of stage does not have."""
+    """Raise 003038 for a privilege that does not apply to an internal or external stage."""
     for privilege in privileges:
         if obj.kind == "STAGE" and privilege not in grantable(context, obj):
             raise errors.stage_privilege(privilege, "external" if obj.properties.get("URL") else "internal")
 
 
 def check_grantee(context: Context, obj: CatalogObject, grantee: CatalogObject, privileges: Collection[str]) -> None:
-    """Refuse what this kind of grantee can't be granted.
+    """Reject privileges that this kind of grantee cannot receive.
 
     https://docs.snowflake.com/en/sql-reference/sql/grant-privilege, grant-privilege-user
     """
@@ -98,15 +98,15 @@ def check_grantee(context: Context, obj: CatalogObject, grantee: CatalogObject, 
 
 
 def is_reserved_to_roles(privilege: str) -> bool:
-    """Whether a user can't be granted it."""
+    """Return True if the privilege cannot be granted to a user."""
     return privilege.split(maxsplit=1)[0] in {"CREATE", OWNERSHIP}
 
 
-# --- who may grant ---------------------------------------------------------------------------------------------------
+# --- Grantors ---
 
 
 def managed_schema(context: Context, obj: CatalogObject) -> CatalogObject | None:
-    """The managed access schema that the object is in, whose owner decides instead of the object's."""
+    """Return the object's managed access schema, or None. Its owner controls grants instead of the object's owner."""
     schema = None if obj.parent is None else context.catalog[obj.parent]
     return schema if schema is not None and schema.properties.get("MANAGED ACCESS") else None
 
@@ -116,7 +116,7 @@ def manages_grants(context: Context) -> bool:
 
 
 def represented(context: Context, obj: CatalogObject) -> int:
-    """In whose name MANAGE GRANTS grants on an object: its owner's, ACCOUNTADMIN's for what is the system's."""
+    """Return the grantor recorded for MANAGE GRANTS: the object's owner, or ACCOUNTADMIN for system objects."""
     if obj.owner is not None:
         return obj.owner
     accountadmin = context.catalog.find(ROLE, "ACCOUNTADMIN")
@@ -126,7 +126,7 @@ def represented(context: Context, obj: CatalogObject) -> int:
 
 
 def grantor(context: Context, obj: CatalogObject, privilege: str) -> int | None:
-    """The role that is recorded as having granted the privilege; None when the session may not grant it.
+    """Return the role to record as grantor, or None if the session may not grant the privilege.
 
     https://docs.snowflake.com/en/sql-reference/sql/show-grants#usage-notes
     """
@@ -145,7 +145,10 @@ def grantor(context: Context, obj: CatalogObject, privilege: str) -> int | None:
 
 
 def revocable(context: Context, obj: CatalogObject, instances: Iterable[Grant]) -> list[Grant]:
-    """Those instances that the session may take away: its own roles', all with MANAGE GRANTS, never the system's."""
+    """Return the grants that the session may revoke.
+
+    These are the grants made by its roles, or all grants with MANAGE GRANTS. System grants are never revocable.
+    """
     schema = managed_schema(context, obj)
     all_of_them = manages_grants(context) or (schema is not None and context.authority.owns(schema))
     return [

@@ -1,4 +1,4 @@
-"""How grants are added to the catalog and taken out of it again, with what depends on them."""
+"""Adding grants to the catalog and removing them with their dependent grants."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -9,7 +9,7 @@ from freehold_devstack.snowflake.grants.privileges import managed_schema
 
 
 def add(context: Context, grant: Grant) -> None:
-    """Store a grant; one that is there already at most gains the grant option."""
+    """Store a grant. An existing one is unchanged, except that it may gain the grant option."""
     known = context.catalog.get_grant(grant.key)
     if known is None:
         context.catalog.grant(grant)
@@ -19,7 +19,7 @@ def add(context: Context, grant: Grant) -> None:
 
 @dataclass
 class Outcome:
-    """How many grants a REVOKE took away or weakened, and how many it left because others depend on them."""
+    """Counts of grants that a REVOKE removed or downgraded, and of grants it skipped because others depend on them."""
 
     revoked: int = 0
     skipped: int = 0
@@ -28,10 +28,10 @@ class Outcome:
 def take(
     context: Context, obj: CatalogObject, instances: Iterable[Grant], *, option_only: bool, cascade: bool
 ) -> Outcome:
-    """Take grants, or just their grant option, away.
+    """Revoke grants, or only their grant option.
 
     Args:
-        cascade: Whether what the grantees granted on goes too; otherwise such grants stay and are counted.
+        cascade: Also revoke dependent grants. If False, a grant with dependents is kept and counted as skipped.
     """
     outcome = Outcome()
     for grant in instances:
@@ -51,7 +51,7 @@ def take(
 
 
 def _take_all(context: Context, obj: CatalogObject, grants: Iterable[Grant], taking: frozenset[GrantKey]) -> None:
-    """Take grants and what depends on them, but for those that are being taken: roles may grant to each other."""
+    """Revoke grants and their dependents. `visited` breaks cycles, since roles may grant to each other."""
     for grant in grants:
         if grant.key not in taking and context.catalog.get_grant(grant.key) is not None:
             _take_all(context, obj, _dependents(context, obj, grant), taking | {grant.key})
@@ -59,7 +59,10 @@ def _take_all(context: Context, obj: CatalogObject, grants: Iterable[Grant], tak
 
 
 def _dependents(context: Context, obj: CatalogObject, grant: Grant) -> list[Grant]:
-    """What the grantee granted on by this grant alone: none while it decides anyway or has another one's option."""
+    """Return the grants that the grantee made using only this grant's option.
+
+    There are none if the grantee controls the object as an owner or has the grant option from another grant.
+    """
     schema = managed_schema(context, obj)
     if not grant.grant_option or grant.to == (obj if schema is None else schema).owner:
         return []
@@ -70,7 +73,7 @@ def _dependents(context: Context, obj: CatalogObject, grant: Grant) -> list[Gran
 
 
 def forget(context: Context, principal: CatalogObject) -> None:
-    """Take away all that was granted to a role, user or share, of it and by it, future grants included."""
+    """Revoke all grants to, on and by a role, user or share, including future grants."""
     catalog = context.catalog
     to = (*catalog.grants_to(principal.id), *catalog.future_grants_to(principal.id))
     for grant in {*to, *catalog.grants_on(principal), *catalog.grants_by(principal.id)}:
@@ -78,6 +81,6 @@ def forget(context: Context, principal: CatalogObject) -> None:
 
 
 def inherit(context: Context, role: CatalogObject) -> None:
-    """Give what a role owns to the session's role, as the DROP of the role does."""
+    """Transfer a role's objects to the session's role, as DROP ROLE does."""
     for owned in context.catalog.owned_by(role.id):
         context.catalog.update(owned, replace(owned, owner=context.session.role))

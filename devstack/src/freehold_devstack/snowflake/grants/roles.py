@@ -14,7 +14,7 @@ from freehold_devstack.snowflake.results import DONE, Result, status
 
 
 def _granted_role(context: Context, role: Grantee, verb: str) -> CatalogObject:
-    """The role that is granted: unlike that it is granted to it must be visible.
+    """Resolve the granted role. Unlike the grantee, it must be visible to the session.
 
     Raises:
         SqlError: 002003.

@@ -1,4 +1,4 @@
-"""What a GRANT is on: the account, one object, all objects of a kind in a container, or those yet to be made."""
+"""Targets of a GRANT: the account, one object, or all or future objects of a kind in a container."""
 
 from dataclasses import dataclass
 
@@ -43,19 +43,19 @@ class OneObject:
 
     @property
     def kind(self) -> str:
-        """As SHOW GRANTS calls it."""
+        """The kind as SHOW GRANTS prints it."""
         return self.target.object_type.securable
 
     @property
     def privileges(self) -> frozenset[str]:
-        """What can be granted on the kind, besides OWNERSHIP."""
+        """The privileges of the kind, excluding OWNERSHIP."""
         return self.target.object_type.rights.grantable
 
     def resolve(self, context: Context, verb: str) -> list[CatalogObject]:
-        """The object: tables and views go by either word.
+        """Return the object. TABLE and VIEW are interchangeable.
 
         Raises:
-            SqlError: As `Context.resolve`.
+            SqlError: See `Context.resolve`.
         """
         if self.target.object_type.relation:
             return [context.resolve_relation(self.target.name, verb, self.target.object_type.kind)]
@@ -78,7 +78,7 @@ class Scope:
 
 @dataclass(frozen=True)
 class InAccount:
-    """IN ACCOUNT, which only inherited grants take."""
+    """IN ACCOUNT. Valid only for inherited grants."""
 
     def __str__(self) -> str:
         return "IN ACCOUNT"
@@ -89,19 +89,19 @@ class InAccount:
 
 @dataclass(frozen=True)
 class Several:
-    """What ON ALL and ON FUTURE share: the type of the objects and what they are in."""
+    """Base of ON ALL and ON FUTURE: an object type and a container."""
 
     object_type: ObjectType | UnbuiltType
     scope: Scope | InAccount
 
     @property
     def kind(self) -> str:
-        """As SHOW GRANTS calls it."""
+        """The kind as SHOW GRANTS prints it."""
         return self.object_type.securable
 
     @property
     def privileges(self) -> frozenset[str]:
-        """What can be granted on the type, besides OWNERSHIP."""
+        """The privileges of the type, excluding OWNERSHIP."""
         if isinstance(self.object_type, UnbuiltType):
             return self.object_type.grantable
         return self.object_type.rights.grantable
@@ -109,13 +109,13 @@ class Several:
 
 @dataclass(frozen=True)
 class AllObjects(Several):
-    """ON ALL <plural> IN { DATABASE | SCHEMA } <name>: those that are there now."""
+    """ON ALL <plural> IN { DATABASE | SCHEMA } <name>. Covers existing objects only."""
 
     def __str__(self) -> str:
         return f"ALL {self.object_type.plural} {self.scope}"
 
     def resolve(self, context: Context, verb: str) -> list[CatalogObject]:
-        """What the session sees of them, by container and name; temporary objects and what is the system's left out."""
+        """Return the visible objects, ordered by container and name. Temporary and system objects are excluded."""
         root = self.scope.resolve(context, verb)
         if isinstance(self.object_type, UnbuiltType):
             return []
@@ -139,10 +139,10 @@ Securable = Existing | FutureObjects
 
 
 def parse_securable(parser: Parser, types: Types, *, in_account: bool = False) -> Securable:
-    """Take ON and what follows it, up to TO or FROM; `in_account` lets ALL reach over the whole account.
+    """Parse the ON clause, up to TO or FROM. `in_account` allows ALL ... IN ACCOUNT.
 
     Raises:
-        SqlError: 001003, 000002 for kinds that aren't built, 999999 for what is no kind.
+        SqlError: 001003, 000002 for an unimplemented kind, 999999 for an unknown kind.
     """
     parser.expect("ON")
     if parser.accept("ACCOUNT"):
@@ -157,7 +157,7 @@ def parse_securable(parser: Parser, types: Types, *, in_account: bool = False) -
 
 
 def at_kind(parser: Parser, types: Types) -> bool:
-    """Whether the words of an object type come next, be it built or not."""
+    """Return True if the next tokens name an object type, implemented or not."""
     return types.is_next(parser) or parser.at_any(_KNOWN)
 
 
@@ -167,7 +167,7 @@ def _parse_several(
     plural = parser.token
     built = types.parse(parser, plural=True, creating=False)
     object_type = built or parser.accept_any(_UNBUILT) or parse_type(parser, types, plural=True)
-    # A schema holds no schemas.
+    # Schemas cannot be nested.
     kinds: tuple[str, ...] = ("DATABASE", "SCHEMA")
     if isinstance(object_type, ObjectType):
         if object_type.container not in kinds or object_type.kind == "DATABASE ROLE":

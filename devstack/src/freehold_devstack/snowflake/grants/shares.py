@@ -1,4 +1,4 @@
-"""What can be granted to a share, and in which order.
+"""Rules for which privileges can be granted to a share, and in which order.
 
 https://docs.snowflake.com/en/sql-reference/sql/grant-privilege-share, grant-database-role-share
 """
@@ -13,7 +13,7 @@ from freehold_devstack.snowflake.grants.privileges import REFERENCE_USAGE, USAGE
 from freehold_devstack.snowflake.grants.securables import AllObjects, Existing, Scope
 
 ORIGIN = "ORIGIN"
-"""Property of a database: the share that it was made from, as ORGANIZATION.ACCOUNT.SHARE."""
+"""Database property that holds the source share, as ORGANIZATION.ACCOUNT.SHARE."""
 
 _SHAREABLE: Mapping[str, frozenset[str]] = {
     "DATABASE": frozenset({USAGE, REFERENCE_USAGE}),
@@ -25,14 +25,14 @@ _SHAREABLE: Mapping[str, frozenset[str]] = {
 }
 
 _READ_ONLY = frozenset({USAGE, "SELECT", "REFERENCES", "READ"})
-"""What a database role in a share may hold."""
+"""Privileges that a shared database role may hold."""
 
 
 def check_form(context: Context, share: CatalogObject, securable: Existing, privileges: Sequence[str]) -> None:
-    """Refuse what no GRANT to a share can say, whatever the objects are.
+    """Validate the parts of a GRANT to a share that do not depend on the objects.
 
     Raises:
-        SqlError: 003102 without rights on the share, 003111 for a bulk form, 999999 for ALL.
+        SqlError: 003102 without privileges on the share, 003111 for an unsupported bulk grant, 999999 for ALL.
     """
     if not (context.authority.owns(share) or manages_grants(context)):
         raise errors.grant_refused()
@@ -47,7 +47,7 @@ def check_form(context: Context, share: CatalogObject, securable: Existing, priv
 
 
 def check(context: Context, share: CatalogObject, obj: CatalogObject, privilege: str) -> None:
-    """Refuse a privilege on an object that can't go into the share, or not yet."""
+    """Reject a privilege that cannot be shared or whose prerequisite grants are missing."""
     if privilege not in _SHAREABLE.get(obj.kind, frozenset()):
         raise errors.unnumbered(f"Privilege '{privilege}' on {obj.kind} can't be granted to a share.")
     if privilege == REFERENCE_USAGE:
@@ -67,13 +67,13 @@ def is_secure(obj: CatalogObject) -> bool:
 
 
 def shared_database(context: Context, share: CatalogObject) -> CatalogObject | None:
-    """The one database that the share has USAGE on."""
+    """Return the database on which the share has USAGE, or None. There is at most one."""
     granted = (context.catalog[grant.on] for grant in context.catalog.grants_to(share.id) if grant.privilege == USAGE)
     return next((obj for obj in granted if obj.kind == "DATABASE" and context.catalog.is_live(obj)), None)
 
 
 def check_database(context: Context, share: CatalogObject, obj: CatalogObject) -> None:
-    """Refuse an object of another database than the share's; the first database comes before all that is in it."""
+    """Check that the object is in the share's database. The database must be shared before its contents."""
     database = shared_database(context, share)
     own = next(step for step in context.catalog.lineage(obj) if step.kind == "DATABASE")
     if database is None and obj.kind != "DATABASE":
@@ -83,14 +83,14 @@ def check_database(context: Context, share: CatalogObject, obj: CatalogObject) -
 
 
 def withdraw(context: Context, share: CatalogObject, database: CatalogObject) -> None:
-    """Take everything out of the share that is in a database."""
+    """Revoke the share's grants on a database and everything in it."""
     for grant in context.catalog.grants_to(share.id):
         if database.id in {step.id for step in context.catalog.lineage(context.catalog[grant.on])}:
             context.catalog.revoke(grant)
 
 
 def check_role(context: Context, share: CatalogObject, role: CatalogObject) -> None:
-    """Refuse a database role that can't go into the share."""
+    """Reject a database role that cannot be granted to the share."""
     if not (context.authority.owns(share) or manages_grants(context)):
         raise errors.grant_refused()
     check_database(context, share, role)
@@ -111,18 +111,18 @@ def _check_role_privilege(share: CatalogObject, obj: CatalogObject, privilege: s
 
 
 def is_imported(obj: CatalogObject) -> bool:
-    """Whether it is a database that was made from another account's share."""
+    """Return True for a database created from another account's share."""
     return bool(obj.properties.get(ORIGIN))
 
 
 def is_shared(context: Context, database: CatalogObject) -> bool:
-    """Whether a database is in a share, or was made from another account's."""
+    """Return True if the database is in a share or was created from one."""
     holders = (context.catalog[grant.to] for grant in context.catalog.grants_on(database))
     return is_imported(database) or any(holder.kind == SHARE for holder in holders)
 
 
 def is_in_a_share(context: Context, role: CatalogObject) -> bool:
-    """Whether a database role is granted to a share."""
+    """Return True if the database role is granted to a share."""
     return any(context.catalog[grant.to].kind == SHARE for grant in context.catalog.grants_on(role))
 
 

@@ -1,4 +1,4 @@
-"""SHOW GRANTS in all its forms.
+"""All variants of SHOW GRANTS.
 
 https://docs.snowflake.com/en/sql-reference/sql/show-grants
 """
@@ -24,7 +24,7 @@ from freehold_devstack.snowflake.results import Column, Result, text, timestamp
 from freehold_devstack.snowflake.unbuilt import UNBUILT
 
 BARE_GRANTEES = "2026_06"
-"""Since this bundle SHOW GRANTS OF DATABASE ROLE prints grantees that are database roles without their database."""
+"""From this bundle on, SHOW GRANTS OF DATABASE ROLE omits the database from grantees that are database roles."""
 
 _COMMON = (
     timestamp("created_on"), text("privilege"), text("granted_on"), text("name"), text("granted_to"),
@@ -46,7 +46,7 @@ _Order = tuple[str, ...]
 
 @dataclass(frozen=True)
 class _Row:
-    """A grant as SHOW GRANTS prints it; ownership is printed as a grant too."""
+    """One row of SHOW GRANTS. Ownership is also shown as a grant."""
 
     context: Context
     grant: Grant
@@ -77,12 +77,12 @@ class _Row:
 
     @property
     def grant_option(self) -> bool:
-        """Owners decide on what they own, but nobody hands on what is in a managed access schema."""
+        """The grant option as shown. Always False for objects in a managed access schema."""
         is_managed = self.grant.future is None and managed_schema(self.context, self.obj) is not None
         return self.grant.grant_option and not is_managed
 
     def cells(self) -> dict[str, Scalar]:
-        """Its values by column, whatever the form."""
+        """Return the values by column name, covering all SHOW GRANTS variants."""
         by = None if self.grant.by is None else self.context.catalog[self.grant.by]
         kind = self.grantee.kind.replace(" ", "_")
         return {
@@ -116,7 +116,7 @@ def _ownership(obj: CatalogObject) -> list[Grant]:
 
 
 def _rows(context: Context, grants: Iterable[Grant], order: Callable[[_Row], _Order]) -> list[_Row]:
-    """Grants whose objects and grantees are still there; REFERENCE_USAGE is never shown."""
+    """Return sorted rows for grants whose object and grantee still exist. REFERENCE_USAGE is never shown."""
     live = context.catalog.is_live
     rows = [_Row(context, grant) for grant in grants if grant.privilege != REFERENCE_USAGE]
     return sorted((row for row in rows if live(row.obj) and live(row.grantee)), key=order)
@@ -134,11 +134,11 @@ def _result(
 
 @dataclass(frozen=True)
 class ShowGrants:
-    """A form of SHOW GRANTS with its LIMIT.
+    """A SHOW GRANTS statement.
 
     Attributes:
-        words: What follows SHOW GRANTS, for people.
-        answer: The rows, before they are limited.
+        clause: The text after SHOW GRANTS, used in the statement's form.
+        query: Returns the rows before LIMIT is applied.
     """
 
     words: str
@@ -155,11 +155,11 @@ class ShowGrants:
         return Result(result.columns, result.rows[: self.limit])
 
 
-# --- ON --------------------------------------------------------------------------------------------------------------
+# --- SHOW GRANTS ON ---
 
 
 def _management(obj: CatalogObject) -> list[Grant]:
-    """What the owner of a managed access schema holds on it besides: the grants on all that is in it."""
+    """Return the implicit MANAGE GRANTS that the owner of a managed access schema holds on it."""
     if obj.owner is None or not obj.properties.get("MANAGED ACCESS"):
         return []
     return [Grant("MANAGE GRANTS", obj.id, obj.owner, obj.owner, obj.created_on)]
@@ -171,7 +171,7 @@ def _on(obj_of: Callable[[Context], CatalogObject]) -> Callable[[Context], Resul
         grants = [
             grant
             for grant in context.catalog.grants_on(obj)
-            # Users that hold an account role are left to SHOW GRANTS OF.
+            # Grants of an account role to users appear only in SHOW GRANTS OF.
             if obj.kind != ROLE or context.catalog[grant.to].kind != USER
         ]
         return _result(
@@ -194,14 +194,14 @@ def _parse_on(parser: Parser, types: Types) -> tuple[str, Callable[[Context], Re
     return f"ON {securable}", _on(lambda context: securable.resolve(context, "SHOW")[0])
 
 
-# --- TO and OF -------------------------------------------------------------------------------------------------------
+# --- SHOW GRANTS TO and OF ---
 
 
 def _known(context: Context, grantee: Grantee) -> CatalogObject:
-    """Whom a SHOW GRANTS is about.
+    """Resolve the role, user or share whose grants are shown.
 
     Raises:
-        SqlError: 002003 for a role or share that the session can't resolve, 003001 for somebody else's user.
+        SqlError: 002003 for a role or share that the session cannot resolve, 003001 for another user.
     """
     found = grantee.resolve(context, "SHOW")
     authority = context.authority
@@ -240,7 +240,7 @@ def _granted_to(context: Context, grantee: CatalogObject) -> Result:
 
 
 def _of_everybody(public: CatalogObject, name: str) -> dict[str, Scalar]:
-    """The row of a database role of SNOWFLAKE, a database that isn't here."""
+    """Return the row that grants a database role of SNOWFLAKE to PUBLIC. That database is not emulated."""
     return {
         "created_on": public.created_on,
         "privilege": USAGE,
@@ -290,7 +290,7 @@ def _of_share(share: Grantee) -> Callable[[Context], Result]:
     return answer
 
 
-# --- FUTURE ----------------------------------------------------------------------------------------------------------
+# --- SHOW FUTURE GRANTS ---
 
 
 def _future_order(row: _Row) -> _Order:
@@ -315,7 +315,7 @@ def _future_to(role: Grantee) -> Callable[[Context], Result]:
     return answer
 
 
-# --- parsing ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def _parse_limit(parser: Parser) -> int | None:
@@ -333,13 +333,13 @@ def _parse_grantee_form(parser: Parser) -> tuple[str, Callable[[Context], Result
 
 
 def parse_show_grants(parser: Parser, types: Types) -> Statement:
-    """Read what follows SHOW GRANTS."""
+    """Parse the rest of SHOW GRANTS."""
     words, answer = _parse_on(parser, types) if parser.accept("ON") else _parse_grantee_form(parser)
     return ShowGrants(words, answer, _parse_limit(parser))
 
 
 def parse_show_future_grants(parser: Parser, types: Types) -> Statement:
-    """Read what follows SHOW FUTURE GRANTS."""
+    """Parse the rest of SHOW FUTURE GRANTS."""
     if parser.choose("IN", "TO") == "TO":
         role = parse_grantee(parser, ROLE, DATABASE_ROLE)
         return ShowGrants(f"FUTURE TO {role}", _future_to(role), _parse_limit(parser))

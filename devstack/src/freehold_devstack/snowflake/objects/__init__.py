@@ -1,4 +1,4 @@
-"""The object types, one declaration a module: a module in this package that has a `TYPE` is all that a type takes."""
+"""Object type declarations. To add a type, add a module that defines `TYPE` to this package."""
 
 import importlib
 import pkgutil
@@ -10,7 +10,7 @@ from freehold_devstack.snowflake.object_types import Types
 
 @cache
 def load() -> Types:
-    """All declared types by kind."""
+    """Return all declared types by kind."""
     modules = (importlib.import_module(f"{__name__}.{module.name}") for module in pkgutil.iter_modules(__path__))
     declared: list[ObjectType] = [module.TYPE for module in modules]
     return Types(declared)

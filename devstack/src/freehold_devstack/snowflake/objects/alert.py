@@ -1,4 +1,4 @@
-"""ALERT: https://docs.snowflake.com/en/sql-reference/sql/create-alert and the pages beside it."""
+"""ALERT: https://docs.snowflake.com/en/sql-reference/sql/create-alert and related pages."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -31,7 +31,7 @@ _SUSPENDED: Given = {"STATE": "suspended"}
 
 
 def _condition(parser: Parser) -> Given:
-    """Take `EXISTS ( <SELECT, SHOW or CALL> )`."""
+    """Parse `EXISTS ( <SELECT, SHOW or CALL> )`."""
     parser.expect("EXISTS")
     is_query = not (parser.at("(", "SHOW") or parser.at("(", "CALL"))
     place = Place(parser.token.line, parser.token.position + 1)
@@ -115,7 +115,7 @@ TYPE = ObjectType(
         Action("SUSPEND", _storing(lambda _: _SUSPENDED), "OPERATE"),
         Action("MODIFY CONDITION", _storing(_condition)),
         Action("MODIFY ACTION", _storing(_action)),
-        # One a statement: nothing documents what stands between several.
+        # One property per UNSET, because no separator is documented.
         Action("UNSET WAREHOUSE", _storing(lambda _: {"WAREHOUSE": None})),
         Action("UNSET COMMENT", _storing(lambda _: {"COMMENT": ""})),
     ),

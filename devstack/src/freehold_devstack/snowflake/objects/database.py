@@ -1,4 +1,4 @@
-"""DATABASE: https://docs.snowflake.com/en/sql-reference/sql/create-database and the pages beside it."""
+"""DATABASE: https://docs.snowflake.com/en/sql-reference/sql/create-database and related pages."""
 
 from dataclasses import replace
 from functools import partial
@@ -28,11 +28,11 @@ from freehold_devstack.snowflake.values import Text
 
 _RETENTION = "DATA_RETENTION_TIME_IN_DAYS"
 _READ_ONLY = {"INFORMATION_SCHEMA": None}
-"""The schemas with which a database starts that others fill."""
+"""Initial schemas of a replica or imported database."""
 
 
 def check_retention(_context: Context, draft: CatalogObject, _given: frozenset[str]) -> CatalogObject:
-    """What is transient keeps one day at most."""
+    """Reject a retention time above one day for a transient object."""
     days = draft.parameters.get(_RETENTION)
     if draft.properties["TRANSIENT"] and isinstance(days, int) and days > 1:
         raise errors.invalid_parameter_value(str(days), _RETENTION)
@@ -40,13 +40,13 @@ def check_retention(_context: Context, draft: CatalogObject, _given: frozenset[s
 
 
 def check_unused(context: Context, container: CatalogObject) -> None:
-    """Refuse the end of a database or schema with network rules or policies that something outside has."""
+    """Block dropping a database or schema whose network rules or policies are used outside it."""
     check_unassociated(context, container)
     check_unused_outside(context, container)
 
 
 def check_unreferenced(context: Context, container: CatalogObject) -> None:
-    """Refuse the end of a database or schema into which foreign keys point from outside."""
+    """Block dropping a database or schema that foreign keys reference from outside."""
     is_inside = partial(context.catalog.contains, container)
     for table in filter(is_inside, context.catalog.of_kind("TABLE")):
         if any(not is_inside(reference.table) for reference in references(context, table)):
@@ -54,7 +54,7 @@ def check_unreferenced(context: Context, container: CatalogObject) -> None:
 
 
 def _created(context: Context, database: CatalogObject) -> None:
-    """A database is born with two schemas, one that is no account's own with one, and is the session's current one."""
+    """Add the initial schemas and make the database current. Replicas and imported databases get no PUBLIC schema."""
     if context.catalog.members("SCHEMA", database.id):
         make_current(context, database)
         return
@@ -85,7 +85,7 @@ def _describe(context: Context, database: CatalogObject) -> Result:
 
 
 def _parse_source(parser: Parser) -> Given:
-    """Take what a database is made from that is not its own: FROM SHARE …, FROM LISTING … or AS REPLICA OF …."""
+    """Parse an optional FROM SHARE, FROM LISTING or AS REPLICA OF clause."""
     if parser.accept("FROM", "SHARE"):
         return {ORIGIN: shared_databases.parse_share(parser)}
     if parser.accept("AS", "REPLICA", "OF"):
@@ -105,7 +105,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
         shared_databases.check_alterable(draft, given)
         return check_retention(context, draft, given)
     if "CLONE" in given:
-        # It is offered to nobody.
+        # A clone does not inherit replication or failover settings.
         own = {name: value for name, value in draft.properties.items() if name not in {REPLICATION, FAILOVER}}
         draft = replace(draft, properties=own)
     draft = check_retention(context, draft, given)
@@ -135,7 +135,7 @@ def _dropping(context: Context, database: CatalogObject) -> None:
     check_unused(context, database)
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 
 def _kind(_context: Context, database: CatalogObject) -> Scalar:

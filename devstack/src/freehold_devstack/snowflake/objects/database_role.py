@@ -1,4 +1,4 @@
-"""DATABASE ROLE: https://docs.snowflake.com/en/sql-reference/sql/create-database-role and the pages beside it."""
+"""DATABASE ROLE: https://docs.snowflake.com/en/sql-reference/sql/create-database-role and related pages."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -22,13 +22,13 @@ from freehold_devstack.snowflake.values import Text
 
 
 def _created(context: Context, role: CatalogObject) -> None:
-    """It may use its database from the start, which nobody can take away."""
+    """Give the new role irrevocable USAGE on its database."""
     if role.parent is not None:
         context.catalog.grant(Grant("USAGE", role.parent, role.id, None, context.now))
 
 
 def _dropping(context: Context, role: CatalogObject) -> None:
-    """What it owns falls to the role that drops it; a role with future grants takes MANAGE GRANTS to drop."""
+    """Transfer the role's objects to the session's role and remove its grants. Future grants require MANAGE GRANTS."""
     catalog = context.catalog
     made = (grant for grant in catalog.grants_by(role.id) if grant.future is not None)
     if any((*catalog.future_grants_to(role.id), *made)) and not context.authority.holds_on_account("MANAGE GRANTS"):
@@ -40,7 +40,7 @@ def _dropping(context: Context, role: CatalogObject) -> None:
 
 
 def _cloned(context: Context, role: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:
-    """In the copy of a database its own roles hold and own what the original's do there."""
+    """Move the original role's grants and ownership in a cloned database to the cloned role."""
     _created(context, role)
     original = next(old for old, new in copies.items() if new == role.id)
     catalog = context.catalog
@@ -55,7 +55,7 @@ def _cloned(context: Context, role: CatalogObject, copies: Mapping[int, int]) ->
 
 
 def _database_roles(context: Context, role: CatalogObject) -> Scalar:
-    """How many database roles are granted to it."""
+    """Return the number of database roles granted to the role."""
     return len(set(context.catalog.granted_roles(role.id)))
 
 
@@ -89,7 +89,7 @@ TYPE = ObjectType(
         cloned=_cloned,
     ),
     rights=Rights(
-        # Whoever has any right on the database may list its roles.
+        # Any privilege on the database is enough to list its roles.
         shown_when=lambda *_: True,
     ),
     lifecycle=Lifecycle(

@@ -1,4 +1,4 @@
-"""FILE FORMAT: https://docs.snowflake.com/en/sql-reference/sql/create-file-format and the pages beside it."""
+"""FILE FORMAT: https://docs.snowflake.com/en/sql-reference/sql/create-file-format and related pages."""
 
 from dataclasses import replace
 
@@ -27,7 +27,7 @@ _COMMON = frozenset({"TYPE", "COMMENT", "TRANSIENT"})
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Keep the options of the format's type alone, all of them."""
+    """Store every option of the format's type and discard the others."""
     format_type = str(draft.properties["TYPE"])
     old = context.catalog.get(draft.id)
     if old is not None and old.properties["TYPE"] != format_type:

@@ -1,4 +1,4 @@
-"""FUNCTION: https://docs.snowflake.com/en/sql-reference/sql/create-function and the pages beside it."""
+"""FUNCTION: https://docs.snowflake.com/en/sql-reference/sql/create-function and related pages."""
 
 from freehold_devstack.snowflake.catalog import Scalar
 from freehold_devstack.snowflake.grammar import Clause, Part
@@ -27,7 +27,7 @@ _COLUMNS = (
     never("is_data_metric"),
 )
 
-# One of the hundreds that Snowflake provides shows what the rows of all of them look like.
+# One sample row represents Snowflake's hundreds of built-in functions.
 _SQUARE: tuple[Scalar, ...] = (
     None, "SQUARE", None, "Y", "N", "Y", 1, 1, "SQUARE(NUMBER(38,0)) RETURN NUMBER(38,0), SQUARE(FLOAT) RETURN FLOAT",
     "Compute the square of the input expression.", None, "N", "N", "N", None, None, "N", "SQL", "N", "N",

@@ -1,4 +1,4 @@
-"""MASKING POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy and the pages beside it."""
+"""MASKING POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-masking-policy and related pages."""
 
 from freehold_devstack.snowflake import errors, policy_references
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
@@ -13,7 +13,7 @@ _EXEMPT = "EXEMPT_OTHER_POLICIES"
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """A policy masks a value with one of the same type; what it exempts is settled while it masks nothing."""
+    """Check that the return type matches the first argument. EXEMPT_OTHER_POLICIES can change only while unused."""
     masked = arguments_of(draft)[0].type
     if masked is None or masked.base != data_type(str(draft.properties[RETURNS])).base:
         raise errors.unnumbered("Masking policy function argument and return type mismatch.")

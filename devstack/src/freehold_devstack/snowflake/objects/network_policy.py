@@ -1,4 +1,4 @@
-"""NETWORK POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-network-policy and the pages beside it."""
+"""NETWORK POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-network-policy and related pages."""
 
 import json
 from collections.abc import Callable, Iterable
@@ -27,13 +27,12 @@ from freehold_devstack.snowflake.show_columns import COMMENT, CREATED_ON, NAME
 from freehold_devstack.snowflake.values import ListOf, Names, Text, read_value
 
 _MAX_CHARACTERS = 100_000
-"""Of ALLOWED_IP_LIST."""
 
-# --- rules -----------------------------------------------------------------------------------------------------------
+# --- Validation and lifecycle ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Names of rules become ids, so that the lists follow what happens to the rules."""
+    """Validate the policy and replace rule names with IDs, so that the lists track changes to the rules."""
     properties = dict(draft.properties)
     for name in RULE_LISTS:
         if name in given:
@@ -50,7 +49,6 @@ def _names(value: Value) -> list[Name]:
 
 
 def _resolved(context: Context, policy: CatalogObject, names: Iterable[Name]) -> tuple[int, ...]:
-    """The ids of the rules."""
     ids = []
     for name in names:
         rule = context.resolve(context.types["NETWORK RULE"], name, "ALTER")
@@ -80,7 +78,7 @@ def _renamed(context: Context, old: CatalogObject, new: CatalogObject) -> None:
         context.catalog.update(holder, replace(holder, parameters={**holder.parameters, PARAMETER: new.name}))
 
 
-# --- forms of ALTER --------------------------------------------------------------------------------------------------
+# --- ALTER actions ---
 
 
 def _change_rules(name: str, parser: Parser, *, add: bool) -> Act:
@@ -100,11 +98,11 @@ def _change_rules(name: str, parser: Parser, *, add: bool) -> Act:
     return act
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 
 def _describe(context: Context, policy: CatalogObject) -> Result:
-    """Only the lists that hold something."""
+    """Describe the non-empty lists."""
     shown = {name: ",".join(entries(policy, name)) for name in IP_LISTS}
     for name in RULE_LISTS:
         listed = [{"fullyQualifiedRuleName": context.print_path(each)} for each in rules(context.catalog, policy, name)]
@@ -117,7 +115,7 @@ def _count(name: str) -> Callable[[Context, CatalogObject], Scalar]:
 
 
 def _is_blockable(value: str) -> bool:
-    """Whether it is a range of addresses, but not that of all."""
+    """Return True for any IPv4 range except /0."""
     return is_network(IPv4Network, value) and not value.endswith("/0")
 
 

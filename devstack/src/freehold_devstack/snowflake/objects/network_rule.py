@@ -1,4 +1,4 @@
-"""NETWORK RULE: https://docs.snowflake.com/en/sql-reference/sql/create-network-rule and the pages beside it."""
+"""NETWORK RULE: https://docs.snowflake.com/en/sql-reference/sql/create-network-rule and related pages."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -36,7 +36,6 @@ _MODES: Mapping[str, tuple[str, ...]] = {
     "PRIVATE_HOST_PORT": ("EGRESS",),
     "COMPUTE_POOL": ("INGRESS",),
 }
-"""The types, and the modes of each."""
 
 _ALL_MODES = tuple(dict.fromkeys(mode for modes in _MODES.values() for mode in modes))
 
@@ -49,11 +48,11 @@ _HOST = re.compile(r"(?!-)[a-z0-9*-]+(\.(?!-)[a-z0-9-]+)*\.[a-z]{2,}", re.IGNORE
 _PORT = re.compile(r"(\d{1,5})(?:-(\d{1,5}))?")
 
 
-# --- values -----------------------------------------------------------------------------------------------------------
+# --- Value types ---
 
 
 class _Type(Choice):
-    """The type of a rule: any other is answered in words of its own."""
+    """The TYPE property, which has its own error message for invalid values."""
 
     def read(self, literal: Literal) -> Scalar:
         try:
@@ -64,7 +63,7 @@ class _Type(Choice):
 
 
 def _is_endpoint(value: str) -> bool:
-    """Whether it is a domain with or without a port, or the one address that stands for all of them."""
+    """Return True for a domain name or the wildcard 0.0.0.0, with an optional port."""
     host, colon, port = value.partition(":")
     numbers = _PORT.fullmatch(port) if colon else None
     ports = [int(each) for each in numbers.groups() if each is not None] if numbers else []
@@ -76,7 +75,7 @@ def _is_endpoint(value: str) -> bool:
 
 
 def _is_psc_connection(value: str) -> bool:
-    """Whether it is the id of a Private Service Connect endpoint, perhaps with the addresses behind it that count."""
+    """Return True for a Private Service Connect ID, optionally restricted to a list of addresses."""
     limited = re.fullmatch(r"\{\d+:(.+)\}", value)
     if limited is None:
         return value.isdecimal()
@@ -95,7 +94,7 @@ _VALUES: Mapping[str, Callable[[str], bool]] = {
 }
 
 
-# --- rules -----------------------------------------------------------------------------------------------------------
+# --- Validation and lifecycle ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -110,7 +109,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
         raise errors.unnumbered(f"The network rule mode {mode} is not supported by the network rule type {kind}.")
     if "VALUE_LIST" in given:
         _check_values(kind, values(draft))
-    # What isn't in the list is no value, so a list that was never given is an empty one.
+    # Store an omitted list as an empty one.
     return replace(draft, properties={**draft.properties, "VALUE_LIST": values(draft)})
 
 
@@ -138,7 +137,7 @@ def _describe(context: Context, rule: CatalogObject) -> Result:
     return Result(columns, [(rule.created_on, name, database, schema, owner, *shown, ",".join(values(rule)))])
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 TYPE = ObjectType(
     kind="NETWORK RULE",

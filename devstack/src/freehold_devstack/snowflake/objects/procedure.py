@@ -1,4 +1,4 @@
-"""PROCEDURE: https://docs.snowflake.com/en/sql-reference/sql/create-procedure and the pages beside it."""
+"""PROCEDURE: https://docs.snowflake.com/en/sql-reference/sql/create-procedure and related pages."""
 
 from freehold_devstack.snowflake.grammar import Given, Part
 from freehold_devstack.snowflake.object_type import Lifecycle, ObjectType, Rights, Show
@@ -19,7 +19,6 @@ from freehold_devstack.snowflake.routines.description import describe, never, sh
 from freehold_devstack.snowflake.routines.signature import overload, parse_procedure_arguments
 
 _RIGHTS = ("OWNER", "CALLER", "RESTRICTED CALLER")
-"""With whose rights a procedure runs."""
 
 
 def _parse_rights(parser: Parser) -> Given:
@@ -30,7 +29,7 @@ def _parse_rights(parser: Parser) -> Given:
 
 
 def _parse_body(parser: Parser) -> Given:
-    """Take a string or a block of Snowflake Scripting, which end the statement."""
+    """Parse a string or a Snowflake Scripting block. Either one ends the statement."""
     if parser.at("BEGIN") or parser.at("DECLARE"):
         return {BLOCK: parser.rest()}
     return parse_body(parser)

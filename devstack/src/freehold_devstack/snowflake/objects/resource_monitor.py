@@ -1,4 +1,4 @@
-"""RESOURCE MONITOR: https://docs.snowflake.com/en/sql-reference/sql/create-resource-monitor and the pages beside it."""
+"""RESOURCE MONITOR: https://docs.snowflake.com/en/sql-reference/sql/create-resource-monitor and related pages."""
 
 import re
 from collections import Counter
@@ -20,18 +20,18 @@ from freehold_devstack.snowflake.values import Integer, ListOf, Reference, choic
 
 _MAX_TRIGGERS: Mapping[str, int] = {"SUSPEND": 1, "SUSPEND_IMMEDIATE": 1, "NOTIFY": 5}
 _MAX_NOTIFIED = 5
-"""Users that are no administrators."""
+"""Administrators do not count toward this limit."""
 
 _DATE = re.compile(r"\d{4}-\d{2}-\d{2}")
 _DATE_AND_TIME = re.compile(r"\d{4}-\d{2}-\d{2}[ T]\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?( ?(Z|[+-]\d{2}:?\d{2}))?")
 
 
-# --- timestamps ------------------------------------------------------------------------------------------------------
+# --- Timestamps ---
 
 
 @dataclass(frozen=True)
 class _Timestamp:
-    """A date as a string, with a time and a zone or without, or a word that stands for one."""
+    """A date string with optional time and zone, or a keyword such as IMMEDIATELY."""
 
     word: str
     sql_name: str = "STRING"
@@ -45,7 +45,7 @@ class _Timestamp:
 
 
 def _parsed(value: str) -> datetime | None:
-    """A date with a time; without a zone it is UTC."""
+    """Parse a date and time, or return None if it is invalid. The default zone is UTC."""
     if not _DATE_AND_TIME.fullmatch(value):
         return None
     try:
@@ -56,7 +56,7 @@ def _parsed(value: str) -> datetime | None:
 
 
 def _milliseconds(value: str, now: int) -> int:
-    """Since 1970; a date without a time means this time of that day."""
+    """Convert to epoch milliseconds. A date without a time gets the current time of day."""
     if _DATE.fullmatch(value):
         value = f"{value} {datetime.fromtimestamp(now / 1000, UTC):%H:%M:%S}"
     parsed = _parsed(value)
@@ -65,7 +65,7 @@ def _milliseconds(value: str, now: int) -> int:
     return int(parsed.timestamp() * 1000)
 
 
-# --- rules -----------------------------------------------------------------------------------------------------------
+# --- Validation ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -84,7 +84,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
 def _schedule(
     context: Context, properties: Mapping[str, Value], given: frozenset[str], *, created: bool
 ) -> Mapping[str, Value]:
-    """When it starts and ends, in milliseconds since 1970."""
+    """Return the validated start and end timestamps in epoch milliseconds."""
     if len(given & {"FREQUENCY", "START_TIMESTAMP"}) == 1:
         raise errors.unnumbered("FREQUENCY and START_TIMESTAMP have to be set together.")
     start, end = properties["START_TIMESTAMP"], properties["END_TIMESTAMP"]
@@ -100,7 +100,7 @@ def _schedule(
 
 
 def _notified(context: Context, names: Sequence[str]) -> tuple[int, ...]:
-    """The ids of users that can be told by mail."""
+    """Resolve NOTIFY_USERS to user IDs. Each user must have an email address."""
     users = []
     for name in names:
         user = context.catalog.find("USER", name)
@@ -135,26 +135,26 @@ def _check_triggers(value: Value) -> None:
 
 
 def _triggers(value: Value) -> list[tuple[int, str]]:
-    """Thresholds in percent, with what is done then."""
+    """Return (threshold in percent, action) pairs."""
     return [(int(threshold), action) for threshold, action in map(texts, listed(value))]
 
 
-# --- assignment ------------------------------------------------------------------------------------------------------
+# --- Assignment ---
 
 
 def _assigned(context: Context, monitor: CatalogObject) -> list[CatalogObject]:
-    """The account and the warehouses that the monitor watches."""
+    """Return the account and warehouses that the monitor is assigned to."""
     holders = [context.catalog.account, *context.catalog.members("WAREHOUSE")]
     return [holder for holder in holders if holder.properties.get("RESOURCE_MONITOR") == monitor.name]
 
 
 def _dropping(context: Context, monitor: CatalogObject) -> None:
-    """What it watched goes on without it."""
+    """Unassign the monitor from the account and warehouses."""
     for holder in _assigned(context, monitor):
         context.catalog.update(holder, replace(holder, properties={**holder.properties, "RESOURCE_MONITOR": None}))
 
 
-# --- parsing ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def _parse_with(parser: Parser) -> Given:
@@ -173,7 +173,7 @@ def _parse_triggers(parser: Parser) -> Given:
     return {"TRIGGERS": tuple(triggers)}
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 
 def _quota(monitor: CatalogObject) -> int | None:
@@ -182,7 +182,7 @@ def _quota(monitor: CatalogObject) -> int | None:
 
 
 def _used(context: Context, monitor: CatalogObject) -> float:
-    """Credits; they grow and shrink by themselves while there is something to watch."""
+    """Return simulated credit usage, which fluctuates while the monitor is assigned."""
     watches = _assigned(context, monitor)
     return context.fluctuation(monitor, "credits", (_quota(monitor) or 100) * 100) / 100 if watches else 0
 

@@ -1,4 +1,4 @@
-"""ROLE: https://docs.snowflake.com/en/sql-reference/sql/create-role and the pages beside it."""
+"""ROLE: https://docs.snowflake.com/en/sql-reference/sql/create-role and related pages."""
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
@@ -12,7 +12,7 @@ from freehold_devstack.snowflake.values import Text
 
 
 def _dropping(context: Context, role: CatalogObject) -> None:
-    """What the role owns falls to the role that drops it; what was granted to it, of it and by it is gone."""
+    """Transfer the role's objects to the session's role and revoke all grants to, on and by the role."""
     name = context.print_path(role)
     if role.id == context.session.role:
         raise errors.unnumbered(f"Cannot drop role {name} as it is the current primary role.", family=errors.EXECUTION)
@@ -29,12 +29,12 @@ def _is_default(context: Context, role: CatalogObject) -> Scalar:
 
 
 def is_inherited(context: Context, role: CatalogObject) -> Scalar:
-    """Whether the session's primary role holds the role."""
+    """Return "Y" if the session's primary role inherits the role, otherwise "N"."""
     return "Y" if role.id in context.catalog.inherited_roles(context.session.role) else "N"
 
 
 def holders(context: Context, role: CatalogObject, kind: str) -> Scalar:
-    """To how many of a kind the role is granted."""
+    """Return the number of the role's grantees of the given kind."""
     return len({grant.to for grant in context.catalog.grants_on(role) if context.catalog[grant.to].kind == kind})
 
 

@@ -1,4 +1,4 @@
-"""ROW ACCESS POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy and its neighbours."""
+"""ROW ACCESS POLICY: https://docs.snowflake.com/en/sql-reference/sql/create-row-access-policy and related pages."""
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
@@ -7,7 +7,7 @@ from freehold_devstack.snowflake.policies import RETURNS, policy_type, settled
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """A policy says of each row whether it is shown."""
+    """Check that the policy returns BOOLEAN."""
     returns = draft.properties[RETURNS]
     if returns != "BOOLEAN":
         raise errors.unnumbered(f"Row access policy return type '{returns}' is not BOOLEAN.")

@@ -1,4 +1,4 @@
-"""SCHEMA: https://docs.snowflake.com/en/sql-reference/sql/create-schema and the pages beside it."""
+"""SCHEMA: https://docs.snowflake.com/en/sql-reference/sql/create-schema and related pages."""
 
 from dataclasses import replace
 
@@ -25,7 +25,7 @@ from freehold_devstack.snowflake.values import Text
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Whatever is in a transient database is transient itself."""
+    """Validate the schema. A schema in a transient database is always transient."""
     if draft.name == "INFORMATION_SCHEMA":
         raise errors.unnumbered("INFORMATION_SCHEMA is read-only.")
     inherited = draft.parent is not None and context.catalog[draft.parent].properties["TRANSIENT"]
@@ -34,7 +34,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
 
 
 def _cloning(context: Context, source: CatalogObject, given: Given) -> None:
-    """Managed access takes more rights on the source."""
+    """Require the extra privileges for cloning WITH MANAGED ACCESS."""
     if "MANAGED ACCESS" not in given:
         return
     if source.properties["MANAGED ACCESS"]:

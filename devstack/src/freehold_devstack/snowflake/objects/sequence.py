@@ -1,4 +1,4 @@
-"""SEQUENCE: https://docs.snowflake.com/en/sql-reference/sql/create-sequence and the pages beside it."""
+"""SEQUENCE: https://docs.snowflake.com/en/sql-reference/sql/create-sequence and related pages."""
 
 import re
 from dataclasses import replace
@@ -27,11 +27,11 @@ from freehold_devstack.snowflake.values import Text
 
 _SMALLEST, _LARGEST = -(2**63), 2**63 - 1
 
-# --- the grammar -----------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def _parse_with(parser: Parser) -> Given:
-    """The WITH that may stand before the first clause means nothing by itself."""
+    """Skip the optional WITH before the first clause."""
     if parser.at("WITH", "TAG") or not parser.accept("WITH"):
         return {}
     if not any(parser.at(word) for word in ("START", "INCREMENT", "ORDER", "NOORDER", "COMMENT")):
@@ -40,7 +40,7 @@ def _parse_with(parser: Parser) -> Given:
 
 
 def _parse_number(name: str, preposition: str, parser: Parser) -> Given:
-    """Take `[<preposition>] [=] <number>`."""
+    """Parse `[<preposition>] [=] <number>`."""
     parser.accept(preposition)
     parser.accept("=")
     first = parser.token
@@ -75,19 +75,19 @@ def _parse_order(parser: Parser, *, ordered: bool) -> Act:
 
 
 def _refuse_unset(parser: Parser) -> Act:
-    """UNSET COMMENT is documented, but servers refuse it as a syntax error."""
+    """Raise a syntax error as Snowflake does, although UNSET COMMENT is documented."""
     raise parser.unexpected()
 
 
-# --- rules between properties ----------------------------------------------------------------------------------------
+# --- Validation ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """A new sequence begins at START, where one stays that is there; NOORDER can't be taken back."""
+    """Initialize a new sequence. An existing one cannot change START or switch from NOORDER to ORDER."""
     properties = dict(draft.properties)
     old = context.catalog.get(draft.id)
     if old is None:
-        # A clone goes on where its source is.
+        # A clone continues from its source's next value.
         properties.setdefault("NEXT_VALUE", properties["START"])
         if "ORDERED" not in given and properties["ORDERED"] is False:
             properties["ORDERED"] = not context.session_parameter("NOORDER_SEQUENCE_AS_DEFAULT").value
@@ -99,7 +99,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
     return replace(draft, properties={**properties, "START": old.properties["START"]})
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 _COLUMNS = (
     NAME,

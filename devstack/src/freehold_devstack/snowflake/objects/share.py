@@ -1,4 +1,4 @@
-"""SHARE: https://docs.snowflake.com/en/sql-reference/sql/create-share and the pages beside it."""
+"""SHARE: https://docs.snowflake.com/en/sql-reference/sql/create-share and related pages."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -20,19 +20,19 @@ from freehold_devstack.snowflake.results import Result, text, timestamp
 from freehold_devstack.snowflake.values import Boolean, Text
 
 ACCOUNTS = "ACCOUNTS"
-"""Property: the accounts that a share is offered to, as ORGANIZATION.ACCOUNT, in the order in which they were added."""
+"""Share property that lists the consumer accounts as ORGANIZATION.ACCOUNT, in insertion order."""
 
 _SECURE_ONLY = "SECURE_OBJECTS_ONLY"
 _ACCOUNTS_SHOWN = 3
 
 
 def accounts(share: CatalogObject) -> tuple[str, ...]:
-    """The accounts that a share is offered to."""
+    """Return the share's consumer accounts."""
     return texts(share.properties.get(ACCOUNTS))
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """What may be in a share is decided when it is made: CREATE OR ALTER takes and changes the comment alone."""
+    """Keep SECURE_OBJECTS_ONLY immutable. CREATE OR ALTER can change only the comment."""
     known = context.catalog.get(draft.id)
     if known is None:
         return draft
@@ -41,13 +41,13 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
     return replace(draft, properties={**draft.properties, _SECURE_ONLY: known.properties[_SECURE_ONLY]})
 
 
-# --- accounts --------------------------------------------------------------------------------------------------------
+# --- Consumer accounts ---
 
 _Change = Literal["ADD", "REMOVE", "SET"]
 
 
 def _parse_accounts(change: _Change, parser: Parser) -> Act:
-    """Take `= account [, …] [SHARE_RESTRICTIONS = { TRUE | FALSE }]`; SET takes a comment instead."""
+    """Parse `= account [, …] [SHARE_RESTRICTIONS = { TRUE | FALSE }]`. SET accepts COMMENT instead of the option."""
     parser.expect("=")
     names = list(map(print_name, parser.names(parts=2)))
     comment, restricted = None, None
@@ -84,12 +84,12 @@ def _change_accounts(
 
 
 def _check_offer(context: Context, share: CatalogObject, names: Sequence[str], restricted: bool | None) -> None:
-    """Refuse to offer a share that is empty, to the own account, or to a lower edition."""
+    """Reject sharing an empty share, or sharing with the provider account or a lower edition."""
     if shared_database(context, share) is None:
         raise errors.share_without_database(share.name)
     if context.identity.qualified in names:
         raise errors.unnumbered(f"Share '{share.name}' can't be shared with the account that it belongs to.")
-    # The peers' editions are unknown here: none is taken for Business Critical.
+    # The editions of peer accounts are unknown, so assume that none is Business Critical.
     if context.identity.edition == "BUSINESS_CRITICAL" and restricted is not False:
         raise errors.unnumbered(
             f"Share '{share.name}' of a Business Critical account takes SHARE_RESTRICTIONS = FALSE to be offered to "
@@ -97,7 +97,7 @@ def _check_offer(context: Context, share: CatalogObject, names: Sequence[str], r
         )
 
 
-# --- SHOW and DESCRIBE -----------------------------------------------------------------------------------------------
+# --- SHOW and DESCRIBE ---
 
 _COLUMNS = (
     timestamp("created_on"), text("kind"), text("owner_account"), text("name"), text("database_name"), text("to"),
@@ -109,11 +109,11 @@ _SHOW = Show((), starts_with=True, limit=True, cut=True)
 
 @dataclass(frozen=True)
 class _Listed:
-    """A share as an account sees it.
+    """An inbound or outbound share.
 
     Attributes:
-        provider: The account that it belongs to, as ORGANIZATION.ACCOUNT.
-        catalog: That account's.
+        provider: The owning account, as ORGANIZATION.ACCOUNT.
+        catalog: The provider's catalog.
     """
 
     share: CatalogObject
@@ -143,7 +143,7 @@ class _Listed:
 
 
 def _listed(context: Context) -> list[_Listed]:
-    """The account's own shares that the session may list, and those that other accounts offer it."""
+    """Return the outbound shares that the session may list, and all inbound shares."""
     if not context.authority.holds_on_account("IMPORT SHARE"):
         return []
     own = context.identity.qualified
@@ -212,7 +212,7 @@ class _DescribeShare:
 
 
 def _contents(context: Context, catalog: Catalog, share: CatalogObject) -> list[tuple[Scalar, ...]]:
-    """What a share holds, the database first; an account that it is offered to sees <DB> instead of its name."""
+    """Return the shared objects, database first. Consumers see <DB> instead of the database name."""
     shared = {grant.on: grant.created_on for grant in catalog.grants_to(share.id) if grant.privilege != REFERENCE_USAGE}
     objects = sorted((catalog[on] for on in shared), key=lambda obj: (len(catalog.path(obj)), catalog.path(obj)))
     rows: list[tuple[Scalar, ...]] = []

@@ -1,4 +1,4 @@
-"""STAGE: https://docs.snowflake.com/en/sql-reference/sql/create-stage and the pages beside it."""
+"""STAGE: https://docs.snowflake.com/en/sql-reference/sql/create-stage and related pages."""
 
 import hashlib
 from dataclasses import dataclass
@@ -50,7 +50,7 @@ _ENCRYPTIONS = (
 
 @dataclass(frozen=True)
 class _Secret:
-    """A text of which only a digest is kept: nothing here uses it, and it must not be told."""
+    """A secret string. Only its digest is stored, because the value is never used and must not be shown."""
 
     sql_name: str = "STRING"
 
@@ -59,7 +59,7 @@ class _Secret:
         return hashlib.sha256(str(secret).encode()).hexdigest()
 
 
-# --- SHOW -------------------------------------------------------------------------------------------------------------
+# --- SHOW ---
 
 
 def _yes(answer: object) -> str:
@@ -100,7 +100,7 @@ _COLUMNS = (
 )
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 _NOT_EMPTY = Text(check=bool)
 

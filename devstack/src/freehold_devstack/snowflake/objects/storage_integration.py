@@ -1,4 +1,4 @@
-"""STORAGE INTEGRATION: https://docs.snowflake.com/en/sql-reference/sql/create-storage-integration and the like."""
+"""STORAGE INTEGRATION: https://docs.snowflake.com/en/sql-reference/sql/create-storage-integration and related pages."""
 
 import hashlib
 import uuid
@@ -25,7 +25,7 @@ _OWN: Mapping[str, frozenset[str]] = {
     "GCS": frozenset(),
     "AZURE": frozenset({_TENANT, _PRIVATE}),
 }
-"""What integrations of a provider take beyond what all take."""
+"""Properties that only some providers accept, by provider."""
 
 _NEEDED: Mapping[str, tuple[str, ...]] = {
     **dict.fromkeys(("S3", "S3GOV", "S3CHINA"), (_ROLE_ARN,)),
@@ -33,7 +33,7 @@ _NEEDED: Mapping[str, tuple[str, ...]] = {
 }
 
 
-# --- rules -----------------------------------------------------------------------------------------------------------
+# --- Validation ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -71,7 +71,7 @@ def _check_locations(provider: str, name: str, urls: Sequence[str]) -> None:
 
 
 def covers(integration: CatalogObject, url: str) -> bool:
-    """Whether stages of an integration may be at a location of its provider."""
+    """Return True if the integration allows stages at this URL."""
     properties = integration.properties
     allowed, blocked = (texts(properties[name]) for name in (_ALLOWED, _BLOCKED))
     return (
@@ -81,7 +81,7 @@ def covers(integration: CatalogObject, url: str) -> bool:
     )
 
 
-# --- what the server makes of it -------------------------------------------------------------------------------------
+# --- Server-generated values ---
 
 
 def _digest(*parts: object) -> str:
@@ -89,13 +89,13 @@ def _digest(*parts: object) -> str:
 
 
 def _iam_user(context: Context, _integration: CatalogObject) -> str:
-    """Every integration of an account has the same one."""
+    """Return the IAM user ARN, which all integrations of an account share."""
     account = _digest("aws", context.identity.locator)
     return f"arn:aws:iam::{int(account[:12], 16) % 10**12:012d}:user/{account[12:16]}0000-s"
 
 
 def _external_id(context: Context, integration: CatalogObject) -> str:
-    """The chosen one, else one that stays the same as long as the integration is there."""
+    """Return the configured external ID, or a generated one that is stable for the integration's lifetime."""
     chosen = integration.properties[_EXTERNAL_ID]
     return str(
         chosen or f"{context.identity.locator}_SFCRole=2_{_digest('id', integration.id, integration.created_on)[:24]}="
@@ -117,7 +117,7 @@ def _application(context: Context, _integration: CatalogObject) -> str:
     return f"{context.identity.locator.lower()}snowflakepacint_{number % 10**13:013d}"
 
 
-# --- DESCRIBE --------------------------------------------------------------------------------------------------------
+# --- DESCRIBE ---
 
 _Teller = Callable[[Context, CatalogObject], str]
 
@@ -133,7 +133,7 @@ def _plain(name: str) -> _Teller:
 
 
 def _rows(provider: str) -> Sequence[tuple[str, str, _Teller, str]]:
-    """Name, type, value and default of what DESCRIBE tells of an integration of a provider."""
+    """Return (name, type, value getter, default) for each DESCRIBE row of a provider."""
     return (
         ("ENABLED", "Boolean", _plain("ENABLED"), "false"),
         (_PROVIDER, "String", _plain(_PROVIDER), ""),
@@ -170,7 +170,7 @@ def _describe(context: Context, integration: CatalogObject) -> Result:
     return Result(tuple(map(text, ("property", "property_type", "property_value", "property_default"))), rows)
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 _COLUMNS = (
     NAME,

@@ -1,4 +1,4 @@
-"""STREAM: https://docs.snowflake.com/en/sql-reference/sql/create-stream and the pages beside it."""
+"""STREAM: https://docs.snowflake.com/en/sql-reference/sql/create-stream and related pages."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -36,17 +36,17 @@ _SOURCE_TYPES = {
     "DYNAMIC TABLE": "Dynamic Table",
     "EVENT TABLE": "Table",
 }
-"""What a stream can be on, and what SHOW calls it."""
+"""Maps source kinds to their `source_type` in SHOW STREAMS."""
 
 _APPEND_ONLY, _INSERT_ONLY, _INITIAL_ROWS = "APPEND_ONLY", "INSERT_ONLY", "SHOW_INITIAL_ROWS"
 _MODES = (_APPEND_ONLY, _INSERT_ONLY)
 _GONE = "No privilege or table dropped"
 
-# --- the grammar -----------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def _parse_on(parser: Parser) -> Given:
-    """Take the source, and the point in its past where the stream begins."""
+    """Parse the source and an optional AT or BEFORE clause."""
     kind = next((kind for kind in sorted(_SOURCE_TYPES, key=len, reverse=True) if parser.accept_phrase(kind)), None)
     if kind is None:
         raise parser.unexpected()
@@ -73,7 +73,7 @@ def _parse_point(parser: Parser, travel: str) -> Given:
 
 
 def _parse_offset(parser: Parser) -> int:
-    """Take a difference in seconds, which is not in the future."""
+    """Parse an offset in seconds, which must not be positive."""
     first = parser.token
     literal = parser.literal()
     if literal.kind is not TokenKind.NUMBER or not literal.value.lstrip("-").isdigit():
@@ -84,7 +84,7 @@ def _parse_offset(parser: Parser) -> int:
 
 
 def _parse_timestamp(parser: Parser, written: str) -> int:
-    """The milliseconds since 1970 of a constant; one without a time zone is in UTC."""
+    """Convert a timestamp literal to epoch milliseconds. The default zone is UTC."""
     if parser.accept("::") and not parse_data_type(parser).base.startswith("TIMESTAMP"):
         raise errors.unsupported("AT (TIMESTAMP) of another type")
     try:
@@ -94,7 +94,7 @@ def _parse_timestamp(parser: Parser, written: str) -> int:
     return round((moment if moment.tzinfo else moment.replace(tzinfo=UTC)).timestamp() * 1000)
 
 
-# --- rules between properties ----------------------------------------------------------------------------------------
+# --- Validation ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -120,7 +120,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
 
 
 def _redefined(draft: CatalogObject, old: CatalogObject, source: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """CREATE OR ALTER changes the comment alone."""
+    """Apply CREATE OR ALTER, which can change only the comment."""
     kept = {**draft.properties, "SOURCE": source.id}
     if _INITIAL_ROWS not in given:
         kept[_INITIAL_ROWS] = old.properties[_INITIAL_ROWS]
@@ -131,7 +131,7 @@ def _redefined(draft: CatalogObject, old: CatalogObject, source: CatalogObject, 
 
 
 def _resolve(context: Context, stream: CatalogObject) -> CatalogObject:
-    """The source that a statement names, of the kind that it names."""
+    """Resolve the source and check that it has the stated kind."""
     kind, name = str(stream.properties["KIND"]), texts(stream.properties["SOURCE"])
     if kind == "STAGE":
         return context.resolve(context.types[kind], name, "CREATE STREAM")
@@ -142,7 +142,7 @@ def _resolve(context: Context, stream: CatalogObject) -> CatalogObject:
 
 
 def _check_options(stream: CatalogObject, source: CatalogObject) -> None:
-    """Refuse what a stream on this kind of source can't do."""
+    """Reject options that this kind of source does not support."""
     if source.kind == "STAGE":
         for name in (*_MODES, _INITIAL_ROWS):
             if stream.properties[name]:
@@ -160,10 +160,10 @@ def _check_options(stream: CatalogObject, source: CatalogObject) -> None:
 
 
 def _tracked(context: Context, source: CatalogObject) -> list[CatalogObject]:
-    """The source and all below it, whose changes have to be tracked: each once, tables after the views that read them.
+    """Return the source and its transitive sources without duplicates, each view before its tables.
 
     Raises:
-        SqlError: 002003 for a table that a view reads and that is gone, 999999 for a view that can't be tracked.
+        SqlError: 002003 if a view reads a missing table, 999999 if a view does not support change tracking.
     """
     if source.kind != "VIEW":
         return [source]
@@ -174,7 +174,7 @@ def _tracked(context: Context, source: CatalogObject) -> list[CatalogObject]:
 
 
 def _require_rights(context: Context, source: CatalogObject, tracked: Sequence[CatalogObject]) -> None:
-    """The right to read the source, and to own it where its changes aren't tracked yet."""
+    """Require read access to the source, and ownership of each object whose change tracking is still off."""
     if source.kind == "STAGE":
         context.require("USAGE" if is_external(source) else "READ", source, primary_only=True)
         return
@@ -189,11 +189,11 @@ def _track(context: Context, source: CatalogObject) -> None:
         context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": True}))
 
 
-# --- where it begins -------------------------------------------------------------------------------------------------
+# --- Initial offset ---
 
 
 def _offset(context: Context, stream: CatalogObject, tables: Sequence[CatalogObject]) -> int:
-    """The moment from which the stream tells changes, in milliseconds since 1970."""
+    """Return the time from which the stream reports changes, in epoch milliseconds."""
     point = stream.properties["POINT"]
     if not isinstance(point, Mapping):
         return context.now
@@ -208,14 +208,14 @@ def _offset(context: Context, stream: CatalogObject, tables: Sequence[CatalogObj
 
 
 def _offset_of(context: Context, stream: CatalogObject, written: str) -> int:
-    """The offset of another stream, or of the one that this one replaces."""
+    """Return the offset of another stream, which may be the one being replaced."""
     parser = Parser(tokenize(written), source=written)
     name = parser.name(parts=3)
     parser.end()
     container = context.container(context.types["STREAM"], name, "CREATE STREAM")
     members = context.catalog.members("STREAM", container.id, dropped=True)
     found = next((each for each in members if each.name == name[-1] and each.id != stream.id), None)
-    # CREATE OR REPLACE has ended the old one in this very statement.
+    # A stream dropped at `now` was dropped by this CREATE OR REPLACE.
     if found is None or found.dropped_on not in {None, context.now} or not context.sees(found):
         raise errors.unnumbered(f"Stream '{written}' not found.", family="")
     return int(str(found.properties["OFFSET"]))
@@ -233,16 +233,16 @@ def _check_moment(context: Context, table: CatalogObject, moment: int) -> None:
         raise errors.change_tracking_missing(context.print_path(table))
 
 
-# --- SHOW ------------------------------------------------------------------------------------------------------------
+# --- SHOW ---
 
 
 def _tables(context: Context, stream: CatalogObject) -> list[CatalogObject]:
-    """The tables that the stream follows, or its stage."""
+    """Return the stream's base tables, or its stage."""
     return [context.catalog[int(each)] for each in texts(stream.properties["TABLES"])]
 
 
 def _source(context: Context, stream: CatalogObject) -> CatalogObject | None:
-    """What the stream is on, if it is visible and still there, with all that it reads."""
+    """Return the source, or None if it is not visible or it or a base table was dropped."""
     source = context.catalog[int(str(stream.properties["SOURCE"]))]
     there = all(map(context.catalog.is_live, (source, *_tables(context, stream))))
     return source if there and context.sees(source) else None
@@ -268,7 +268,7 @@ def _stale_after(context: Context, stream: CatalogObject) -> Scalar:
 
 
 def _kept_days(context: Context, table: CatalogObject) -> int:
-    """For how long a table keeps its changes for the streams that haven't read them."""
+    """Return the number of days for which a table retains changes that streams have not consumed."""
     extension = int(str(context.parameter(table, "MAX_DATA_EXTENSION_TIME_IN_DAYS").value))
     return max(context.retention(table), extension)
 
@@ -285,7 +285,7 @@ def _mode(_context: Context, stream: CatalogObject) -> Scalar:
 
 
 def _cloned(context: Context, stream: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:
-    """A stream that was copied with its source is on the copy."""
+    """Point a cloned stream at the clone of its source, if the source was cloned with it."""
     source = int(str(stream.properties["SOURCE"]))
     tables = tuple(copies.get(table.id, table.id) for table in _tables(context, stream))
     moved: Given = {"SOURCE": copies.get(source, source), "TABLES": tables}
@@ -316,7 +316,7 @@ _TERSE = (
     ShowColumn(text("tableOn"), _table_name),
 )
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 TYPE = ObjectType(
     kind="STREAM",

@@ -1,4 +1,4 @@
-"""STREAMLIT: https://docs.snowflake.com/en/sql-reference/sql/create-streamlit and the pages beside it."""
+"""STREAMLIT: https://docs.snowflake.com/en/sql-reference/sql/create-streamlit and related pages."""
 
 import hashlib
 import json
@@ -32,20 +32,20 @@ _FROM, _ROOT, _MAIN, _WAREHOUSE = "FROM", "ROOT_LOCATION", "MAIN_FILE", "QUERY_W
 _RUNTIME, _POOL, _IMPORTS = "RUNTIME_NAME", "COMPUTE_POOL", "IMPORTS"
 _INTEGRATIONS, _SECRETS = "EXTERNAL_ACCESS_INTEGRATIONS", "SECRETS"
 _LIVE = "LIVE"
-"""Property: whether there is a live version, without which only the owner can open the app."""
+"""Property that records whether a live version exists. Without one, only the owner can open the app."""
 
 _ON_WAREHOUSE, _IN_CONTAINER = "SYSTEM$WAREHOUSE_RUNTIME", "SYSTEM$ST_CONTAINER_RUNTIME_PY3_11"
 _DEFAULT_POOL = "SYSTEM_COMPUTE_POOL_CPU"
 _NOT_LEGACY = frozenset({_FROM, _RUNTIME, _POOL, _SECRETS})
-"""What an app with ROOT_LOCATION doesn't take."""
+"""Properties that cannot be combined with ROOT_LOCATION."""
 
 
-# --- values ----------------------------------------------------------------------------------------------------------
+# --- Value types ---
 
 
 @dataclass(frozen=True)
 class _Warehouse:
-    """A warehouse; seen: a name in double quotes is put in capitals all the same, one in a string is not."""
+    """A warehouse name. Snowflake was observed to uppercase a double-quoted name, unless it is inside a string."""
 
     sql_name: str = "STRING"
 
@@ -78,14 +78,14 @@ def _parse_from(parser: Parser) -> Given:
     return {_FROM: parser.string()}
 
 
-# --- what goes together ----------------------------------------------------------------------------------------------
+# --- Validation ---
 
 _PART = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
 _STAGED = re.compile(rf"@(?P<stage>{_PART}(?:\.{_PART}){{0,2}})(?:/(?P<path>.*))?")
 
 
 def _located(context: Context, location: str, name: str) -> str:
-    """A location on an internal stage that the role may read, as DESCRIBE prints it."""
+    """Check that the location is on a readable internal stage, and return it as DESCRIBE prints it."""
     match = _STAGED.fullmatch(location)
     if match is None:
         raise errors.invalid_property_value(location, name)
@@ -136,7 +136,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
 
 
 def _pool(old: CatalogObject | None) -> str:
-    """What stands in for a pool that isn't given: CREATE alone has a default."""
+    """Return the default compute pool. Only CREATE has a default."""
     if old is not None:
         raise errors.unnumbered(f"A container runtime needs {_POOL}.")
     return _DEFAULT_POOL
@@ -155,7 +155,7 @@ def _from_now_on(parser: Parser, *, live: bool) -> Act:
     return act
 
 
-# --- SHOW and DESCRIBE -----------------------------------------------------------------------------------------------
+# --- SHOW and DESCRIBE ---
 
 
 def _warehouse_name(context: Context, app: CatalogObject) -> Scalar:
@@ -226,7 +226,7 @@ _TERSE = (
     ShowColumn(text("url_id"), _url_id),
 )
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 TYPE = ObjectType(
     kind="STREAMLIT",

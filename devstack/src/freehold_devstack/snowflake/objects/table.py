@@ -1,4 +1,4 @@
-"""TABLE: https://docs.snowflake.com/en/sql-reference/sql/create-table and the pages beside it."""
+"""TABLE: https://docs.snowflake.com/en/sql-reference/sql/create-table and related pages."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -45,7 +45,7 @@ from freehold_devstack.snowflake.show_columns import (
 )
 from freehold_devstack.snowflake.values import Boolean, Text
 
-# --- CREATE ----------------------------------------------------------------------------------------------------------
+# --- CREATE ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -71,14 +71,14 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
 
 
 def _in_schema(context: Context, draft: CatalogObject) -> CatalogObject:
-    """Whatever is in a transient schema is transient itself, if it isn't temporary."""
+    """Make a table in a transient schema transient, unless it is temporary."""
     inherited = draft.parent is not None and context.catalog[draft.parent].properties["TRANSIENT"]
     transient = draft.properties["TRANSIENT"] or bool(inherited)
     return replace(draft, properties={**draft.properties, "TRANSIENT": transient})
 
 
 def _defined(context: Context, draft: CatalogObject) -> CatalogObject:
-    """The record of a new table from the columns, constraints and policies as they are written."""
+    """Build a new table from the declared columns, constraints and policies."""
     constraints = constraints_of(draft)
     table = with_columns(draft, completed(context, draft, columns_of(draft)))
     table = row_access.protected(context, table)
@@ -86,7 +86,7 @@ def _defined(context: Context, draft: CatalogObject) -> CatalogObject:
 
 
 def _copied(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """The record of a clone, or of a table like another, which is transient only if it is said to be."""
+    """Build a table for CLONE or LIKE. The source's TRANSIENT is not inherited."""
     kept = draft.properties["TRANSIENT"]
     table = _in_schema(context, draft if "TRANSIENT" in given else _permanent(draft))
     if kept == TEMPORARY and not table.properties["TRANSIENT"]:
@@ -101,7 +101,7 @@ def _permanent(draft: CatalogObject) -> CatalogObject:
 
 
 def _like(source: CatalogObject) -> Given:
-    """Columns with their tags, constraints and the clustering key, but no policies."""
+    """Return the properties that LIKE copies: columns with tags, constraints and the clustering key, but no policies."""
     columns = (replace(column, masking_policy=None) for column in columns_of(source))
     copied = (CONSTRAINTS, *clustering.PROPERTIES)
     return {COLUMNS: tuple(map(keep, columns)), **{name: source.properties.get(name) for name in copied}}
@@ -112,7 +112,7 @@ def _restricting(context: Context, table: CatalogObject) -> None:
         raise errors.unnumbered("Cannot drop the table because of dependencies")
 
 
-# --- DESCRIBE and SHOW -----------------------------------------------------------------------------------------------
+# --- DESCRIBE and SHOW ---
 
 
 def _describe(context: Context, table: CatalogObject) -> Result:
@@ -180,7 +180,7 @@ _COLUMNS = (
 _TERSE = (_COLUMNS[0], _COLUMNS[1], ShowColumn(text("kind"), _always("TABLE")), _COLUMNS[2], _COLUMNS[3])
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 
 TEMPORARY_MODIFIERS = tuple(
@@ -189,7 +189,7 @@ TEMPORARY_MODIFIERS = tuple(
         TEMPORARY, TEMP, LOCAL TEMPORARY, LOCAL TEMP, GLOBAL TEMPORARY, GLOBAL TEMP, VOLATILE
     """)
 )
-"""The words for what ends with the session."""
+"""All spellings of TEMPORARY."""
 
 PRIVILEGES = frozenset(
     phrases("""
@@ -197,7 +197,6 @@ PRIVILEGES = frozenset(
         TRUNCATE, UPDATE
     """)
 )
-"""What can be granted on a table."""
 
 TYPE = ObjectType(
     kind="TABLE",

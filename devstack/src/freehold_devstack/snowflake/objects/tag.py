@@ -1,4 +1,4 @@
-"""TAG: https://docs.snowflake.com/en/sql-reference/sql/create-tag and the pages beside it."""
+"""TAG: https://docs.snowflake.com/en/sql-reference/sql/create-tag and related pages."""
 
 import json
 from collections.abc import Callable, Iterable, Sequence
@@ -43,13 +43,12 @@ _PROPAGATION = "TAG PROPAGATION"
 _MULTIPLE = "MULTI_VALUE"
 
 _NOT_COVERED = ("SET DATA MOVEMENT POLICY", "UNSET DATA MOVEMENT POLICY", f"SET {_MULTIPLE}", "UNSET DCM PROJECT")
-"""Forms of ALTER."""
 
-# --- allowed values --------------------------------------------------------------------------------------------------
+# --- Allowed values ---
 
 
 def _parse_values(parser: Parser) -> tuple[str, ...]:
-    """Take `'<value>' [, …]`."""
+    """Parse `'<value>' [, …]`."""
     values: list[str] = []
     while not values or parser.accept(","):
         value = parser.string()
@@ -60,7 +59,7 @@ def _parse_values(parser: Parser) -> tuple[str, ...]:
 
 
 def _parse_signature(parser: Parser) -> Given:
-    """Take ALLOWED_VALUES, which comes before all properties."""
+    """Parse ALLOWED_VALUES, which must precede all properties."""
     return {ALLOWED_VALUES: _parse_values(parser) if parser.accept(ALLOWED_VALUES) else None}
 
 
@@ -86,17 +85,17 @@ def _allow(context: Context, tag: CatalogObject, values: Value) -> None:
     context.catalog.update(tag, _settle(context, changed, frozenset({ALLOWED_VALUES})))
 
 
-# --- propagation -----------------------------------------------------------------------------------------------------
+# --- Propagation ---
 
 
 @dataclass(frozen=True)
 class _Rule:
-    """ON_CONFLICT: a value in quotes, or the word for the first of the allowed values."""
+    """The ON_CONFLICT value: a string or the keyword ALLOWED_VALUES_SEQUENCE."""
 
     sql_name: str = "STRING"
 
     def read(self, literal: Literal) -> Scalar:
-        """As `ValueType.read`; the word in quotes is none, so that no value can be taken for it."""
+        """Read the value. The keyword is rejected as a string, so that the stored value is unambiguous."""
         if literal.kind is TokenKind.WORD and literal.value == "MERGE":
             raise errors.unsupported("ON_CONFLICT = MERGE")
         wanted = TokenKind.WORD if literal.value == _SEQUENCE else TokenKind.STRING
@@ -106,7 +105,7 @@ class _Rule:
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Hold the values to their limits and the rule to the tag; SET PROPAGATE without a rule ends the old one."""
+    """Validate the allowed values and ON_CONFLICT. Setting PROPAGATE alone clears ON_CONFLICT."""
     allowed, propagate = allowed_values(draft), draft.properties[_PROPAGATE]
     if len(allowed or ()) > MAX_ALLOWED_VALUES:
         raise errors.unnumbered(f"A tag can have at most {MAX_ALLOWED_VALUES} allowed values.")
@@ -133,11 +132,11 @@ def _check_rule(rule: Value, allowed: tuple[str, ...] | None, *, propagates: boo
         raise errors.conflict_rule("On Conflict value must be part of Allowed Values if set")
 
 
-# --- masking policies ------------------------------------------------------------------------------------------------
+# --- Masking policies ---
 
 
 def _parse_policies(parser: Parser) -> list[Name]:
-    """Take `<name> [, MASKING POLICY <name> …]`."""
+    """Parse `<name> [, MASKING POLICY <name> …]`."""
     names = [parser.name(parts=3)]
     while parser.accept(","):
         parser.expect("MASKING", "POLICY")
@@ -191,11 +190,11 @@ def _dropping(_context: Context, tag: CatalogObject) -> None:
         raise errors.unnumbered(f"Tag '{tag.name}' cannot be dropped/replaced as a masking policy is set on it.")
 
 
-# --- the type --------------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 
 def _shown(context: Context, tag: CatalogObject) -> bool:
-    """Whoever may use a schema is shown its tags."""
+    """Return True if SHOW lists the tag. Access to the schema is enough."""
     schema = context.catalog[tag.parent or 0]
     return context.authority.touches(schema) or context.authority.resolves(tag, TYPE.rights.visible_with)
 

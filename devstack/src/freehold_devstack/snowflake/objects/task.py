@@ -1,4 +1,4 @@
-"""TASK: https://docs.snowflake.com/en/sql-reference/sql/create-task and the pages beside it."""
+"""TASK: https://docs.snowflake.com/en/sql-reference/sql/create-task and related pages."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
@@ -47,7 +47,7 @@ from freehold_devstack.snowflake.tasks.rules import (
 from freehold_devstack.snowflake.tasks.states import enable_dependents, resume, suspend
 from freehold_devstack.snowflake.values import Boolean, Names, Reference, Text, choice
 
-# --- what else happens -----------------------------------------------------------------------------------------------
+# --- Lifecycle ---
 
 
 def _cloned(_context: Context, task: CatalogObject, _copies: Mapping[int, int]) -> CatalogObject:
@@ -70,11 +70,11 @@ def _dropping(context: Context, task: CatalogObject) -> None:
     graph.unlink(context, task, forget=True)
 
 
-# --- SHOW and DESCRIBE -----------------------------------------------------------------------------------------------
+# --- SHOW and DESCRIBE ---
 
 
 def _reference(name: str, absent: Scalar = None) -> Callable[[Context, CatalogObject], Scalar]:
-    """The name of what a property refers to by its id."""
+    """Return a getter for the name of the object whose ID a property holds."""
 
     def value(context: Context, task: CatalogObject) -> Scalar:
         referred = task.properties[name]
@@ -142,7 +142,7 @@ _TERSE = (
     ShowColumn(text("schedule"), stored("SCHEDULE")),
 )
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 TYPE = ObjectType(
     kind="TASK",

@@ -1,4 +1,4 @@
-"""USER: https://docs.snowflake.com/en/sql-reference/sql/create-user and the pages beside it."""
+"""USER: https://docs.snowflake.com/en/sql-reference/sql/create-user and related pages."""
 
 from functools import partial
 
@@ -23,13 +23,13 @@ _NOT_COVERED = phrases("""
     ADD MFA METHOD OTP, ENROLL MFA, MODIFY MFA METHOD, REMOVE MFA METHOD, RESET PASSWORD, SET ALLOWED_INTERFACES,
     SET DEFAULT_MFA_METHOD, UNSET ALLOWED_INTERFACES
 """)
-"""Forms of ALTER that are about pages and devices of persons."""
+"""ALTER actions for the web interfaces and MFA devices of human users."""
 
 _DEFAULTS = ("DEFAULT_WAREHOUSE", "DEFAULT_NAMESPACE", "DEFAULT_ROLE")
-"""What is current after a log-in, which users may change on themselves."""
+"""Session defaults, which users may change for themselves."""
 
 
-# --- forms of ALTER --------------------------------------------------------------------------------------------------
+# --- ALTER actions ---
 
 
 def _abort_all_queries(_parser: Parser) -> Act:
@@ -54,7 +54,7 @@ def _detach(kind: str, _parser: Parser) -> Act:
 
 
 def _delegate(preposition: str, parser: Parser) -> Act:
-    """What a user lets an integration do: there are none yet that could be let."""
+    """Parse ADD or REMOVE DELEGATED AUTHORIZATION. Execution always fails, as no integration supports it yet."""
     if parser.choose("AUTHORIZATION", "AUTHORIZATIONS") == "AUTHORIZATION":
         parser.expect("OF", "ROLE")
         parser.identifier()
@@ -70,7 +70,7 @@ def _delegate(preposition: str, parser: Parser) -> Act:
     return act
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 TYPE = ObjectType(
     kind="USER",

@@ -1,4 +1,4 @@
-"""VIEW: https://docs.snowflake.com/en/sql-reference/sql/create-view and the pages beside it."""
+"""VIEW: https://docs.snowflake.com/en/sql-reference/sql/create-view and related pages."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -48,17 +48,17 @@ from freehold_devstack.snowflake.show_columns import (
 from freehold_devstack.snowflake.values import Boolean, Text
 
 _QUERY = "AS"
-"""The property that holds the query, and the whole statement as it was written."""
+"""Property that holds the query and the original statement text."""
 
 _UNTOLD = DataType("VARIANT")
-"""The type of a column where it can't be told from the query."""
+"""Column type used when the type cannot be inferred from the query."""
 
 
-# --- reading ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def _parse_columns(parser: Parser) -> Given:
-    """Take the column list, if there is one."""
+    """Parse the optional column list."""
     columns = parser.bracketed_list_of(lambda: _parse_column(parser)) if parser.at("(") else []
     check_unique(column.name for column in columns)
     return {COLUMNS: tuple(map(keep, columns))}
@@ -93,7 +93,7 @@ def _query(values: Mapping[str, Any]) -> Query:
     return parse_query(values["query"], place, fold_quoted=values["fold_quoted"])
 
 
-# --- the columns of the query ----------------------------------------------------------------------------------------
+# --- Query columns ---
 
 
 def query_of(view: CatalogObject) -> Query:
@@ -102,7 +102,7 @@ def query_of(view: CatalogObject) -> Query:
 
 
 def _container(context: Context, view: CatalogObject) -> Name:
-    """Where the names in a view's query are looked up, whatever the session's schema is."""
+    """Return the view's database and schema. Names in its query resolve there, not in the session's schema."""
     return () if view.parent is None else context.catalog.path(context.catalog[view.parent])
 
 
@@ -111,20 +111,20 @@ def _paths(view: CatalogObject, container: Name) -> Iterable[Name]:
 
 
 def _check_called(context: Context, view: CatalogObject) -> None:
-    """Refuse a query that calls what is not there, or what the role that makes the view must not call.
+    """Check that the called functions exist and that the creating role may call them.
 
     Raises:
-        SqlError: As `check_called`.
+        SqlError: See `check_called`.
     """
     for function in query_of(view).functions:
         check_called(context, qualified(function, _container(context, view)))
 
 
 def _sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
-    """The tables and views that a new view reads.
+    """Resolve the tables and views that a new view reads.
 
     Raises:
-        SqlError: 002003 for one that is missing, 003001 for one that the primary role can't select from.
+        SqlError: 002003 for a missing source, 003001 if the primary role lacks SELECT.
     """
     container, sources = _container(context, view), {}
     for path in _paths(view, container):
@@ -142,7 +142,7 @@ def _outputs(context: Context, view: CatalogObject, sources: Mapping[Name, Catal
 
 
 def _named(context: Context, view: CatalogObject, produced: Sequence[Output]) -> list[Column]:
-    """The view's columns: as its column list calls them, else as the query does."""
+    """Return the view's columns, named by its column list or else by its query."""
     declared = columns_of(view)
     if not declared:
         if any(not output.name for output in produced) or view.properties["RECURSIVE"]:
@@ -153,7 +153,7 @@ def _named(context: Context, view: CatalogObject, produced: Sequence[Output]) ->
     return [replace(column, type=output.type or _UNTOLD) for column, output in zip(declared, produced, strict=True)]
 
 
-# --- CREATE and ALTER ------------------------------------------------------------------------------------------------
+# --- CREATE and ALTER ---
 
 
 def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
@@ -172,7 +172,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
 
 
 def _check_redefinable(draft: CatalogObject, given: frozenset[str]) -> None:
-    """Refuse what CREATE OR ALTER VIEW doesn't take, be it to create or to alter."""
+    """Reject policies and tags in CREATE OR ALTER VIEW, even if the view is new."""
     attached = any(column.masking_policy or column.tagging for column in columns_of(draft))
     if attached or row_access.ROW_ACCESS_POLICY in given:
         raise errors.unsupported("CREATE OR ALTER VIEW with a policy or a tag")
@@ -181,7 +181,7 @@ def _check_redefinable(draft: CatalogObject, given: frozenset[str]) -> None:
 def _redefined(
     existing: CatalogObject, draft: CatalogObject, columns: Sequence[Column], given: frozenset[str]
 ) -> CatalogObject:
-    """The record that CREATE OR ALTER makes: policies and tags stay as they are."""
+    """Apply CREATE OR ALTER, preserving policies and tags."""
     there = {column.name: column for column in columns_of(existing)}
     names = [column.name for column in columns]
     if [name for name in names if name in there] != [name for name in there if name in names]:
@@ -199,7 +199,7 @@ def _redefined(
 
 
 def _altered(context: Context, view: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """The record after ALTER VIEW … SET or UNSET, which takes one property; change tracking reaches the tables."""
+    """Apply ALTER VIEW SET or UNSET of a single property. Change tracking propagates to the sources."""
     if len(given) > 1:
         raise errors.unnumbered("The properties of a view are set one by one.")
     if "CHANGE_TRACKING" in given:
@@ -228,7 +228,7 @@ def _secure(words: str, *, secure: bool) -> Action:
 
 
 def _parse_column_changes(parser: Parser) -> Act:
-    """Take the rest of { ALTER | MODIFY }: `[COLUMN] <name> { SET | UNSET } { MASKING POLICY | TAG } … [, …]`."""
+    """Parse `[COLUMN] <name> { SET | UNSET } { MASKING POLICY | TAG } … [, …]` after ALTER or MODIFY."""
     return alter_columns(parser.list_of(lambda: _parse_column_change(parser)), owner_only=False)
 
 
@@ -241,11 +241,11 @@ def _parse_column_change(parser: Parser) -> tuple[str, ColumnChange]:
     return name, change
 
 
-# --- DESCRIBE and SHOW -----------------------------------------------------------------------------------------------
+# --- DESCRIBE and SHOW ---
 
 
 def _describe(context: Context, view: CatalogObject) -> Result:
-    """Compiles the view, which fails when its sources no longer fit."""
+    """Compile and describe the view. Fails if its sources are no longer compatible."""
     name = context.print_path(view)
     try:
         produced = _outputs(context, view, sources_of(context, view))
@@ -258,7 +258,7 @@ def _describe(context: Context, view: CatalogObject) -> Result:
 
 
 def sources_of(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
-    """The tables and views that a view reads, with its owner's eyes."""
+    """Return the tables and views that a view reads, regardless of the session's privileges."""
     found = {}
     for path in _paths(view, _container(context, view)):
         step: CatalogObject | None = context.catalog.account
@@ -271,7 +271,7 @@ def sources_of(context: Context, view: CatalogObject) -> dict[Name, CatalogObjec
 
 
 def _text(context: Context, view: CatalogObject) -> Scalar:
-    """The statement as it was written; of a secure view only for its owner."""
+    """Return the original statement. Only the owner sees it for a secure view."""
     values: Any = view.properties[_QUERY]
     hidden = view.properties["SECURE"] and not context.authority.owns(view)
     return "" if hidden else str(values["statement"])

@@ -1,4 +1,4 @@
-"""WAREHOUSE: https://docs.snowflake.com/en/sql-reference/sql/create-warehouse and the pages beside it."""
+"""WAREHOUSE: https://docs.snowflake.com/en/sql-reference/sql/create-warehouse and related pages."""
 
 from collections.abc import Callable
 from functools import partial
@@ -44,13 +44,13 @@ from freehold_devstack.snowflake.warehouses.tables import attach_tables, parse_t
 
 
 def _parse_with(parser: Parser) -> Given:
-    """WITH may stand before the properties and says nothing itself."""
+    """Accept the optional WITH before the properties."""
     if parser.token.kind is not TokenKind.WORD or parser.at("WITH"):
         raise parser.unexpected()
     return {}
 
 
-# --- SHOW and DESCRIBE ------------------------------------------------------------------------------------------------
+# --- SHOW and DESCRIBE ---
 
 
 def _boolean_text(name: str) -> Callable[[Context, CatalogObject], Scalar]:
@@ -58,19 +58,19 @@ def _boolean_text(name: str) -> Callable[[Context, CatalogObject], Scalar]:
 
 
 def _constraint(_context: Context, warehouse: CatalogObject) -> Scalar:
-    """One server property holds the constraint and the generation of a standard warehouse."""
+    """Return `resource_constraint`, which also shows the generation of a standard warehouse."""
     generation = warehouse.properties["GENERATION"]
     constraint = warehouse.properties["RESOURCE_CONSTRAINT"]
     return f"STANDARD_GEN_{generation}" if generation is not None else None if constraint is None else str(constraint)
 
 
 def _started(value: Scalar) -> Callable[[Context, CatalogObject], Scalar]:
-    """What a column shows of a warehouse that runs; else nothing of it."""
+    """Return a getter that yields `value` while the warehouse is started, and "" or 0 otherwise."""
     return lambda context, obj: value if state_of(context, obj) == "STARTED" else "" if isinstance(value, str) else 0
 
 
 def _load(what: str, high: int) -> Callable[[Context, CatalogObject], Scalar]:
-    """How many statements a warehouse works on, which changes without any of ours; none while it is suspended."""
+    """Return a getter for a simulated, fluctuating statement count. It is 0 while the warehouse is suspended."""
     return lambda context, obj: context.fluctuation(obj, what, high) if state_of(context, obj) in WORKING else 0
 
 
@@ -140,7 +140,7 @@ def _describe(_context: Context, warehouse: CatalogObject) -> Result:
     return Result(columns, [(warehouse.created_on, warehouse.name, warehouse.kind)])
 
 
-# --- the declaration -------------------------------------------------------------------------------------------------
+# --- Type declaration ---
 
 _UP_TO_4X = {spelling: size for spelling, size in SIZES.items() if size not in SIZE_ORDER[-2:]}
 
@@ -156,7 +156,7 @@ TYPE = ObjectType(
         Property("MAX_CLUSTER_COUNT", Integer(1, 300), 1, unset=1, feature=MULTI_CLUSTER),
         Property("MIN_CLUSTER_COUNT", Integer(1, 300), 1, unset=1, feature=MULTI_CLUSTER),
         Property("SCALING_POLICY", choice("STANDARD", "ECONOMY"), "STANDARD", unset="STANDARD", feature=MULTI_CLUSTER),
-        # The documentation promises 600 after UNSET; live accounts give 0, which is "never".
+        # The documentation says UNSET restores 600, but real accounts return 0 (never suspend).
         Property("AUTO_SUSPEND", Integer(0, null=True), 600, unset=0),
         Property("AUTO_RESUME", Boolean(), True, unset=True),
         Property("INITIALLY_SUSPENDED", Boolean(), False, only="CREATE"),

@@ -1,1 +1,1 @@
-"""What tables and views share, and what is peculiar to the definition of a table."""
+"""Features shared by tables and views, and the parts of a table definition."""

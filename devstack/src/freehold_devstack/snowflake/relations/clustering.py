@@ -1,4 +1,4 @@
-"""The clustering key of tables.
+"""Table clustering keys.
 
 https://docs.snowflake.com/en/user-guide/tables-clustering-keys
 """
@@ -15,19 +15,19 @@ from freehold_devstack.snowflake.parser import Parser, print_name
 from freehold_devstack.snowflake.relations.columns import columns_of, find_column, outputs
 
 CLUSTER_BY = "CLUSTER BY"
-"""The property that holds the key as SHOW prints it."""
+"""Property that holds the key as SHOW prints it."""
 
 _KEYS, _COLUMNS = "CLUSTER KEYS", "CLUSTER COLUMNS"
 _SUSPENDED = "RECLUSTER SUSPENDED"
 PROPERTIES = (CLUSTER_BY, _KEYS, _COLUMNS)
-"""All properties of the key."""
+"""All properties that make up the clustering key."""
 
 _NONE: Given = dict.fromkeys(PROPERTIES)
 _UNCLUSTERABLE = frozenset({"ARRAY", "GEOGRAPHY", "GEOMETRY", "OBJECT", "VARIANT", "VECTOR"})
 
 
 def _parse(parser: Parser) -> Given:
-    """Take `(expression [, …])`."""
+    """Parse `(expression [, …])`."""
     keys = parser.bracketed_list_of(lambda: _parse_key(parser))
     columns = dict.fromkeys(name[-1] for key in keys for name in key.identifiers)
     texts = tuple(key.text for key in keys)
@@ -45,17 +45,17 @@ def _parse_key(parser: Parser) -> Expression:
 
 
 CLAUSE = Part(CLUSTER_BY, _parse, _NONE)
-"""The clause of CREATE TABLE."""
+"""The CLUSTER BY clause of CREATE TABLE."""
 
 
 def clustered_columns(table: CatalogObject) -> tuple[str, ...]:
-    """The columns that the key uses."""
+    """Return the columns that the clustering key uses."""
     columns: Any = table.properties.get(_COLUMNS)
     return tuple(columns or ())
 
 
 def check_key(table: CatalogObject) -> None:
-    """Refuse a key that uses unknown or virtual columns or types that have no order.
+    """Reject a key that uses unknown columns, virtual columns or unorderable types.
 
     Raises:
         SqlError: 000904, 999999.
@@ -72,18 +72,18 @@ def check_key(table: CatalogObject) -> None:
 
 
 def automatic_clustering(_context: Context, table: CatalogObject) -> str:
-    """As SHOW TABLES prints it."""
+    """Return the `automatic_clustering` value for SHOW TABLES."""
     return "ON" if table.properties.get(CLUSTER_BY) and not table.properties.get(_SUSPENDED) else "OFF"
 
 
 def suspended(table: CatalogObject) -> CatalogObject:
-    """The record of a clone: its key is kept without being tended."""
+    """Return the table with reclustering suspended, which is the initial state of a clone."""
     if not table.properties.get(CLUSTER_BY):
         return table
     return replace(table, properties={**table.properties, _SUSPENDED: True})
 
 
-# --- ALTER TABLE -----------------------------------------------------------------------------------------------------
+# --- ALTER TABLE ---
 
 
 def _require_key(table: CatalogObject) -> None:
@@ -127,4 +127,4 @@ ACTIONS = (
     _tending(suspend=True),
     _tending(suspend=False),
 )
-"""The forms of ALTER TABLE about clustering."""
+"""ALTER TABLE actions for clustering."""

@@ -1,4 +1,4 @@
-"""ALTER TABLE: what it does to columns.
+"""ALTER TABLE actions on columns.
 
 https://docs.snowflake.com/en/sql-reference/sql/alter-table
 """
@@ -55,12 +55,12 @@ from freehold_devstack.snowflake.relations.definitions import (
 )
 
 Rows = Callable[[Context, CatalogObject], int]
-"""How many rows a table has."""
+"""Returns the number of rows in a table."""
 
 _SEMI_STRUCTURED = frozenset({"ARRAY", "OBJECT", "VARIANT"})
 
 
-# --- columns that come -----------------------------------------------------------------------------------------------
+# --- Adding columns ---
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +70,7 @@ class _Addition:
 
 
 def _parse_add(parser: Parser, rows: Rows) -> Act:
-    """Take the rest of ADD: a constraint, or `[COLUMN] [IF NOT EXISTS] <column> [, …]`."""
+    """Parse the rest of ADD: a constraint, or `[COLUMN] [IF NOT EXISTS] <column> [, …]`."""
     if (act := parse_constraint_addition(parser)) is not None:
         return act
     parser.accept("COLUMN")
@@ -104,7 +104,7 @@ def _add_columns(additions: Sequence[_Addition], rows: Rows) -> Act:
 
 
 def _check_filled(definition: Definition, table: CatalogObject, rows: int) -> None:
-    """Refuse a column that the rows which are there would have no value for."""
+    """Reject a new column that would have no value in the existing rows."""
     column = definition.column
     if not rows:
         return
@@ -119,10 +119,10 @@ def _check_filled(definition: Definition, table: CatalogObject, rows: int) -> No
 
 
 def extended(context: Context, table: CatalogObject, definitions: Sequence[Definition]) -> CatalogObject:
-    """The record of a table with more columns at its end.
+    """Return the table with the columns appended.
 
     Raises:
-        SqlError: 002263 for a default that is no constant; as `completed` and `constrained`.
+        SqlError: 002263 for a non-constant default. See also `resolve_columns` and `add_constraints`.
     """
     new = [definition.column for definition in definitions]
     check_constant_defaults(new)
@@ -132,11 +132,11 @@ def extended(context: Context, table: CatalogObject, definitions: Sequence[Defin
     return constrained(context, table, (each for definition in definitions for each in definition.constraints))
 
 
-# --- columns that go -------------------------------------------------------------------------------------------------
+# --- Dropping columns ---
 
 
 def _parse_drop(parser: Parser) -> Act:
-    """Take the rest of DROP: a constraint, or `[COLUMN] [IF EXISTS] <name> [, …]`; then [CASCADE | RESTRICT]."""
+    """Parse the rest of DROP: a constraint, or `[COLUMN] [IF EXISTS] <name> [, …]`, then `[CASCADE | RESTRICT]`."""
     if (act := parse_constraint_removal(parser)) is not None:
         return act
     parser.accept("COLUMN")
@@ -158,13 +158,13 @@ def _drop_columns(names: Sequence[str], how: str, *, if_exists: bool) -> Act:
 
 
 def shortened(context: Context, table: CatalogObject, names: Iterable[str], how: str = "") -> CatalogObject:
-    """The record of a table without some columns, and without the constraints that they are in.
+    """Return the table without the columns and the constraints that use them.
 
     Args:
-        how: CASCADE, RESTRICT or neither.
+        behavior: "CASCADE", "RESTRICT" or "".
 
     Raises:
-        SqlError: 001432 for the last columns, 011208 for what a virtual column uses, 999999 for what else is needed.
+        SqlError: 001432 if no column would remain, 011208 if a virtual column uses one, 999999 for other dependencies.
     """
     going = dict.fromkeys(names)
     kept = [column for column in columns_of(table) if column.name not in going]
@@ -189,11 +189,11 @@ def _check_unused(table: CatalogObject, kept: Iterable[Column], name: str) -> No
         raise errors.unnumbered(f"Cannot drop column '{name}' which is associated with one or more policies.")
 
 
-# --- columns that change ---------------------------------------------------------------------------------------------
+# --- Changing columns ---
 
 
 def _parse_alter(parser: Parser, rows: Rows) -> Act:
-    """Take the rest of { ALTER | MODIFY }: a constraint, or `[(] [COLUMN] <name> <change> [, …] [)]`."""
+    """Parse the rest of ALTER or MODIFY: a constraint, or `[(] [COLUMN] <name> <change> [, …] [)]`."""
     if (act := parse_constraint_change(parser)) is not None:
         return act
     grouped = parser.accept("(")
@@ -205,7 +205,7 @@ def _parse_alter(parser: Parser, rows: Rows) -> Act:
         governance = parse_column_governance(parser, name)
         governing.add(governance is not None)
         if len(governing) > 1:
-            # Policies and tags have a statement of their own.
+            # Policy and tag changes cannot be mixed with other changes.
             raise parser.unexpected(token)
         changes.append((name, governance or _parse_column_change(parser, rows)))
     if grouped:
@@ -214,7 +214,7 @@ def _parse_alter(parser: Parser, rows: Rows) -> Act:
 
 
 def alter_columns(changes: Sequence[tuple[str, ColumnChange]], *, owner_only: bool) -> Act:
-    """What changes columns, one after the other; policies and tags ask for rights of their own."""
+    """Return an action that applies the changes in order. Policy and tag changes check their own privileges."""
 
     def act(context: Context, relation: CatalogObject) -> None:
         if owner_only:
@@ -250,7 +250,7 @@ def _parse_column_change(parser: Parser, rows: Rows) -> ColumnChange:
 
 
 def set_comment(comment: str | None) -> ColumnChange:
-    """What gives a column a comment or takes it away."""
+    """Return a change that sets a column's comment. None removes it."""
     return lambda _context, _relation, column: replace(column, comment=comment)
 
 
@@ -297,7 +297,7 @@ def _set_type(new: DataType) -> ColumnChange:
 
 
 def _parse_rename(parser: Parser) -> Act:
-    """Take the rest of RENAME COLUMN <old> TO <new>."""
+    """Parse the rest of RENAME COLUMN <old> TO <new>."""
     old = parser.identifier()
     parser.expect("TO")
     new = parser.identifier()
@@ -330,7 +330,7 @@ def _rename(context: Context, table: CatalogObject, old: str, new: str) -> None:
 
 
 def actions(rows: Rows) -> tuple[Action, ...]:
-    """The forms of ALTER TABLE about columns and constraints."""
+    """Return the ALTER TABLE actions for columns and constraints."""
     return (
         Action("ADD", lambda parser: _parse_add(parser, rows)),
         Action("DROP", _parse_drop),

@@ -1,4 +1,4 @@
-"""Masking policies and tags on the columns of tables and views.
+"""Masking policies and tags on table and view columns.
 
 https://docs.snowflake.com/en/user-guide/security-column-intro
 """
@@ -31,11 +31,11 @@ MAX_COLUMN_TAGS = 20
 """https://docs.snowflake.com/en/sql-reference/sql/alter-table-column"""
 
 
-# --- in definitions --------------------------------------------------------------------------------------------------
+# --- Column definitions ---
 
 
 def parse_attachment(parser: Parser, column: Column) -> Column | None:
-    """Take what a column definition sets on the column, if it comes next: `[WITH] { MASKING POLICY … | TAG (…) }`."""
+    """Parse `[WITH] { MASKING POLICY … | TAG (…) }` in a column definition. Return None if absent."""
     for words in ("WITH", ""):
         if parser.accept_phrase(f"{words} {_MASKING_POLICY}"):
             return _once(column, replace(column, masking_policy=_parse_masking(parser, column.name)), "masking_policy")
@@ -65,7 +65,7 @@ def _parse_masking(parser: Parser, column: str) -> Masking:
 def attach(
     context: Context, relation: CatalogObject, new: Iterable[Column], columns: Sequence[Column]
 ) -> tuple[Column, ...]:
-    """New columns with the policies and tags that their definitions name; `columns` are all of the relation."""
+    """Resolve the policies and tags declared on the new columns. `columns` lists all columns of the relation."""
     attached: list[Column] = []
     for column in new:
         attached.append(_attached(context, relation, columns, column, (*columns, *attached)))
@@ -86,11 +86,11 @@ def _attached(
 def _masked(
     context: Context, relation: CatalogObject, columns: Iterable[Column], column: Column, masking: Masking
 ) -> Column:
-    """The column with a masking policy.
+    """Return the column with the masking policy resolved and attached.
 
     Raises:
-        SqlError: As `applicable`; 000904 for a column in USING, 999999 for one that a row access policy is given and
-            for a virtual column under conditions.
+        SqlError: 000904 for an unknown column in USING, 999999 for an argument of a row access policy or for
+            conditional masking of a virtual column. See also `resolve_applicable_policy`.
     """
     if isinstance(masking.policy, int):
         return column
@@ -112,14 +112,14 @@ def _tagged(context: Context, relation: CatalogObject, column: Column, beside: I
     return tags
 
 
-# --- ALTER COLUMN ----------------------------------------------------------------------------------------------------
+# --- ALTER COLUMN ---
 
 ColumnChange = Callable[[Context, CatalogObject, Column], Column]
-"""What a clause of ALTER COLUMN makes of a column."""
+"""Applies one ALTER COLUMN clause and returns the changed column."""
 
 
 def parse_column_governance(parser: Parser, name: str) -> ColumnChange | None:
-    """Take { SET | UNSET } { MASKING POLICY | TAG } …, if one comes next."""
+    """Parse `{ SET | UNSET } { MASKING POLICY | TAG } …`. Return None if absent."""
     if parser.accept("SET", "MASKING", "POLICY"):
         return _set_masking(_parse_masking(parser, name), force=parser.accept("FORCE"))
     if parser.accept("UNSET", "MASKING", "POLICY"):
@@ -140,7 +140,7 @@ def parse_column_governance(parser: Parser, name: str) -> ColumnChange | None:
 
 
 def _projected(context: Context, column: Column) -> Column:
-    """Refuse with 002003 a projection policy that the seed doesn't provide."""
+    """Return the column, or raise 002003 if its projection policy is not in the seed."""
     if column.projection_policy:
         context.require_provided(PROJECTION_POLICY, column.projection_policy)
     return column
@@ -178,18 +178,18 @@ def _unset_masking(context: Context, relation: CatalogObject, column: Column) ->
     return replace(column, masking_policy=None)
 
 
-# --- what policies use -----------------------------------------------------------------------------------------------
+# --- Policy arguments ---
 
 
 def columns_of_policies(relation: CatalogObject) -> frozenset[str]:
-    """The columns that a masking policy or the row access policy is given."""
+    """Return the columns that are arguments of a masking or row access policy."""
     return masked_columns(relation) | row_access_columns(relation)
 
 
 def renamed_in_policies(
     relation: CatalogObject, renamed: Callable[[tuple[str, ...]], tuple[str, ...]]
 ) -> CatalogObject:
-    """The record whose policies are given the same columns by their new names."""
+    """Return the relation with the column arguments of its policies renamed."""
     columns = [
         column
         if (masking := column.masking_policy) is None

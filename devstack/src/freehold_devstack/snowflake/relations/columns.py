@@ -1,4 +1,4 @@
-"""The columns of tables and views: how the catalog keeps them, how they are found and described."""
+"""Storage, lookup and DESCRIBE output of table and view columns."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field, replace
@@ -15,12 +15,12 @@ from freehold_devstack.snowflake.results import Result, text
 from freehold_devstack.snowflake.tags import TagValues
 
 COLUMNS = "COLUMNS"
-"""The property of a table or view that holds its columns."""
+"""Property of a table or view that holds its columns."""
 
 
 @dataclass(frozen=True, slots=True)
 class Identity:
-    """AUTOINCREMENT of a column; as text it is what DESCRIBE prints."""
+    """AUTOINCREMENT settings of a column. `str()` gives the DESCRIBE format."""
 
     start: int = 1
     increment: int = 1
@@ -36,8 +36,8 @@ class Masking:
     """The masking policy on a column.
 
     Attributes:
-        policy: Its id; its name until the statement that sets it is executed.
-        using: The columns that it is given, the masked one first.
+        policy: The policy's ID, or its name until the statement is executed.
+        using: Argument columns, starting with the masked one.
     """
 
     policy: int | Name
@@ -46,18 +46,18 @@ class Masking:
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """One column.
+    """A column of a table or view.
 
     Attributes:
         default: The expression as DESCRIBE prints it.
-        sequence: Whose NEXTVAL is the default; a name until the statement is executed.
-        added: Whether ALTER TABLE added the column with its default, which it then keeps.
-        collation: None where the statement leaves it to what is in force.
-        expression: What a virtual column is computed by.
-        uses: The columns that the expression uses.
-        projection_policy: Its full name.
-        tags: Values by tag id.
-        tagging: The tags that the statement sets, by name.
+        sequence: ID of the sequence that supplies the default, or its name until the statement is executed.
+        added: True if ALTER TABLE added the column with a default, which then cannot be dropped.
+        collation: None if the statement does not specify one.
+        expression: The expression of a virtual column.
+        uses: Columns that the expression uses.
+        projection_policy: FQN of the policy.
+        tags: Tag values by tag ID.
+        tagging: Unresolved tags from the statement, by name.
     """
 
     name: str
@@ -82,17 +82,17 @@ class Column:
 
     @property
     def printed_type(self) -> str:
-        """The type with the collation, if there is one."""
+        """The type, including any collation."""
         return f"{self.type} COLLATE '{self.collation}'" if self.collation else str(self.type)
 
 
-# --- keeping ---------------------------------------------------------------------------------------------------------
+# --- Storage ---
 
 _NOTHING: tuple[Value, ...] = (None, False, (), {})
 
 
 def keep(column: Column) -> Mapping[str, Value]:
-    """The column as the catalog keeps it: without what says nothing, and the same ones once, for there may be many."""
+    """Return the catalog form of a column. To save memory, empty fields are omitted and plain columns are shared."""
     identity, masking = column.identity, column.masking_policy
     values: dict[str, Value] = {
         "default": column.default,
@@ -132,30 +132,30 @@ def _recall(values: Mapping[str, Any]) -> Column:
 
 
 def columns_of(relation: CatalogObject) -> tuple[Column, ...]:
-    """The columns of a table or view, in order."""
+    """Return the columns of a table or view, in order."""
     values: Any = relation.properties[COLUMNS]
     return tuple(map(_recall, values))
 
 
 def with_columns(relation: CatalogObject, columns: Iterable[Column]) -> CatalogObject:
-    """The record with these columns instead."""
+    """Return the relation with its columns replaced."""
     return replace(relation, properties={**relation.properties, COLUMNS: tuple(map(keep, columns))})
 
 
 def with_column(relation: CatalogObject, changed: Column, name: str | None = None) -> CatalogObject:
-    """The record with one column changed, which was called `name` if it has a new one."""
+    """Return the relation with one column replaced. If the column was renamed, `name` is its old name."""
     old = name or changed.name
     return with_columns(relation, (changed if each.name == old else each for each in columns_of(relation)))
 
 
-# --- finding ---------------------------------------------------------------------------------------------------------
+# --- Lookup ---
 
 
 def find_column(columns: Iterable[Column], name: str) -> Column:
-    """The column of this name.
+    """Return the column with this name.
 
     Raises:
-        SqlError: 000904 when there is none.
+        SqlError: 000904 if there is none.
     """
     for column in columns:
         if column.name == name:
@@ -164,10 +164,10 @@ def find_column(columns: Iterable[Column], name: str) -> Column:
 
 
 def parse_column_names(parser: Parser) -> tuple[str, ...]:
-    """Take `(column [, …])`.
+    """Parse `(column [, …])`.
 
     Raises:
-        SqlError: 001003 for anything else, 002025 for a column that is named twice.
+        SqlError: 001003 for a syntax error, 002025 for a duplicate column.
     """
     names = parser.bracketed_list_of(parser.identifier)
     check_unique(names)
@@ -175,18 +175,18 @@ def parse_column_names(parser: Parser) -> tuple[str, ...]:
 
 
 def masked_columns(relation: CatalogObject) -> frozenset[str]:
-    """The columns that a masking policy is given, be it to mask them or as a condition."""
+    """Return the columns that are arguments of a masking policy, whether masked or conditional."""
     maskings = [column.masking_policy for column in columns_of(relation)]
     return frozenset(name for masking in maskings if masking is not None for name in masking.using)
 
 
 def outputs(columns: Iterable[Column]) -> tuple[Output, ...]:
-    """The columns as a query sees them."""
+    """Return the names and types of the columns, for query analysis."""
     return tuple(Output(column.name, column.type) for column in columns)
 
 
 def read_columns(context: Context, tables: Iterable[Name]) -> Relations:
-    """The columns of the tables and views that a definition reads, which the role that makes it must be allowed to.
+    """Return the columns of the given tables and views. The primary role needs SELECT on each.
 
     Raises:
         SqlError: 002003 or 003001.
@@ -198,7 +198,7 @@ def read_columns(context: Context, tables: Iterable[Name]) -> Relations:
 
 
 def check_unique(names: Iterable[str]) -> None:
-    """Refuse with 002025 two columns of one name."""
+    """Raise 002025 for a duplicate column name."""
     seen: set[str] = set()
     for name in names:
         if name in seen:
@@ -206,7 +206,7 @@ def check_unique(names: Iterable[str]) -> None:
         seen.add(name)
 
 
-# --- describing ------------------------------------------------------------------------------------------------------
+# --- DESCRIBE ---
 
 _DESCRIPTION = tuple(
     map(
@@ -220,7 +220,7 @@ _DESCRIPTION = tuple(
 
 
 def printed_default(context: Context, column: Column) -> str | None:
-    """The default as DESCRIBE prints it: a sequence by its full name, but never with quotes."""
+    """Return the default as DESCRIBE prints it. A sequence appears as its FQN, always unquoted."""
     if column.identity is not None:
         return str(column.identity)
     if isinstance(column.sequence, int):
@@ -229,7 +229,7 @@ def printed_default(context: Context, column: Column) -> str | None:
 
 
 def policy_of(context: Context, column: Column) -> CatalogObject | None:
-    """The masking policy on a column."""
+    """Return the masking policy on a column, or None."""
     masking = column.masking_policy
     return context.catalog[masking.policy] if masking is not None and isinstance(masking.policy, int) else None
 
@@ -245,10 +245,10 @@ def describe(
     primary: frozenset[str] = frozenset(),
     unique: frozenset[str] = frozenset(),
 ) -> Result:
-    """The answer to DESCRIBE.
+    """Return the DESCRIBE result for the columns.
 
     Args:
-        primary, unique: Names of the columns of the primary key and of the unique keys.
+        primary, unique: Names of the columns in the primary key and in unique keys.
     """
     rows: list[tuple[Scalar, ...]] = [
         (

@@ -1,4 +1,4 @@
-"""COMMENT ON COLUMN of tables and views.
+"""COMMENT ON COLUMN for tables and views.
 
 https://docs.snowflake.com/en/sql-reference/sql/comment
 """
@@ -39,7 +39,7 @@ class CommentOnColumn:
 
 
 def parse_comment_on_column(parser: Parser, *, if_exists: bool) -> Statement:
-    """Take the rest of COMMENT ON COLUMN."""
+    """Parse the rest of COMMENT ON COLUMN."""
     name = parser.name(parts=4)
     if len(name) == 1:
         parser.expect(".")

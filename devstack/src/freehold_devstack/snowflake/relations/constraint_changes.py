@@ -1,4 +1,4 @@
-"""ALTER TABLE: what it does to constraints.
+"""ALTER TABLE actions on constraints.
 
 https://docs.snowflake.com/en/sql-reference/sql/alter-table
 """
@@ -34,12 +34,12 @@ _RELY = {"RELY": True, "NORELY": False}
 
 
 def parse_how(parser: Parser) -> str:
-    """Take what ends DROP: CASCADE, RESTRICT or neither."""
+    """Parse an optional CASCADE or RESTRICT. Return "" if absent."""
     return next((word for word in ("CASCADE", "RESTRICT") if parser.accept(word)), "")
 
 
 def parse_constraint_addition(parser: Parser) -> Act | None:
-    """Take the rest of ADD, if a constraint comes next."""
+    """Parse the rest of ADD. Return None if no constraint follows."""
     constraint = parse_constraint(parser)
     if constraint is None:
         return None
@@ -52,7 +52,7 @@ def parse_constraint_addition(parser: Parser) -> Act | None:
 
 
 def check_addable(constraint: Constraint) -> None:
-    """Refuse what no table that is there takes: a CHECK that its rows would have to fulfil, as they must by default.
+    """Reject a CHECK constraint that would validate existing rows, which is the default.
 
     Raises:
         SqlError: 999999.
@@ -62,7 +62,7 @@ def check_addable(constraint: Constraint) -> None:
 
 
 def parse_constraint_removal(parser: Parser) -> Act | None:
-    """Take the rest of DROP, if a constraint comes next."""
+    """Parse the rest of DROP. Return None if no constraint follows."""
     find = _parse_reference(parser)
     if find is None:
         return None
@@ -75,9 +75,9 @@ def parse_constraint_removal(parser: Parser) -> Act | None:
 
 
 def parse_constraint_change(parser: Parser) -> Act | None:
-    """Take the rest of ALTER, if a constraint comes next: [NOT ENFORCED] [NOVALIDATE] [RELY | NORELY].
+    """Parse a constraint and `[NOT ENFORCED] [NOVALIDATE] [RELY | NORELY]`. Return None if no constraint follows.
 
-    Of these only RELY is more than what is so anyway.
+    Only RELY and NORELY have an effect. The other options restate the defaults.
     """
     find = _parse_reference(parser)
     if find is None:
@@ -105,7 +105,7 @@ def parse_constraint_change(parser: Parser) -> Act | None:
 
 
 def parse_constraint_renaming(parser: Parser) -> Act:
-    """Take the rest of RENAME CONSTRAINT <old> TO <new>."""
+    """Parse the rest of RENAME CONSTRAINT <old> TO <new>."""
     old = parser.identifier()
     parser.expect("TO")
     new = parser.identifier()
@@ -120,7 +120,7 @@ def parse_constraint_renaming(parser: Parser) -> Act:
 
 
 def _parse_reference(parser: Parser) -> _Find | None:
-    """Take { CONSTRAINT <name> | PRIMARY KEY [(…)] | UNIQUE (…) | FOREIGN KEY (…) }, if it comes next."""
+    """Parse `{ CONSTRAINT <name> | PRIMARY KEY [(…)] | UNIQUE (…) | FOREIGN KEY (…) }`. Return None if absent."""
     if parser.accept("CONSTRAINT"):
         name = parser.identifier()
         return lambda table: find_constraint(table, name)

@@ -1,4 +1,4 @@
-"""The definitions of constraints in CREATE TABLE and ALTER TABLE.
+"""Parsing of constraint definitions in CREATE TABLE and ALTER TABLE.
 
 https://docs.snowflake.com/en/sql-reference/sql/create-table-constraint
 """
@@ -15,13 +15,13 @@ _RULES = ("CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "NO ACTION")
 
 
 def parse_constraint(parser: Parser, column: str | None = None) -> Constraint | None:
-    """Take a constraint, if one comes next.
+    """Parse a constraint. Return None if none follows.
 
     Args:
-        column: The column that an inline constraint is about; None for an out-of-line constraint.
+        column: The column of an inline constraint, or None for an out-of-line constraint.
 
     Raises:
-        SqlError: 001003; 999999 for a property that would keep Snowflake from making the constraint.
+        SqlError: 001003, or 999999 for a property with which Snowflake would not create the constraint.
     """
     named = parser.accept("CONSTRAINT")
     name = parser.identifier() if named else ""
@@ -78,7 +78,7 @@ def _parse_properties(parser: Parser, constraint: Constraint, *, inline: bool) -
 
 
 def _parse_property(parser: Parser, constraint: Constraint, *, inline: bool) -> tuple[str, Constraint] | None:
-    """Take one property: what it is about, and the constraint with it."""
+    """Parse one property. Return its name and the updated constraint, or None if none follows."""
     if constraint.type == CHECK:
         return _parse_check_property(parser, constraint)
     if constraint.type == FOREIGN_KEY and (found := _parse_reference_property(parser, constraint)):
@@ -106,11 +106,11 @@ _FLAGS = {
 }
 
 _AS_BY_DEFAULT = {"ENFORCED": "NOT ENFORCED", "ENABLE": "DISABLE", "VALIDATE": "NOVALIDATE"}
-"""What Snowflake takes but does not do to keys, and the word for leaving it so."""
+"""Maps each key property that Snowflake parses but does not implement to its opposite, the default."""
 
 
 def _not_made(word: str) -> errors.SqlError:
-    """Snowflake leaves such a constraint out, by default without a word."""
+    """Return an error for a constraint that Snowflake would skip, by default silently."""
     return errors.unnumbered(f"Unsupported constraint property '{word}': the constraint would not be created.")
 
 

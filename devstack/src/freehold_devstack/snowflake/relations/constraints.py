@@ -1,4 +1,4 @@
-"""The constraints of tables: primary, unique and foreign keys and CHECK.
+"""Table constraints: primary, unique and foreign keys, and CHECK.
 
 https://docs.snowflake.com/en/sql-reference/sql/create-table-constraint
 """
@@ -17,23 +17,23 @@ from freehold_devstack.snowflake.relations.columns import Column, columns_of, fi
 from freehold_devstack.snowflake.tokens import TokenKind, tokenize
 
 CONSTRAINTS = "CONSTRAINTS"
-"""The property of a table that holds its constraints."""
+"""Table property that holds the constraints."""
 
 PRIMARY_KEY, UNIQUE, FOREIGN_KEY, CHECK = "PRIMARY KEY", "UNIQUE", "FOREIGN KEY", "CHECK"
 
 
 @dataclass(frozen=True, slots=True)
 class Constraint:
-    """One constraint.
+    """A table constraint.
 
     Attributes:
         type: PRIMARY KEY, UNIQUE, FOREIGN KEY or CHECK.
-        name: Empty where the statement gives none, until the table is stored.
-        columns: The key's columns in order; of CHECK, those that it uses.
-        table: What a foreign key refers to; a name until the statement is executed.
-        referenced: The columns there; empty where they are the primary key's, until the statement is executed.
-        expression: Of CHECK, as written.
-        novalidate: Of CHECK, whether the rows that are there need not fulfil it.
+        name: If the statement omits it, empty until the table is stored.
+        columns: Key columns in order, or the columns that a CHECK uses.
+        table: ID of the table that a foreign key references, or its name until the statement is executed.
+        referenced: Referenced columns. Before execution, empty means the primary key.
+        expression: The original text of a CHECK.
+        novalidate: True if existing rows need not satisfy a CHECK.
         immediate: INITIALLY IMMEDIATE.
     """
 
@@ -54,16 +54,16 @@ class Constraint:
 
     @property
     def signature(self) -> tuple[str, tuple[str, ...], str | None]:
-        """What no two constraints of a table have in common."""
+        """A key that is unique among the constraints of a table."""
         return self.type, self.columns, self.expression
 
     @property
     def is_key(self) -> bool:
-        """Whether a foreign key can refer to it."""
+        """True if a foreign key can reference this constraint."""
         return self.type in {PRIMARY_KEY, UNIQUE}
 
     def renamed(self, old: str, new: str) -> "Constraint":
-        """The constraint after a column of its table has got a new name."""
+        """Return the constraint with a column renamed."""
         if old not in self.columns:
             return self
         columns = tuple(new if name == old else name for name in self.columns)
@@ -72,17 +72,17 @@ class Constraint:
 
     @property
     def deferrability(self) -> str:
-        """As SHOW IMPORTED KEYS prints it."""
+        """The `deferrability` value for SHOW IMPORTED KEYS."""
         if not self.deferrable:
             return "NOT DEFERRABLE"
         return "INITIALLY IMMEDIATE" if self.immediate else "INITIALLY DEFERRED"
 
 
-# --- keeping ---------------------------------------------------------------------------------------------------------
+# --- Storage ---
 
 
 def keep(constraint: Constraint) -> dict[str, Value]:
-    """The constraint as the catalog keeps it: without what is as by default."""
+    """Return the catalog form of a constraint, omitting default values."""
     said = {field.name: getattr(constraint, field.name) for field in fields(Constraint)}
     return {name: value for name, value in said.items() if name == "type" or value != _DEFAULTS[name]}
 
@@ -91,7 +91,7 @@ _DEFAULTS = {field.name: field.default for field in fields(Constraint)}
 
 
 def constraints_of(table: CatalogObject) -> tuple[Constraint, ...]:
-    """The constraints of a table, in the order of their making."""
+    """Return the constraints of a table in creation order."""
     kept: Any = table.properties.get(CONSTRAINTS) or ()
     sequences = ("columns", "referenced")
     return tuple(
@@ -101,18 +101,18 @@ def constraints_of(table: CatalogObject) -> tuple[Constraint, ...]:
 
 
 def with_constraints(table: CatalogObject, constraints: Iterable[Constraint]) -> CatalogObject:
-    """The record with these constraints instead."""
+    """Return the table with its constraints replaced."""
     kept = tuple(map(keep, constraints))
     return replace(table, properties={**table.properties, CONSTRAINTS: kept or None})
 
 
 def with_constraint(table: CatalogObject, old: Constraint, new: Constraint) -> CatalogObject:
-    """The record with one constraint in the place of another."""
+    """Return the table with one constraint replaced."""
     return with_constraints(table, (new if each == old else each for each in constraints_of(table)))
 
 
 def with_renamed_column(table: CatalogObject, old: str, new: str) -> CatalogObject:
-    """The record whose constraints call a column by its new name."""
+    """Return the table with a column renamed in its constraints."""
     return with_constraints(table, (each.renamed(old, new) for each in constraints_of(table)))
 
 
@@ -125,15 +125,15 @@ def _renamed_in(expression: str, old: str, new: str) -> str:
     return "".join((*pieces, expression[end:]))
 
 
-# --- making ----------------------------------------------------------------------------------------------------------
+# --- Creation ---
 
 
 def constrained(context: Context, table: CatalogObject, constraints: Iterable[Constraint]) -> CatalogObject:
-    """The record of a table with more constraints; the columns of its primary key take no NULL.
+    """Return the table with the constraints added. Primary key columns become NOT NULL.
 
     Raises:
-        SqlError: 000904 for a column, 002003 and 003001 for what a foreign key refers to, 011207 for a virtual column,
-            999999 for a second primary key, a repeated constraint or a foreign key that fits no key.
+        SqlError: 000904 for an unknown column. 002003 or 003001 for a referenced table. 011207 for a virtual column.
+            999999 for a second primary key, a duplicate constraint or a foreign key that matches no key.
     """
     for constraint in constraints:
         table = _constrain(context, table, constraint)
@@ -181,7 +181,7 @@ def _check_condition(constraint: Constraint, columns: Sequence[Column]) -> None:
 
 
 def _referring(context: Context, table: CatalogObject, constraint: Constraint, own: Sequence[Column]) -> Constraint:
-    """A foreign key with the id of the table and the columns that it refers to."""
+    """Return the foreign key with its referenced table ID and columns resolved."""
     target = _target(context, table, constraint.table if isinstance(constraint.table, tuple) else ())
     keys = [other for other in constraints_of(target) if other.is_key]
     referenced = constraint.referenced or next((key.columns for key in keys if key.type == PRIMARY_KEY), ())
@@ -204,14 +204,14 @@ def _target(context: Context, table: CatalogObject, name: Name) -> CatalogObject
     return target
 
 
-# --- finding ---------------------------------------------------------------------------------------------------------
+# --- Lookup ---
 
 
 def find_constraint(table: CatalogObject, name: str) -> Constraint:
-    """The constraint of this name.
+    """Return the constraint with this name.
 
     Raises:
-        SqlError: 002003 when there is none.
+        SqlError: 002003 if there is none.
     """
     for constraint in constraints_of(table):
         if constraint.name == name:
@@ -220,10 +220,10 @@ def find_constraint(table: CatalogObject, name: str) -> Constraint:
 
 
 def find_key(table: CatalogObject, kind: str, columns: tuple[str, ...]) -> Constraint:
-    """The key of a kind on these columns; of the primary key, none need be named.
+    """Return the key of this kind on these columns. `columns` may be empty for the primary key.
 
     Raises:
-        SqlError: 002003 when there is none.
+        SqlError: 002003 if there is none.
     """
     for constraint in constraints_of(table):
         if constraint.type == kind and (constraint.columns == columns or (kind == PRIMARY_KEY and not columns)):
@@ -233,7 +233,7 @@ def find_key(table: CatalogObject, kind: str, columns: tuple[str, ...]) -> Const
 
 @dataclass(frozen=True, slots=True)
 class ForeignKey:
-    """A foreign key with both ends; `key` is what it refers to."""
+    """A resolved foreign key. `constraint` on `table` references `key` on `target`."""
 
     constraint: Constraint
     table: CatalogObject
@@ -242,7 +242,7 @@ class ForeignKey:
 
 
 def foreign_keys(context: Context, table: CatalogObject) -> list[ForeignKey]:
-    """The foreign keys of a table, but for those whose targets are gone."""
+    """Return the foreign keys of a table, excluding those whose target was dropped."""
     found = []
     for constraint in constraints_of(table):
         target = context.catalog.get(constraint.table) if isinstance(constraint.table, int) else None
@@ -254,7 +254,7 @@ def foreign_keys(context: Context, table: CatalogObject) -> list[ForeignKey]:
 
 
 def references(context: Context, *targets: CatalogObject) -> list[ForeignKey]:
-    """The foreign keys that refer to some tables."""
+    """Return the foreign keys that reference any of the tables."""
     wanted = {target.id for target in targets if any(constraint.is_key for constraint in constraints_of(target))}
     if not wanted:
         return []
@@ -263,10 +263,10 @@ def references(context: Context, *targets: CatalogObject) -> list[ForeignKey]:
 
 
 def released(context: Context, table: CatalogObject, going: Iterable[Constraint], *, restrict: bool) -> CatalogObject:
-    """The record of a table without some constraints; the foreign keys that refer to these end as well.
+    """Return the table without the constraints. Foreign keys that reference them are dropped too.
 
     Raises:
-        SqlError: 999999 when there are such foreign keys in spite of RESTRICT.
+        SqlError: 999999 if `restrict` is set and such foreign keys exist.
     """
     gone = set(going)
     for reference in references(context, table) if any(constraint.is_key for constraint in gone) else ():
@@ -284,6 +284,6 @@ def released(context: Context, table: CatalogObject, going: Iterable[Constraint]
 
 
 def key_columns(table: CatalogObject, kind: str) -> frozenset[str]:
-    """The columns of all keys of a kind."""
+    """Return the columns of all keys of a kind."""
     keys = (constraint for constraint in constraints_of(table) if constraint.type == kind)
     return frozenset(column for key in keys for column in key.columns)

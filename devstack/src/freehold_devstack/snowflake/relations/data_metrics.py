@@ -1,4 +1,4 @@
-"""Data metric functions on views: some of Snowflake's own, which never run.
+"""Data metric functions on views. A few built-in functions can be attached, but they never run.
 
 https://docs.snowflake.com/en/sql-reference/sql/alter-view, sql-reference/functions/data_metric_function_references
 """
@@ -20,7 +20,7 @@ from freehold_devstack.snowflake.tasks.schedules import check_schedule, interval
 
 SCHEDULE = "DATA_METRIC_SCHEDULE"
 _METRIC = "DATA METRIC FUNCTION"
-"""Also the property that holds the status of each, by a JSON list of its name and columns."""
+"""Also the view property that holds each association's status, keyed by a JSON list of function and columns."""
 _CORE = ("SNOWFLAKE", "CORE")
 _ARGUMENTS = {"ROW_COUNT": 0, "BLANK_COUNT": 1, "DUPLICATE_COUNT": 1, "NULL_COUNT": 1, "UNIQUE_COUNT": 1}
 _INTERVALS = frozenset(60 * minutes for minutes in (5, 15, 30, 60, 720, 1440))
@@ -51,7 +51,7 @@ def _set_schedule(parser: Parser) -> Act:
 
 
 def _change(verb: str, parser: Parser) -> Act:
-    """Take `<function> ON ([<column> [, …]])`, and after MODIFY `{ SUSPEND | RESUME }`."""
+    """Parse `<function> ON ([<column> [, …]])`, followed by `{ SUSPEND | RESUME }` for MODIFY."""
     function = parser.name(parts=3)
     parser.expect("ON")
     columns = [] if parser.accept("(", ")") else parser.bracketed_list_of(parser.identifier)
@@ -92,11 +92,11 @@ VIEW_ACTIONS = (
     Action(f"UNSET {SCHEDULE}", lambda _parser: partial(_keep, name=SCHEDULE, value=None)),
     *(Action(f"{verb} {_METRIC}", partial(_change, verb)) for verb in ("ADD", "DROP", "MODIFY")),
 )
-"""Of ALTER VIEW."""
+"""ALTER VIEW actions for data metric functions."""
 
 
 def schedule_row(view: CatalogObject) -> tuple[str, ...]:
-    """The one row of SHOW PARAMETERS of a view."""
+    """Return the only row of SHOW PARAMETERS for a view."""
     value = str(view.properties.get(SCHEDULE) or "")
     return SCHEDULE, value, "", "TABLE" if value else "", "when data metric functions run", "STRING"
 

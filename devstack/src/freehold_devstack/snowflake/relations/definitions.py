@@ -1,4 +1,4 @@
-"""The definitions of a table's columns: read, checked and completed.
+"""Parsing, validation and resolution of table column definitions.
 
 https://docs.snowflake.com/en/sql-reference/sql/create-table
 """
@@ -23,22 +23,22 @@ from freehold_devstack.snowflake.relations.constraints import CONSTRAINTS, Const
 from freehold_devstack.snowflake.tokens import TokenKind
 
 _NOT_COLUMNS = frozenset({"CURRENT_DATE", "CURRENT_ROLE", "CURRENT_TIME", "CURRENT_TIMESTAMP", "CURRENT_USER"})
-"""Words that can't name a column, beyond those that can't name any object."""
+"""Words that are reserved only as column names."""
 
 
 @dataclass(frozen=True, slots=True)
 class Definition:
-    """A column with the constraints that its definition holds."""
+    """A column and its inline constraints."""
 
     column: Column
     constraints: tuple[Constraint, ...]
 
 
-# --- reading ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_signature(parser: Parser) -> Given:
-    """Take the brackets of CREATE TABLE: columns and out-of-line constraints."""
+    """Parse the parenthesized columns and out-of-line constraints of CREATE TABLE."""
     for words in ("AS", "FROM ARCHIVE OF", "FROM BACKUP SET", "USING TEMPLATE"):
         if parser.accept_phrase(words):
             raise errors.unsupported(f"CREATE TABLE {words}")
@@ -63,10 +63,11 @@ def parse_signature(parser: Parser) -> Given:
 
 
 def parse_column(parser: Parser) -> Definition:
-    """Take one column.
+    """Parse one column definition.
 
     Raises:
-        SqlError: As `parse_data_type`; 001003; 002023 and 002263 for a default, 011201 to 011207 for a virtual column.
+        SqlError: 001003. 002023 or 002263 for a default. 011201 to 011207 for a virtual column. See also
+            `parse_data_type`.
     """
     if parser.token.kind is TokenKind.WORD and parser.token.value in _NOT_COLUMNS:
         raise parser.unexpected()
@@ -116,7 +117,7 @@ def _read_collation(parser: Parser, column: Column) -> Column:
 
 
 def check_collation(collation: str) -> None:
-    """Refuse what is no collation specification: https://docs.snowflake.com/en/sql-reference/collation"""
+    """Reject an invalid collation specification: https://docs.snowflake.com/en/sql-reference/collation"""
     if not _COLLATION.fullmatch(collation):
         raise errors.unnumbered(f"Invalid collation specification '{collation}'.")
 
@@ -146,13 +147,12 @@ def _signed(parser: Parser) -> int:
     return -parser.integer() if parser.accept("-") else parser.integer()
 
 
-# --- defaults --------------------------------------------------------------------------------------------------------
+# --- Defaults ---
 
 _ENDS = phrases("""
     AUTOINCREMENT, CHECK, COLLATE, COMMENT, CONSTRAINT, DEFAULT, FOREIGN, IDENTITY, MASKING, NOT NULL, PRIMARY,
     PROJECTION, REFERENCES, TAG, UNIQUE, WITH
 """)
-"""Words that end the expression of a default."""
 
 
 def _read_default(parser: Parser, column: Column) -> Column:
@@ -168,14 +168,14 @@ def _read_default(parser: Parser, column: Column) -> Column:
 
 
 def _sequence(expression: Expression) -> Name | None:
-    """The sequence of `<sequence>.NEXTVAL`."""
+    """Return the sequence name of `<sequence>.NEXTVAL`, or None for other expressions."""
     named = expression.identifiers[0] if len(expression.identifiers) == 1 and expression.is_plain else ()
     is_next = len(named) > 1 and named[-1] == "NEXTVAL" and expression.text.upper().endswith("NEXTVAL")
     return named[:-1] if is_next else None
 
 
 def _check_default(column: Column, expression: Expression) -> None:
-    """Refuse a default that is no scalar expression of constants, or not of the column's type."""
+    """Check that a default is a constant scalar expression of the column's type."""
     if expression.functions:
         raise errors.unknown_function(print_name(expression.functions[0]))
     if not expression.is_scalar:
@@ -192,21 +192,21 @@ def _check_default(column: Column, expression: Expression) -> None:
 
 
 def _family(data_type: DataType) -> str:
-    """What Snowflake converts into each other by itself."""
+    """Return the type's family. Snowflake converts implicitly within a family."""
     if data_type.base in {"NUMBER", "FLOAT", "DECFLOAT"}:
         return "number"
     return "moment" if data_type.base == "DATE" or data_type.base.startswith("TIMESTAMP") else data_type.base
 
 
 def _printed(expression: Expression) -> str:
-    """The default as DESCRIBE prints it: words in capitals, functions with their brackets."""
+    """Format a default as DESCRIBE does, with keywords in uppercase and parentheses after functions."""
     if expression.is_literal:
         return expression.text if "'" in expression.text else expression.text.upper()
     call = re.fullmatch(r"(\w+)\s*(\(\s*\))?", expression.text)
     return f"{call[1].upper()}()" if call else expression.text
 
 
-# --- virtual columns -------------------------------------------------------------------------------------------------
+# --- Virtual columns ---
 
 
 def _read_virtual(parser: Parser, column: Column) -> Column:
@@ -227,7 +227,7 @@ def _read_virtual(parser: Parser, column: Column) -> Column:
 
 
 def _check_virtual(column: Column, constraints: Sequence[Constraint]) -> None:
-    """Refuse what a virtual column can't have, and two defaults on any column."""
+    """Reject constraints or a default on a virtual column, and multiple defaults on any column."""
     if column.identity is not None and (column.default is not None or column.sequence is not None):
         text = f"Multiple DEFAULT or AUTOINCREMENT expressions declared for column {column.name}."
         raise errors.unnumbered(text)
@@ -241,7 +241,7 @@ def _check_virtual(column: Column, constraints: Sequence[Constraint]) -> None:
 
 
 def _check_expression(column: Column, available: Sequence[Column]) -> None:
-    """Refuse a virtual column whose expression uses what it may not, or is of another type."""
+    """Check the columns that a virtual column uses and the type of its expression."""
     for name in column.uses:
         if find_column(available, name).has_default:
             raise errors.unnumbered(f"Column {name} with a default can't be used in virtual column {column.name}.")
@@ -268,23 +268,23 @@ _ATTRIBUTES: Mapping[str, tuple[str, _Reader]] = {
     "IDENTITY": ("IDENTITY", _read_identity),
     "COMMENT": ("COMMENT", _read_comment),
 }
-"""The words of a column's attributes, with what each is about: every such thing can be said once."""
+"""Maps keywords to an attribute and its parser. Each attribute may appear once per column."""
 
 
-# --- completing ------------------------------------------------------------------------------------------------------
+# --- Resolution ---
 
 
 def completed(
     context: Context, table: CatalogObject, new: Sequence[Column], old: Sequence[Column] = ()
 ) -> tuple[Column, ...]:
-    """New columns as the catalog keeps them: with collation, sequence, policies and tags found.
+    """Return the new columns with collations, sequences, policies and tags resolved.
 
     Args:
-        table: The record with its parameters and its owner; its columns don't matter.
-        old: Columns that the table has before them.
+        table: Supplies the parameters and the owner. Its columns are ignored.
+        old: Existing columns that precede the new ones.
 
     Raises:
-        SqlError: 002003 or 003001 for a sequence, policy or tag; 000904, 001482 or 999999 for a virtual column.
+        SqlError: 002003 or 003001 for a sequence, policy or tag. 000904, 001482 or 999999 for a virtual column.
     """
     collation = str(context.parameter(table, "DEFAULT_DDL_COLLATION").value or "")
     stored = [_stored(context, column, collation) for column in new]
@@ -304,7 +304,7 @@ def _stored(context: Context, column: Column, collation: str) -> Column:
 
 
 def usable_sequence(context: Context, name: Name) -> CatalogObject:
-    """The sequence of this name, if the session may use it.
+    """Resolve a sequence and require USAGE on it.
 
     Raises:
         SqlError: 002003 or 003001.
@@ -315,7 +315,7 @@ def usable_sequence(context: Context, name: Name) -> CatalogObject:
 
 
 def check_constant_defaults(columns: Sequence[Column]) -> None:
-    """Refuse with 002263 what ALTER TABLE … ADD COLUMN takes no default of: all but constants."""
+    """Raise 002263 for a non-constant default, which ALTER TABLE ADD COLUMN does not allow."""
     for column in columns:
         if column.sequence is not None:
             name = column.sequence if isinstance(column.sequence, tuple) else ()

@@ -1,4 +1,4 @@
-"""SHOW COLUMNS and SHOW … KEYS: what is in the tables and views of a scope.
+"""SHOW COLUMNS and SHOW … KEYS for the tables and views in a scope.
 
 https://docs.snowflake.com/en/sql-reference/sql/show-columns, show-primary-keys
 """
@@ -29,21 +29,21 @@ from freehold_devstack.snowflake.results import Result, number, text, timestamp
 Row = tuple[Scalar, ...]
 
 _Rows = Callable[[Context, Sequence[CatalogObject]], Iterable[Row]]
-"""The rows about some tables and views."""
+"""Builds the result rows for the given tables and views."""
 
 _Parse = Callable[[Parser], Statement]
 
 _CONTAINERS = ("ACCOUNT", "DATABASE", "SCHEMA")
 
 
-# --- the scope -------------------------------------------------------------------------------------------------------
+# --- Scope ---
 
 
 def _parse_scope(parser: Parser, *kinds: str) -> Scope | None:
-    """Take [IN { ACCOUNT | DATABASE [<name>] | SCHEMA [<name>] | <kind> [<name>] | <name> }].
+    """Parse `[IN { ACCOUNT | DATABASE [<name>] | SCHEMA [<name>] | <kind> [<name>] | <name> }]`.
 
     Args:
-        kinds: TABLE, and VIEW where views count as well.
+        kinds: Accepted relation kinds: TABLE, and possibly VIEW.
     """
     if not parser.accept("IN"):
         return None
@@ -56,11 +56,11 @@ def _parse_scope(parser: Parser, *kinds: str) -> Scope | None:
 
 
 def _relations(context: Context, scope: Scope | None, *, named: bool) -> list[CatalogObject]:
-    """The tables and views of a scope that SHOW lists, by their names."""
+    """Return the visible tables and views in the scope, sorted by FQN."""
     if scope is not None and scope.kind not in _CONTAINERS and scope.name is not None:
         return [context.resolve_relation(scope.name, "SHOW", scope.kind)]
     if scope is None or scope.name is None:
-        # Without a name, what is current; a scope of tables or views is the schema's.
+        # Without a name, use the current container. A bare TABLE or VIEW means the current schema.
         inner = "DATABASE" if scope is None else scope.kind
         kinds = _CONTAINERS[: _CONTAINERS.index(inner) + 1] if inner in _CONTAINERS else _CONTAINERS
         root = root_of(context, kinds, None)
@@ -76,8 +76,8 @@ class ShowParts:
     """SHOW { COLUMNS | PRIMARY KEYS | … } [LIKE …] [IN …].
 
     Attributes:
-        pattern: LIKE, which looks at the names of columns.
-        named: Whether the error about a container that is missing names it.
+        pattern: LIKE pattern for column names.
+        named: Whether the error for a missing container includes its name.
     """
 
     what: str
@@ -102,7 +102,7 @@ class ShowParts:
         return Result(self.columns, list(islice(rows, ROW_LIMIT)))
 
 
-# --- SHOW COLUMNS ----------------------------------------------------------------------------------------------------
+# --- SHOW COLUMNS ---
 
 _COLUMN_NAME = 2
 _COLUMN_COLUMNS = tuple(
@@ -118,7 +118,7 @@ _MAX_BYTES = 16_777_216
 
 
 def _data_type(data_type: DataType, *, nullable: bool) -> str:
-    """The JSON that SHOW COLUMNS prints."""
+    """Format a type as the JSON that SHOW COLUMNS prints."""
     details: dict[str, Scalar] = {}
     match data_type.base, data_type.arguments:
         case "NUMBER", (precision, scale):
@@ -153,13 +153,13 @@ def _column_rows(context: Context, relations: Sequence[CatalogObject]) -> Iterab
 
 
 def parse_show_columns(parser: Parser) -> Statement:
-    """Take the rest of SHOW COLUMNS."""
+    """Parse the rest of SHOW COLUMNS."""
     pattern = parser.string() if parser.accept("LIKE") else None
     scope = _parse_scope(parser, "TABLE", "VIEW")
     return ShowParts("COLUMNS", _COLUMN_COLUMNS, _column_rows, scope, named=True, pattern=pattern)
 
 
-# --- SHOW … KEYS -----------------------------------------------------------------------------------------------------
+# --- SHOW … KEYS ---
 
 _KEY_COLUMNS = (
     timestamp("created_on"), text("database_name"), text("schema_name"), text("table_name"), text("column_name"),
@@ -213,7 +213,7 @@ def _show_keys(what: str, columns: tuple[ResultColumn, ...], rows: _Rows) -> Ite
     def parse(parser: Parser) -> Statement:
         return ShowParts(what, columns, rows, _parse_scope(parser, "TABLE"))
 
-    # TERSE is taken and changes nothing.
+    # TERSE is accepted and has no effect.
     return ((what, parse), (f"TERSE {what}", parse))
 
 
@@ -224,4 +224,4 @@ SHOWS: tuple[tuple[str, _Parse], ...] = (
     *_show_keys("IMPORTED KEYS", _REFERENCE_COLUMNS, _imported),
     *_show_keys("EXPORTED KEYS", _REFERENCE_COLUMNS, _exported),
 )
-"""The words after SHOW, and what reads the rest."""
+"""SHOW keywords and the parser for the rest of each statement."""

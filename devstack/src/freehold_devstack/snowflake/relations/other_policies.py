@@ -1,5 +1,6 @@
-"""Aggregation, join, storage lifecycle and projection policies: none can be made here, so that those which the seed
-provides are kept by their names.
+"""Aggregation, join, storage lifecycle and projection policies.
+
+The emulator cannot create these policies. They come from the seed and are referenced by name.
 
 https://docs.snowflake.com/en/sql-reference/sql/alter-table
 """
@@ -16,18 +17,18 @@ from freehold_devstack.snowflake.parser import Name, Parser
 from freehold_devstack.snowflake.relations.columns import columns_of, find_column, parse_column_names
 
 PROJECTION_POLICY = "PROJECTION POLICY"
-"""Of columns."""
+"""The only one of these policies that is set on columns."""
 
 
 @dataclass(frozen=True, slots=True)
 class _PolicyType:
-    """A type of policy on tables, and mostly on views.
+    """A type of policy that is set on a whole table. Most also apply to views.
 
     Attributes:
-        words: Its SQL words, and the property that holds its name and columns.
-        columns: The words before its columns.
-        required: Whether it must be given columns.
-        verbs: Of ALTER: what puts it on and what takes it off.
+        kind: SQL keywords of the type. Also the property that holds the policy's name and columns.
+        columns_keyword: Keywords that introduce the column list.
+        columns_required: Whether the column list is required.
+        verbs: ALTER verbs that attach and detach the policy.
     """
 
     words: str
@@ -36,7 +37,7 @@ class _PolicyType:
     verbs: tuple[str, str]
 
     def parse(self, parser: Parser) -> Value:
-        """Take <policy> [<words> (<column> [, …])]."""
+        """Parse `<policy> [<columns_keyword> (<column> [, …])]`."""
         name = parser.name(parts=3)
         if self.required:
             parser.expect(*self.columns.split())
@@ -89,34 +90,34 @@ _TYPES = (
 )
 
 CLAUSES = tuple(part for each in _TYPES for part in each.clauses())
-"""Of CREATE TABLE."""
+"""CREATE TABLE clauses."""
 
 ACTIONS = tuple(action for each in _TYPES for action in each.actions())
-"""Of ALTER TABLE."""
+"""ALTER TABLE actions."""
 
 _OF_VIEWS = tuple(each for each in _TYPES if each.words != "STORAGE LIFECYCLE POLICY")
 
 VIEW_CLAUSES = tuple(part for each in _OF_VIEWS for part in each.clauses())
-"""Of CREATE VIEW."""
+"""CREATE VIEW clauses."""
 
 VIEW_ACTIONS = tuple(action for each in _OF_VIEWS for action in each.actions())
-"""Of ALTER VIEW."""
+"""ALTER VIEW actions."""
 
 
 def uses(relation: CatalogObject) -> Iterator[tuple[str, Name, tuple[str, ...]]]:
-    """Type, name and columns of each such policy on the whole of a table or view."""
+    """Yield the kind, name and columns of each such policy that is set on the relation itself."""
     for each in _TYPES:
         if use := mapped(relation.properties.get(each.words)):
             yield each.words, texts(use["policy"]), texts(use["on"])
 
 
 def with_renamed_keys(relation: CatalogObject, renamed: Callable[[tuple[str, ...]], tuple[str, ...]]) -> CatalogObject:
-    """The record whose policies are given the same columns by their new names."""
+    """Return the relation with the key columns of these policies renamed."""
     kept: Given = {words: {"policy": name, "on": renamed(on)} for words, name, on in uses(relation)}
     return replace(relation, properties={**relation.properties, **kept})
 
 
 def check_there(context: Context, draft: CatalogObject) -> None:
-    """Refuse with 002003 the policies of a table or view that the seed doesn't provide."""
+    """Raise 002003 if one of the relation's policies is not in the seed."""
     for words, name, _ in uses(draft):
         context.require_provided(words, name)

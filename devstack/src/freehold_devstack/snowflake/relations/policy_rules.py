@@ -1,4 +1,4 @@
-"""What setting a policy takes, be it on a column or on the whole of a table or view."""
+"""Checks for setting a policy on a column, table or view."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -12,16 +12,16 @@ from freehold_devstack.snowflake.parser import Name
 from freehold_devstack.snowflake.relations.columns import Column
 
 _INTERNAL = {"VARCHAR": "TEXT", "NUMBER": "FIXED", "FLOAT": "REAL"}
-"""What the errors about policies call a type."""
+"""Type names used in policy error messages."""
 
 
 def applicable(
     context: Context, relation: CatalogObject, kind: str, name: Name, columns: Sequence[Column]
 ) -> CatalogObject:
-    """The policy of a kind and name, if the session may set it on a relation, with these columns as arguments.
+    """Resolve a policy and check that the session may apply it to the relation with these argument columns.
 
     Raises:
-        SqlError: 000002 on an edition without policies, 002003, 003001; 999999 for columns that don't fit.
+        SqlError: 000002 if the edition lacks the policy kind, 002003, 003001, or 999999 for mismatched columns.
     """
     if not context.enabled(kind):
         raise errors.unsupported(kind)
@@ -32,7 +32,7 @@ def applicable(
 
 
 def require_apply(context: Context, relation: CatalogObject, policy: CatalogObject) -> None:
-    """Refuse who may neither apply all policies of the kind nor this one to what is their own.
+    """Require the account-level APPLY privilege, or else APPLY on the policy and ownership of the relation.
 
     Raises:
         SqlError: 003001.

@@ -1,4 +1,4 @@
-"""CREATE OR ALTER TABLE: from the definition that there is to the one in the statement, as far as ALTER TABLE could go.
+"""CREATE OR ALTER TABLE, limited to the changes that ALTER TABLE could make.
 
 https://docs.snowflake.com/en/sql-reference/sql/create-table#create-or-alter-table-usage-notes
 """
@@ -25,11 +25,11 @@ from freehold_devstack.snowflake.relations.row_access import ROW_ACCESS_POLICY
 
 
 def check_redefinable(draft: CatalogObject, given: Collection[str]) -> None:
-    """Refuse what CREATE OR ALTER TABLE doesn't take, be it to create or to alter.
+    """Reject features that CREATE OR ALTER TABLE does not support, even if the table is new.
 
     Args:
-        draft: With its columns and constraints as they are written.
-        given: The settings that the statement spells out.
+        draft: Has the unresolved columns and constraints from the statement.
+        given: Settings that the statement specifies.
 
     Raises:
         SqlError: 000002.
@@ -48,14 +48,14 @@ def check_redefinable(draft: CatalogObject, given: Collection[str]) -> None:
 
 
 def redefined(context: Context, existing: CatalogObject, draft: CatalogObject) -> CatalogObject:
-    """The record of a table that CREATE OR ALTER changes.
+    """Return the existing table changed to match the statement.
 
     Args:
-        draft: With the settings of the statement, and with its columns and constraints as they are written.
+        draft: Has the settings and the unresolved columns and constraints from the statement.
 
     Raises:
-        SqlError: As the forms of ALTER TABLE that it takes to get there; 000002 for a table with CHECK constraints,
-            which could not be told to stay.
+        SqlError: Any error of the equivalent ALTER TABLE actions. 000002 if the table has CHECK constraints, because
+            the statement cannot restate them.
     """
     wanted, constraints = columns_of(draft), constraints_of(draft)
     if any(constraint.type == CHECK for constraint in constraints_of(existing)):
@@ -76,7 +76,7 @@ def redefined(context: Context, existing: CatalogObject, draft: CatalogObject) -
 
 
 def _changed(old: Column, new: Column) -> Column:
-    """The column as it becomes; its policies and tags stay."""
+    """Validate a column change and return the new column, preserving policies and tags."""
     check_change(old.name, old.type, new.type)
     if (old.collation or "") != (new.collation or ""):
         raise errors.collation_change(old.name, old.printed_type, new.printed_type)
@@ -87,7 +87,7 @@ def _changed(old: Column, new: Column) -> Column:
 
 
 def _check_default(old: Column, new: Column) -> None:
-    """Refuse another default, but for another sequence or none at all."""
+    """Reject a changed default, unless it is dropped or switches between sequences."""
     same = (old.default, old.sequence, old.identity) == (new.default, new.sequence, new.identity)
     if same or (old.sequence is not None and new.sequence is not None):
         return
@@ -96,7 +96,7 @@ def _check_default(old: Column, new: Column) -> None:
 
 
 def _reconstrained(context: Context, table: CatalogObject, wanted: Sequence[Constraint]) -> CatalogObject:
-    """The record with exactly these constraints; one without a name is the same as one of its kind that is there."""
+    """Return the table with exactly these constraints. An unnamed one keeps the name of its existing match."""
     there = {constraint.signature: constraint for constraint in constraints_of(table)}
     named = [
         replace(each, name=there[each.signature].name) if not each.name and each.signature in there else each

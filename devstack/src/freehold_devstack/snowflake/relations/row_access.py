@@ -16,7 +16,7 @@ from freehold_devstack.snowflake.relations.columns import columns_of, find_colum
 from freehold_devstack.snowflake.relations.policy_rules import applicable, require_apply
 
 ROW_ACCESS_POLICY = "ROW ACCESS POLICY"
-"""Kind of the policy, and the property that holds it with the columns that it is given."""
+"""The policy kind. Also the property that holds the policy and its argument columns."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,8 +24,8 @@ class RowAccess:
     """The row access policy on a table or view.
 
     Attributes:
-        policy: Its id; its name until the statement that sets it is executed.
-        on: The columns that it is given.
+        policy: The policy's ID, or its name until the statement is executed.
+        on: Argument columns.
     """
 
     policy: int | Name
@@ -33,13 +33,13 @@ class RowAccess:
 
 
 def row_access_of(relation: CatalogObject) -> RowAccess | None:
-    """The row access policy on a table or view."""
+    """Return the row access policy on a table or view, or None."""
     values: Any = relation.properties.get(ROW_ACCESS_POLICY)
     return None if values is None else RowAccess(values["policy"], tuple(values["on"]))
 
 
 def row_access_columns(relation: CatalogObject) -> frozenset[str]:
-    """The columns that the row access policy is given."""
+    """Return the argument columns of the row access policy."""
     access = row_access_of(relation)
     return frozenset() if access is None else frozenset(access.on)
 
@@ -52,12 +52,12 @@ def _with_row_access(relation: CatalogObject, access: RowAccess | None) -> Catal
 def with_renamed_arguments(
     relation: CatalogObject, renamed: Callable[[tuple[str, ...]], tuple[str, ...]]
 ) -> CatalogObject:
-    """The record whose row access policy is given the same columns by their new names."""
+    """Return the relation with the argument columns of its row access policy renamed."""
     access = row_access_of(relation)
     return relation if access is None else _with_row_access(relation, replace(access, on=renamed(access.on)))
 
 
-# --- CREATE ----------------------------------------------------------------------------------------------------------
+# --- CREATE ---
 
 
 def _parse(parser: Parser) -> RowAccess:
@@ -71,14 +71,15 @@ def _parse_clause(parser: Parser) -> Given:
 
 
 CLAUSES = (Part(ROW_ACCESS_POLICY, _parse_clause), Part(f"WITH {ROW_ACCESS_POLICY}", _parse_clause))
-"""The clause of CREATE TABLE and CREATE VIEW."""
+"""Clauses of CREATE TABLE and CREATE VIEW."""
 
 
 def protected(context: Context, relation: CatalogObject) -> CatalogObject:
-    """The record of a new relation with the row access policy that its definition names, if it names one.
+    """Resolve and attach the row access policy that a new relation declares, if any.
 
     Raises:
-        SqlError: As `applicable`; 000904 for a column, 999999 for one that a masking policy is given.
+        SqlError: 000904 for an unknown column, 999999 for an argument of a masking policy. See also
+            `resolve_applicable_policy`.
     """
     access = row_access_of(relation)
     return relation if access is None else _protected(context, relation, access)
@@ -95,7 +96,7 @@ def _protected(context: Context, relation: CatalogObject, access: RowAccess) -> 
     return _with_row_access(relation, RowAccess(policy.id, access.on))
 
 
-# --- ALTER -----------------------------------------------------------------------------------------------------------
+# --- ALTER ---
 
 
 def _parse_add(parser: Parser) -> Act:
@@ -110,7 +111,7 @@ def _parse_add(parser: Parser) -> Act:
 
 
 def _parse_drop(parser: Parser) -> Act:
-    """Take the rest of DROP ROW ACCESS POLICY <policy> [, ADD ROW ACCESS POLICY …]."""
+    """Parse the rest of DROP ROW ACCESS POLICY <policy> [, ADD ROW ACCESS POLICY …]."""
     name = parser.name(parts=3)
     added = None
     if parser.accept(","):
@@ -148,4 +149,4 @@ ACTIONS = (
     Action(f"DROP {ROW_ACCESS_POLICY}", _parse_drop, None),
     Action("DROP ALL ROW ACCESS POLICIES", _parse_drop_all, None),
 )
-"""The forms of ALTER TABLE and ALTER VIEW about row access policies."""
+"""ALTER TABLE and ALTER VIEW actions for row access policies."""

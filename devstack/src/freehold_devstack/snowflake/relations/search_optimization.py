@@ -1,4 +1,4 @@
-"""The search optimization service on tables.
+"""The search optimization service for tables.
 
 https://docs.snowflake.com/en/user-guide/search-optimization-service
 """
@@ -18,7 +18,7 @@ from freehold_devstack.snowflake.relations.columns import Column, columns_of, fi
 from freehold_devstack.snowflake.results import Result, number, text
 
 SEARCH_OPTIMIZATION = "SEARCH OPTIMIZATION"
-"""The property with what is optimized, and since when."""
+"""Table property that holds the optimized targets and the start time."""
 
 _METHODS = ("EQUALITY", "FULL_TEXT", "GEO", "SUBSTRING")
 _EVERYTHING = "*"
@@ -29,13 +29,13 @@ Targets = tuple[str, ...]
 
 
 def targets(table: CatalogObject) -> Targets:
-    """What is optimized, as METHOD(column); EQUALITY(*) alone stands for the whole table."""
+    """Return the optimized targets as METHOD(column). EQUALITY(*) means the whole table."""
     values: Any = table.properties.get(SEARCH_OPTIMIZATION)
     return tuple(values["on"]) if values else ()
 
 
 def progress(context: Context, table: CatalogObject) -> int:
-    """How far the service has come, in percent."""
+    """Return the build progress in percent."""
     values: Any = table.properties.get(SEARCH_OPTIMIZATION)
     if not values:
         return 0
@@ -44,7 +44,7 @@ def progress(context: Context, table: CatalogObject) -> int:
 
 
 def _parse_targets(parser: Parser) -> Targets:
-    """Take [ON <method>(<column> [, …]) [, …]]."""
+    """Parse `[ON <method>(<column> [, …]) [, …]]`."""
     if not parser.accept("ON"):
         return ()
     methods = parser.list_of(lambda: _parse_method(parser))
@@ -96,7 +96,7 @@ def _parse_drop(parser: Parser) -> Act:
 
     def act(context: Context, table: CatalogObject) -> None:
         _require(context, table)
-        # What DESCRIBE lists can be dropped, also where it came with the whole table.
+        # Any target that DESCRIBE lists can be dropped, even if it was added as part of the whole table.
         listed = (f"{method}({column.name})" for method, column in _described(table))
         there = targets(table)
         if _WHOLE_TABLE in there and any(each.startswith("EQUALITY(") and each != _WHOLE_TABLE for each in wanted):
@@ -114,10 +114,10 @@ ACTIONS = (
     Action(f"ADD {SEARCH_OPTIMIZATION}", _parse_add, None),
     Action(f"DROP {SEARCH_OPTIMIZATION}", _parse_drop, None),
 )
-"""The forms of ALTER TABLE about search optimization."""
+"""ALTER TABLE actions for search optimization."""
 
 
-# --- DESCRIBE --------------------------------------------------------------------------------------------------------
+# --- DESCRIBE ---
 
 _DESCRIPTION = (number("expression_id"), text("method"), text("target"), text("target_data_type"), text("active"))
 
@@ -143,7 +143,7 @@ class Describe:
 
 
 def _described(table: CatalogObject) -> Iterator[tuple[str, Column]]:
-    """What is optimized, column by column, also where that is the whole table."""
+    """Yield (method, column) pairs, with a whole-table target expanded to its columns."""
     columns = columns_of(table)
     for target in targets(table):
         method, _, name = target[:-1].partition("(")
@@ -156,4 +156,4 @@ def _parse_describe(parser: Parser) -> Statement:
 
 
 DESCRIBES: tuple[tuple[str, Callable[[Parser], Statement]], ...] = ((SEARCH_OPTIMIZATION, _parse_describe),)
-"""The words after DESCRIBE, and what reads the rest."""
+"""DESCRIBE keywords and the parser for the rest of the statement."""

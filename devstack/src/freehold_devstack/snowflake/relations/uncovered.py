@@ -1,4 +1,4 @@
-"""What Snowflake documents of tables and views beyond what is covered here: refused by its name, not as unknown."""
+"""Documented table and view syntax that is not emulated. It is rejected as unsupported, not as unknown."""
 
 from freehold_devstack.snowflake.grammar import Action, Part, uncovered
 from freehold_devstack.snowflake.parser import phrases
@@ -21,13 +21,13 @@ def _clauses(*words: str) -> tuple[Part, ...]:
 _CLAUSES = _clauses("COPY TAGS", "WITH CONTACT", "WITH DATA METRIC FUNCTION")
 
 VIEW_CLAUSES = _CLAUSES
-"""Of CREATE VIEW."""
+"""CREATE VIEW clauses."""
 
 TABLE_CLAUSES = (*_CLAUSES, *_clauses(*_PROPERTIES))
-"""Of CREATE TABLE."""
+"""CREATE TABLE clauses."""
 
 TABLE_ACTIONS = tuple(Action(words, uncovered(f"ALTER TABLE {words}")) for words in _TABLE_ACTIONS)
-"""Of ALTER TABLE."""
+"""ALTER TABLE actions."""
 
 VIEW_ACTIONS = tuple(Action(words, uncovered(f"ALTER VIEW {words}")) for words in _ACTIONS)
-"""Of ALTER VIEW."""
+"""ALTER VIEW actions."""

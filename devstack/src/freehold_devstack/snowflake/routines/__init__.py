@@ -1,4 +1,4 @@
-"""What functions and procedures have in common: signatures, handler languages, bodies, and what SHOW and DESCRIBE say.
+"""Code shared by functions and procedures: signatures, handler languages, bodies, SHOW and DESCRIBE.
 
-objects/function.py and objects/procedure.py declare the types.
+The types are declared in objects/function.py and objects/procedure.py.
 """

@@ -1,4 +1,4 @@
-"""The user-defined functions that a body calls."""
+"""Validation of calls to user-defined functions in a body."""
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.context import Context
@@ -6,13 +6,13 @@ from freehold_devstack.snowflake.parser import Name, print_name
 
 
 def check_called(context: Context, function: Name) -> None:
-    """Refuse a body that calls what is not there, or what the role that makes it must not call.
+    """Check that a called function exists and that the primary role may call it.
 
-    Which of several functions of the name is meant only the call can tell; the rights on any of them will do.
+    Overloads are resolved only at call time, so USAGE on any overload is enough.
 
     Raises:
-        SqlError: 002140 for a function that only Snowflake could provide, 002141 for any other that is not there or
-            not seen, 003001 for one that the role lacks USAGE on.
+        SqlError: 002140 for a SYSTEM$ function, 002141 for any other function that is missing or not visible, 003001
+            without USAGE.
     """
     if function[-1].startswith("SYSTEM$"):
         raise errors.unknown_function(function[-1])

@@ -1,4 +1,4 @@
-"""How CREATE and ALTER define a function or procedure: clauses, properties, and the rules between them."""
+"""Clauses, properties and validation of CREATE and ALTER for functions and procedures."""
 
 from dataclasses import replace
 
@@ -35,34 +35,33 @@ from freehold_devstack.snowflake.values import ListOf, Names, Reference, Text
 _MAX_ARGUMENTS = 500
 """https://docs.snowflake.com/en/developer-guide/udf-stored-procedure-arguments"""
 _MAX_SIGNATURE = 9_800
-"""Bytes: https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_04/bcr-2303"""
+"""https://docs.snowflake.com/en/release-notes/bcr-bundles/2026_04/bcr-2303"""
 _MAX_BODY = 1_048_576
-"""Bytes."""
 
 _CALLED_ON_NULL = "CALLED ON NULL INPUT"
 _NULL_ON_NULL = "RETURNS NULL ON NULL INPUT"
 
 _FIXED = ("LANGUAGE", "HANDLER", "VOLATILITY", "NULL_HANDLING", "ARGUMENTS", "AGGREGATE")
-"""What CREATE OR ALTER can't change."""
+"""Properties that CREATE OR ALTER cannot change."""
 
 
-# --- clauses ---------------------------------------------------------------------------------------------------------
+# --- Clauses ---
 
 
 def _word(words: str, name: str, value: Scalar, unsaid: Scalar) -> Part:
-    """Words that give a property a value, which has another one without any of them."""
+    """Return a clause whose keywords set a property to `value`. Without the clause it is `default`."""
     return Part(words, lambda _: {name: value}, {name: unsaid})
 
 
 def parse_body(parser: Parser) -> Given:
-    """Take the string that ends the statement."""
+    """Parse the body string, which ends the statement."""
     body = parser.string()
     parser.end()
     return {"BODY": body}
 
 
 def _parse_secrets(parser: Parser) -> Given:
-    """Take `= ('<variable>' = <secret> [, …])`."""
+    """Parse `= ('<variable>' = <secret> [, …])`."""
     parser.expect("=", "(")
     secrets: dict[str, Name] = {}
     while not parser.accept(")"):
@@ -77,7 +76,7 @@ def _parse_secrets(parser: Parser) -> Given:
 
 
 BLOCK = "BLOCK"
-"""A body that is no string, until it is known whether the language has such."""
+"""Temporary property that holds an unquoted body until the language is known."""
 
 MODIFIERS = (
     Clause("SECURE", "SECURE", alterable=True),
@@ -98,11 +97,7 @@ CLAUSES: tuple[Clause | Part, ...] = (
 
 
 def properties(comment: str) -> tuple[Property, ...]:
-    """The properties.
-
-    Args:
-        comment: What stands for none.
-    """
+    """Return the properties shared by functions and procedures."""
     return (
         Property("COMMENT", Text(), comment, unset=comment),
         Property("RUNTIME_VERSION", Version(), only="CREATE"),
@@ -129,7 +124,7 @@ def _set_secrets(parser: Parser) -> Act:
 
 
 def setting(words: str, name: str, value: Value) -> Action:
-    """The form of ALTER that sets a property by words alone."""
+    """Return an ALTER action whose keywords set a property to a fixed value."""
 
     def act(context: Context, routine: CatalogObject) -> None:
         context.catalog.update(routine, replace(routine, properties={**routine.properties, name: value}))
@@ -140,11 +135,11 @@ def setting(words: str, name: str, value: Value) -> Action:
 ACTIONS = (Action("SET SECRETS", _set_secrets),)
 
 
-# --- rules -----------------------------------------------------------------------------------------------------------
+# --- Validation ---
 
 
 def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Hold a new or changed routine to the rules of its language and kind."""
+    """Validate a new or changed routine against the rules of its language and kind."""
     if "AUTO_EVENT_LOGGING" in given and draft.properties["LANGUAGE"] != SQL:
         raise errors.invalid_property("AUTO_EVENT_LOGGING", draft.kind)
     if "RETURNS" not in given:
@@ -156,7 +151,7 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
 
 
 def _with_block(draft: CatalogObject) -> CatalogObject:
-    """The record with the block that the statement has in the place of a string as its body."""
+    """Move an unquoted block into the BODY property. Only SQL routines may have one."""
     kept = dict(draft.properties)
     block = kept.pop(BLOCK, None)
     if block is None:
@@ -167,7 +162,7 @@ def _with_block(draft: CatalogObject) -> CatalogObject:
 
 
 def renamed(context: Context, _old: CatalogObject, new: CatalogObject) -> None:
-    """Refuse a new name that other routines have and some call of theirs could take for this one."""
+    """Reject a new name that would make calls ambiguous between overloads."""
     _check_overloads(context, new)
 
 
@@ -197,7 +192,7 @@ def _check_redefined(context: Context, routine: CatalogObject) -> None:
 
 
 def _check_overloads(context: Context, routine: CatalogObject) -> None:
-    """Refuse a routine that some call could take for another one, and a temporary one that would hide another."""
+    """Reject an ambiguous overload, and a temporary routine that would shadow a permanent one."""
     namesakes = [
         each
         for each in context.catalog.members(routine.kind, routine.parent)
@@ -284,5 +279,5 @@ def _check_body(
     if routine.kind == "FUNCTION":
         check_function_body(context, routine, body, arguments, returns)
     else:
-        # What stands inside is looked at by no statement but CALL.
+        # The statements inside the block are checked only by CALL.
         check_block(body)

@@ -1,4 +1,4 @@
-"""What SHOW and DESCRIBE say of functions and procedures."""
+"""SHOW and DESCRIBE output for functions and procedures."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ def flag(is_so: bool) -> str:
 
 
 def never(name: str) -> ShowColumn:
-    """A flag that is never set."""
+    """Return a flag column that is always "N"."""
     return ShowColumn(text(name), lambda *_: "N")
 
 
@@ -37,7 +37,7 @@ def _shown_signature(_context: Context, routine: CatalogObject) -> Scalar:
 
 
 def shown_columns(is_aggregate: ShowColumn) -> tuple[ShowColumn, ...]:
-    """The columns of SHOW that functions and procedures share."""
+    """Return the SHOW columns shared by functions and procedures."""
     return (
         CREATED_ON,
         NAME,
@@ -59,13 +59,13 @@ def shown_columns(is_aggregate: ShowColumn) -> tuple[ShowColumn, ...]:
 
 
 def describe(context: Context, routine: CatalogObject) -> Result:
-    """One row a property; which there are depends on the language."""
+    """Return one row per property. The set of properties depends on the language."""
     return Result((text("property"), text("value")), list(_properties(context, routine)))
 
 
 def _properties(context: Context, routine: CatalogObject) -> Iterator[tuple[str, Scalar]]:
     properties, language = routine.properties, routine.properties["LANGUAGE"]
-    # What a secure routine does is only its owner's business.
+    # Only the owner can see the implementation of a secure routine.
     is_hidden = bool(properties["SECURE"]) and not context.authority.owns(routine)
     signature = ", ".join(argument.described for argument in arguments_of(properties))
     yield "signature", f"({signature})"

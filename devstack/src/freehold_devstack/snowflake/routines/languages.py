@@ -1,4 +1,4 @@
-"""The languages of handlers: which properties, types and names each of them takes."""
+"""The properties, types and names that each handler language supports."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -26,7 +26,7 @@ _UNSUPPORTED_TYPES: Mapping[str, frozenset[str]] = {
     JAVASCRIPT: frozenset({"NUMBER", "TIME", "DECFLOAT"}),
     PYTHON: frozenset({"DECFLOAT"}),
 }
-"""Types that a language has nothing to hold in."""
+"""SQL types that a language cannot represent."""
 
 _JAVASCRIPT_WORDS = frozenset(
     phrases("""
@@ -36,14 +36,13 @@ _JAVASCRIPT_WORDS = frozenset(
         with, yield
     """)
 )
-"""What JavaScript can't declare."""
 
 
 def parse_language(parser: Parser) -> Given:
-    """Take the word after LANGUAGE.
+    """Parse the name after LANGUAGE.
 
     Raises:
-        SqlError: 001003 for no language, 000002 for one that is not built.
+        SqlError: 001003 for an unknown language, 000002 for an unimplemented one.
     """
     language = parser.choose(SQL, JAVASCRIPT, PYTHON, *_NOT_BUILT)
     if language in _NOT_BUILT:
@@ -53,29 +52,29 @@ def parse_language(parser: Parser) -> Given:
 
 @dataclass(frozen=True)
 class Version:
-    """The version of a runtime, as a string or a number."""
+    """A runtime version, written as a string or a number."""
 
     sql_name: str = "STRING"
 
     def read(self, literal: Literal) -> Scalar:
-        """As `ValueType.read`."""
+        """Return the version as a string."""
         if literal.kind not in {TokenKind.STRING, TokenKind.NUMBER}:
             raise InvalidValueError
         return literal.value
 
 
-# --- properties ------------------------------------------------------------------------------------------------------
+# --- Properties ---
 
 
 def check_properties(context: Context, routine: CatalogObject, given: frozenset[str]) -> None:
-    """Refuse properties that the language doesn't take, lacks or can't use.
+    """Reject properties that are unsupported, missing or invalid for the routine's language.
 
     Args:
-        given: The names of those that the statement spells out.
+        given: Properties that the statement specifies.
 
     Raises:
-        SqlError: 001420 and 001423 for what the language has not, 001422 for a version, 002003 for what a property
-            names, 391525, 391528 and 391531 for Python; 999999 for what is missing.
+        SqlError: 001420 or 001423 for an unsupported property. 001422 for an invalid version. 002003 for a missing
+            referenced object. 391525, 391528 or 391531 for Python. 999999 for a missing property.
     """
     if routine.properties["LANGUAGE"] == PYTHON:
         _check_python(context, routine)
@@ -86,7 +85,7 @@ def check_properties(context: Context, routine: CatalogObject, given: frozenset[
 
 
 def _check_inline(language: str, given: frozenset[str]) -> None:
-    """A language whose source is the body itself has no use for what finds and runs a handler."""
+    """Reject handler and dependency properties for a language whose body is the whole program."""
     if "IMPORTS" in given:
         raise errors.feature_not_enabled("imports", "dependency import list")
     if "RUNTIME_VERSION" in given:
@@ -119,10 +118,10 @@ def _check_python(context: Context, routine: CatalogObject) -> None:
 
 
 def check_altered(context: Context, routine: CatalogObject, given: frozenset[str]) -> None:
-    """As `check_properties`, for those that ALTER sets.
+    """Check the properties that ALTER sets.
 
     Raises:
-        SqlError: 001420 for what the language has not, 002003 for what a property names.
+        SqlError: 001420 for an unsupported property, 002003 for a missing referenced object.
     """
     if routine.properties["LANGUAGE"] != PYTHON:
         _check_inline(str(routine.properties["LANGUAGE"]), given)
@@ -130,7 +129,7 @@ def check_altered(context: Context, routine: CatalogObject, given: frozenset[str
 
 
 def check_references(context: Context, properties: Mapping[str, Value]) -> None:
-    """Resolve what nothing here can make: repositories, integrations for external access, and secrets.
+    """Check that referenced repositories, external access integrations and secrets are in the seed.
 
     Raises:
         SqlError: 002003.
@@ -148,7 +147,7 @@ def _name(value: Value) -> Name:
     return texts(value)
 
 
-# --- imports ---------------------------------------------------------------------------------------------------------
+# --- Imports ---
 
 _PART = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
 _STAGED = re.compile(rf"@(?:~|%{_PART}|(?P<stage>{_PART}(?:\.{_PART}){{0,2}}))/(?P<path>.+)")
@@ -159,7 +158,7 @@ def _imports(routine: CatalogObject) -> tuple[str, ...]:
 
 
 def _check_imports(context: Context, imports: Iterable[str]) -> None:
-    """Files on stages that are there; which files those hold is known to nobody here."""
+    """Check that the imported locations are on readable stages. The existence of the files cannot be checked."""
     files: set[str] = set()
     for location in imports:
         match = _STAGED.fullmatch(location)
@@ -176,11 +175,11 @@ def _check_imports(context: Context, imports: Iterable[str]) -> None:
         files.add(file)
 
 
-# --- types and names -------------------------------------------------------------------------------------------------
+# --- Types and names ---
 
 
 def check_types(language: str, arguments: Iterable[Argument], returns: Returns) -> None:
-    """Refuse a type of an argument, or of the one value that is returned, that the language has not."""
+    """Reject argument types and scalar return types that the language does not support."""
     types: list[DataType] = [argument.type for argument in arguments]
     for type_ in types if returns.type is None else [*types, returns.type]:
         if type_.base in _UNSUPPORTED_TYPES[language]:
@@ -189,7 +188,7 @@ def check_types(language: str, arguments: Iterable[Argument], returns: Returns) 
 
 
 def check_names(language: str, routine: str, arguments: Iterable[Argument]) -> None:
-    """Refuse names that can't be declared in JavaScript, where the handler is a function of the routine's name."""
+    """Reject routine and argument names that are invalid in JavaScript, where they become identifiers."""
     if language != JAVASCRIPT:
         return
     if not _is_declarable(routine):

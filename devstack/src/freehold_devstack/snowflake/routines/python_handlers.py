@@ -1,6 +1,6 @@
-"""What CREATE FUNCTION checks in the source of a Python handler: that it compiles and holds what the signature needs.
+"""Checks by CREATE FUNCTION that a Python handler compiles and matches the signature.
 
-The source of a procedure is not looked at before it is called.
+A procedure's source is not checked until it is called.
 """
 
 import ast
@@ -16,11 +16,11 @@ _Definition = ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef
 def check_handler(
     function: str, handler: str, body: str | None, arguments: tuple[Argument, ...], returns: Returns, *, aggregate: bool
 ) -> None:
-    """Refuse a handler that can't be called as the signature says.
+    """Reject a handler that does not match the signature.
 
     Args:
-        function: Name of the function.
-        body: The source; None where it is on a stage, which holds modules.
+        function: Name of the function, for error messages.
+        body: The inline source, or None if the handler is in a module on a stage.
 
     Raises:
         SqlError: 100357.
@@ -48,11 +48,11 @@ def check_handler(
 
 
 def _find(body: str, handler: str) -> tuple[bool, _Definition | None]:
-    """Whether the source has something of this name, and its definition unless that is elsewhere."""
+    """Return whether the source binds the handler's name, and its top-level definition if there is one."""
     try:
         module = ast.parse(body)
     except (SyntaxError, ValueError, MemoryError) as error:
-        # Of what is nested too deeply, the parser says that its stack has no more memory.
+        # The parser raises MemoryError for source that is nested too deeply.
         raise errors.handler_unusable(f"Python Interpreter Error:\n{type(error).__name__}: {error}") from None
     for statement in module.body:
         if isinstance(statement, _Definition) and statement.name == handler:
@@ -68,6 +68,6 @@ def _has_method(definition: ast.ClassDef, method: str) -> bool:
 
 
 def _takes(definition: ast.FunctionDef, count: int) -> bool:
-    """Whether the function can be called with so many arguments by their positions."""
+    """Return True if the function accepts `count` positional arguments."""
     most = len(definition.args.posonlyargs) + len(definition.args.args)
     return most - len(definition.args.defaults) <= count and (count <= most or definition.args.vararg is not None)

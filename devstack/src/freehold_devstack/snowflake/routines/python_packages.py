@@ -1,4 +1,4 @@
-"""The packages that Python handlers can ask for: a small part of Snowflake's channel, with some of its versions."""
+"""Packages available to Python handlers: a small subset of Snowflake's channel."""
 
 import operator
 import re
@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterable, Mapping
 from freehold_devstack.snowflake import errors
 
 SNOWPARK = "snowflake-snowpark-python"
-"""Without it no procedure runs."""
+"""Required by every Python procedure."""
 
 _TELEMETRY = "snowflake-telemetry-python"
-"""What Snowflake adds by itself."""
+"""Snowflake always installs this package."""
 
 _CHANNEL: Mapping[str, tuple[str, ...]] = {
     "about-time": ("4.2.1",),
@@ -27,7 +27,7 @@ _CHANNEL: Mapping[str, tuple[str, ...]] = {
     "spacy": ("2.3.5", "3.7.2"),
     "xgboost": ("1.5.0", "1.7.3", "2.1.1"),
 }
-"""Versions by package, the oldest first."""
+"""Versions by package, oldest first."""
 
 _REQUIREMENT = re.compile(r"(?P<name>[A-Za-z0-9._-]+?)(?:(?P<how>==|<=|>=|<|>)(?P<version>\d{1,9}(?:\.\d{1,9})*))?")
 _COMPARISONS: Mapping[str, Callable[[tuple[int, ...], tuple[int, ...]], bool]] = {
@@ -40,16 +40,16 @@ _COMPARISONS: Mapping[str, Callable[[tuple[int, ...], tuple[int, ...]], bool]] =
 
 
 def name_of(requirement: str) -> str:
-    """The package that a requirement, e.g. `numpy>=1.26`, is about."""
+    """Return the package name in a requirement such as `numpy>=1.26`."""
     match = _REQUIREMENT.fullmatch(requirement)
     return match["name"].lower() if match else requirement
 
 
 def install(requirements: Iterable[str]) -> tuple[str, ...]:
-    """The packages as they get installed: `name==version`, by name.
+    """Resolve requirements to `name==version` strings, sorted by name.
 
     Raises:
-        SqlError: 391525 for what is not in the channel.
+        SqlError: 391525 if the channel cannot satisfy a requirement.
     """
     wanted = [*dict.fromkeys(requirements)]
     found = {requirement: _newest(requirement) for requirement in wanted}
@@ -60,7 +60,7 @@ def install(requirements: Iterable[str]) -> tuple[str, ...]:
 
 
 def _newest(requirement: str) -> str | None:
-    """The newest version that meets a requirement."""
+    """Return the newest version that satisfies the requirement, or None."""
     match = _REQUIREMENT.fullmatch(requirement)
     versions = _CHANNEL.get(name_of(requirement), ())
     if match is None or not match["how"]:

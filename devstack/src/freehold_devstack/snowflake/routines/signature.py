@@ -1,4 +1,4 @@
-"""What tells a function or procedure from others of its name, and what it returns: read, kept and printed."""
+"""Parsing, storage and formatting of routine arguments and return types."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -10,16 +10,16 @@ from freehold_devstack.snowflake.grammar import Given
 from freehold_devstack.snowflake.parser import Parser
 
 _UNBOUNDED = ("VARCHAR", "BINARY")
-"""Types that come back without a length where the statement gives them none."""
+"""Types that are printed without a length if they were declared without one."""
 
 
 @dataclass(frozen=True)
 class Argument:
-    """One argument.
+    """An argument of a function or procedure.
 
     Attributes:
-        default: The expression as written; None for an argument that every call has to give.
-        is_output: Whether a procedure hands it back to its caller.
+        default: The original text of the default expression, or None for a required argument.
+        is_output: True for an OUT argument of a procedure.
     """
 
     name: str
@@ -29,12 +29,12 @@ class Argument:
 
     @property
     def shown(self) -> str:
-        """As the column `arguments` of SHOW prints it."""
+        """The argument as printed in the `arguments` column of SHOW."""
         return "OUT " * self.is_output + "DEFAULT " * (self.default is not None) + self.type.bare
 
     @property
     def described(self) -> str:
-        """As the signature of DESCRIBE prints it."""
+        """The argument as printed in the signature of DESCRIBE."""
         return f"{self.name} {'OUT ' * self.is_output}{self.type.bare}"
 
     def stored(self) -> Mapping[str, Value]:
@@ -44,7 +44,7 @@ class Argument:
 
 @dataclass(frozen=True)
 class Returns:
-    """What comes back: one value of a type, or the columns of a table, which may be left open."""
+    """A scalar return type, or the columns of a table if `type` is None. The column list may be empty."""
 
     type: DataType | None
     columns: tuple[tuple[str, DataType], ...] = ()
@@ -56,14 +56,14 @@ class Returns:
 
     @property
     def shown(self) -> str:
-        """As the column `arguments` of SHOW prints it."""
+        """The return type as printed in the `arguments` column of SHOW."""
         if self.type is not None:
             return self.type.bare
         return f"TABLE ({', '.join(f'{name} {column.bare}' for name, column in self.columns)})"
 
     @property
     def described(self) -> str:
-        """As DESCRIBE prints it."""
+        """The return type as printed by DESCRIBE."""
         columns = ", ".join(f"{name} {spelled(column)}" for name, column in self.columns)
         return (f"TABLE ({columns})" if self.type is None else spelled(self.type)) + " NOT NULL" * self.not_null
 
@@ -74,16 +74,16 @@ class Returns:
 
 
 def spelled(type_: DataType) -> str:
-    """The type as DESCRIBE prints what is returned; read again it is the same type."""
+    """Format a type as DESCRIBE prints a return type. The result parses back to the same type."""
     is_bare = type_.base in _UNBOUNDED and not type_.written and type_ == data_type(type_.base)
     return type_.base if is_bare else str(type_)
 
 
-# --- what the catalog keeps ------------------------------------------------------------------------------------------
+# --- Storage ---
 
 
 def arguments_of(properties: Mapping[str, Value]) -> tuple[Argument, ...]:
-    """The arguments that a routine's properties hold."""
+    """Return the arguments stored in a routine's properties."""
     return tuple(
         Argument(
             str(kept["name"]),
@@ -96,7 +96,7 @@ def arguments_of(properties: Mapping[str, Value]) -> tuple[Argument, ...]:
 
 
 def returns_of(properties: Mapping[str, Value]) -> Returns:
-    """What a routine returns by its properties."""
+    """Return the return type stored in a routine's properties."""
     kept = properties["RETURNS"]
     if not isinstance(kept, Mapping):
         raise TypeError(kept)
@@ -112,28 +112,28 @@ def _mappings(value: Value) -> list[Mapping[str, Value]]:
 
 
 def overload(given: Given) -> str:
-    """The types of the arguments, as they tell apart routines of one name."""
+    """Return the argument types that distinguish overloads."""
     return ", ".join(argument.type.bare for argument in arguments_of(given))
 
 
 def calls(routine: CatalogObject) -> set[tuple[str, ...]]:
-    """The types of the arguments of every call that a routine answers to: those with a default can be left out."""
+    """Return the argument types of every valid call. Arguments with a default may be omitted."""
     arguments = arguments_of(routine.properties)
     required = sum(argument.default is None for argument in arguments)
     types = tuple(argument.type.bare for argument in arguments)
     return {types[:count] for count in range(required, len(types) + 1)}
 
 
-# --- parsing ---------------------------------------------------------------------------------------------------------
+# --- Parsing ---
 
 
 def parse_arguments(parser: Parser) -> Given:
-    """Take `([<name> <type> [DEFAULT <expression>] [, …]])`, up to RETURNS or to what becomes of grants before it."""
+    """Parse `([<name> <type> [DEFAULT <expression>] [, …]])`, which `[{ COPY | IGNORE } GRANTS] RETURNS` must follow."""
     return _parse_signature(parser, modes=False)
 
 
 def parse_procedure_arguments(parser: Parser) -> Given:
-    """As `parse_arguments`, with IN, INPUT, OUT and OUTPUT before the types."""
+    """Like `parse_arguments`, but allow IN, INPUT, OUT or OUTPUT before each type."""
     return _parse_signature(parser, modes=True)
 
 
@@ -161,13 +161,13 @@ def _parse_argument(parser: Parser, *, modes: bool) -> Argument:
 
 def _parse_default(parser: Parser) -> str:
     text = parser.expression()
-    # Nothing can be named there: neither another argument nor a column.
+    # A default cannot reference other arguments or columns.
     parse_expression(text, fold_quoted=parser.fold_quoted).type(())
     return text
 
 
 def parse_returns(parser: Parser) -> Given:
-    """Take `{ <type> | TABLE ([<name> <type> [, …]]) } [[NOT] NULL]`."""
+    """Parse `{ <type> | TABLE ([<name> <type> [, …]]) } [[NOT] NULL]`."""
     if parser.accept("TABLE"):
         returns = Returns(None, _parse_columns(parser), not_null=_parse_not_null(parser))
     else:

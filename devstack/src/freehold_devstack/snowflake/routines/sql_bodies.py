@@ -1,4 +1,4 @@
-"""The bodies of SQL functions: what they may be, what they refer to and what comes out of them."""
+"""Validation of the syntax, references and result types of SQL function bodies."""
 
 from collections.abc import Iterable, Sequence
 
@@ -14,21 +14,20 @@ from freehold_devstack.snowflake.routines.signature import Argument, Returns, sp
 from freehold_devstack.snowflake.tokens import tokenize
 
 _BLOCK = ("BEGIN", "DECLARE")
-"""How a block of Snowflake Scripting begins."""
 
 _LONGEST = {"VARCHAR": "VARCHAR(134217728)", "BINARY": "BINARY(67108864)"}
-"""What errors call the types that a function is declared with without a length."""
+"""Names that error messages use for types declared without a length."""
 
 
 def check_function_body(
     context: Context, function: CatalogObject, body: str, arguments: Sequence[Argument], returns: Returns
 ) -> None:
-    """Refuse a body that can't be worked out or doesn't come to what the function returns.
+    """Reject a body that does not compile or does not match the return type.
 
     Raises:
-        SqlError: 001003 for what is neither an expression nor a query, 000002 for a block of Snowflake Scripting,
-            000904, 002003, 002140, 002141 and 003001 for what it refers to, 090207 for what comes out; 999999 for a
-            number of columns.
+        SqlError: 001003 if it is neither an expression nor a query. 000002 for a Snowflake Scripting block. 000904,
+            002003, 002140, 002141 or 003001 for a bad reference. 090207 for a wrong result type. 999999 for a wrong
+            column count.
     """
     given = [Output(argument.name, argument.type) for argument in arguments]
     first = tokenize(body)[0]
@@ -55,11 +54,11 @@ def _query_outputs(context: Context, function: CatalogObject, body: str, given: 
 
 
 def _home(context: Context, function: CatalogObject) -> Name:
-    """Where a body looks up names that are less than fully qualified: the function's own schema."""
+    """Return the function's database and schema, in which its body resolves names."""
     return context.catalog.path(function)[:-1]
 
 
-# --- what comes out --------------------------------------------------------------------------------------------------
+# --- Result types ---
 
 
 def _check_columns(found: Sequence[Output], returns: Returns) -> None:
@@ -76,14 +75,14 @@ def _check_columns(found: Sequence[Output], returns: Returns) -> None:
 
 
 def _check_type(declared: DataType, found: DataType | None, column: str | None = None) -> None:
-    """Nothing is converted but one number into another; what can't be told is let through."""
+    """Require matching types, except that FLOAT converts to NUMBER. A type that cannot be inferred passes."""
     if found is None or _family(declared) == _family(found) or (declared.base, found.base) == ("NUMBER", "FLOAT"):
         return
     raise errors.return_type(_declared(declared), str(found), column)
 
 
 def _family(type_: DataType) -> str:
-    # Which kind of timestamp an expression comes to is more than can be told.
+    # The timestamp variant of an expression cannot be inferred.
     return "TIMESTAMP" if type_.base.startswith("TIMESTAMP") else type_.base
 
 

@@ -1,1 +1,1 @@
-"""Stages: their properties and the rules between them, their directory tables, and what DESCRIBE tells of them."""
+"""Stage properties, validation, directory tables and DESCRIBE output."""

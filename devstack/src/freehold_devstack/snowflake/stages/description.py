@@ -1,4 +1,4 @@
-"""What DESCRIBE tells of a stage."""
+"""DESCRIBE STAGE."""
 
 import json
 from collections.abc import Iterator, Mapping

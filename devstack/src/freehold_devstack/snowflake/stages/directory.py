@@ -1,4 +1,4 @@
-"""Directory tables of stages: their options, and the forms of ALTER that change and refresh them."""
+"""Directory tables of stages: their options and the ALTER actions that change and refresh them."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -24,7 +24,7 @@ from freehold_devstack.snowflake.values import Boolean, Group, Text, read_value
 def with_directory(
     context: Context, old: CatalogObject | None, draft: CatalogObject, given: frozenset[str]
 ) -> CatalogObject:
-    """Check the options of the directory table and note when it was last refreshed."""
+    """Validate the directory table options and record the last refresh time."""
     directory = dict(mapped(draft.properties[DIRECTORY]))
     if DIRECTORY in given:
         _check_directory(context, draft, directory)
@@ -72,13 +72,13 @@ _ENABLE = Group({"ENABLE": Boolean()}, required=frozenset({"ENABLE"}))
 
 
 def set_directory(parser: Parser) -> Act:
-    """ALTER STAGE … SET DIRECTORY = (ENABLE = …), which is a statement of its own."""
+    """Parse ALTER STAGE … SET DIRECTORY = (ENABLE = …), which cannot be combined with other properties."""
     parser.expect("=")
     literal = parser.literal()
 
     def act(context: Context, stage: CatalogObject) -> None:
         enable = read_value(DIRECTORY, _ENABLE, literal)
-        # Only the topic stays: AUTO_REFRESH goes back to its default.
+        # Keep only the topic. AUTO_REFRESH reverts to its default.
         kept = {name: arn for name, arn in mapped(stage.properties[DIRECTORY]).items() if name == "AWS_SNS_TOPIC"}
         directory: Value = {**mapped(enable), **kept}
         context.catalog.update(stage, replace(stage, properties={**stage.properties, DIRECTORY: directory}))
@@ -90,7 +90,7 @@ _REFRESHED_FILES = tuple(map(text, ("file", "status", "description")))
 
 
 def refresh(parser: Parser) -> Act:
-    """ALTER STAGE … REFRESH [SUBPATH = '<path>']: no stage here holds a file."""
+    """Parse ALTER STAGE … REFRESH [SUBPATH = '<path>']. The result is empty, as emulated stages have no files."""
     if parser.accept("SUBPATH"):
         parser.expect("=")
         parser.string()
@@ -107,7 +107,7 @@ def refresh(parser: Parser) -> Act:
 
 
 def _check_integration(context: Context, stage: CatalogObject) -> None:
-    """A stage lives on without its integration, but can't be used."""
+    """Reject using a stage whose integration was dropped."""
     integration = stage.properties[INTEGRATION]
     if isinstance(integration, int) and not context.catalog.is_live(context.catalog[integration]):
         name = context.catalog[integration].name

@@ -28,7 +28,7 @@ class ListFiles:
         if is_external(stage):
             raise errors.unsupported("LIST of an external stage")
         context.require("READ", stage)
-        # No stage here holds a file: nothing can be put there.
+        # The emulator does not support uploads, so stages are always empty.
         return Result(_COLUMNS, [])
 
 

@@ -1,4 +1,4 @@
-"""What goes together in a stage."""
+"""Validation of stage properties."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -26,7 +26,7 @@ from freehold_devstack.snowflake.stages.properties import (
 
 
 def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """As `Lifecycle.settle`."""
+    """Validate a new or changed stage and resolve its references."""
     old = context.catalog.get(draft.id)
     if URL in given and not is_external(draft):
         raise errors.url_prefix("")
@@ -45,7 +45,7 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
 
 
 def _check_kept(old: CatalogObject, draft: CatalogObject) -> None:
-    """Refuse what neither ALTER nor CREATE OR ALTER can change."""
+    """Reject changes that neither ALTER nor CREATE OR ALTER allows."""
     if not is_external(old):
         if is_external(draft) or old.properties[ENCRYPTION] != draft.properties[ENCRYPTION]:
             raise errors.internal_stage()
@@ -56,7 +56,7 @@ def _check_kept(old: CatalogObject, draft: CatalogObject) -> None:
 
 
 def _with_format(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """A stage keeps the full name of a file format: one that takes its place is taken up again."""
+    """Store a named file format by FQN, so that the stage picks up a recreated format."""
     name = mapped(draft.properties[FORMAT]).get(format_options.FORMAT_NAME)
     if FORMAT not in given or not isinstance(name, tuple):
         return draft

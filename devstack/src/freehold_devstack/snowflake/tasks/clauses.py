@@ -1,4 +1,4 @@
-"""The clauses that are peculiar to tasks, in CREATE and ALTER."""
+"""Task-specific clauses of CREATE and ALTER."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -13,7 +13,7 @@ from freehold_devstack.snowflake.tasks.rules import USER, settle
 
 
 def _parse_tasks(parser: Parser) -> tuple[Name, ...]:
-    """Take `<task> [, …]`, which clauses may follow."""
+    """Parse `<task> [, …]`. Other clauses may follow."""
     return tuple(parser.names(parts=3))
 
 
@@ -23,11 +23,11 @@ _TAIL: dict[str, Callable[[Parser], Value]] = {
     "WHEN": parse_condition,
     "AS": parse_body,
 }
-"""The clauses that follow the properties, in this order, and what their words are followed by."""
+"""Clauses that follow the properties, in their required order, with their parsers."""
 
 
 def parse_tail(words: str, parser: Parser) -> Given:
-    """Take what follows the words of one of these clauses, and the clauses after it up to the body."""
+    """Parse the rest of one trailing clause and all later ones, through the body."""
     following = [*_TAIL][[*_TAIL].index(words) + 1 :]
     given = {words: _TAIL[words](parser)}
     while words != "AS":
@@ -40,7 +40,7 @@ def parse_tail(words: str, parser: Parser) -> Given:
 
 
 def changing(words: str, parser: Parser) -> Act:
-    """ALTER gives one of these clauses anew."""
+    """Parse an ALTER action that replaces one trailing clause."""
     return _with({words: _TAIL[words](parser)})
 
 

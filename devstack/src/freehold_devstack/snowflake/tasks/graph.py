@@ -1,7 +1,9 @@
-"""The graphs that tasks form: which runs after which, what that forbids, and what becomes of those that are unlinked.
+"""Task graphs: links between tasks, the restrictions they impose, and unlinking.
 
-A graph lies in one schema and has one owner, and tasks can't be renamed: so a link is the name of the other task, and
-one to a task of another owner is none. https://docs.snowflake.com/en/user-guide/tasks-graphs
+A graph has one schema and one owner, and tasks cannot be renamed. A link is therefore stored as the other task's name.
+A link to a task with another owner is ignored.
+
+https://docs.snowflake.com/en/user-guide/tasks-graphs
 """
 
 import json
@@ -25,19 +27,18 @@ FRESH: Given = {
     "LAST_SUSPENDED_ON": None,
     "LAST_SUSPENDED_REASON": None,
 }
-"""The state of a new task."""
 
 ALTERED_WHILE_STARTED = "2026_06"
-"""Since this bundle a task that is in no graph can be altered without being suspended."""
+"""From this bundle on, a standalone task can be altered without being suspended."""
 
 _MAX_NEIGHBOURS = 100
 _MAX_TASKS = 1000
 
-# --- reading ---------------------------------------------------------------------------------------------------------
+# --- Traversal ---
 
 
 def _fellow(context: Context, task: CatalogObject, name: str) -> CatalogObject | None:
-    """The task of this name that can be in a graph with another one."""
+    """Return the task with this name that has the same schema and owner as `task`, or None."""
     found = context.catalog.find("TASK", name, task.parent)
     return found if found is not None and found.owner == task.owner else None
 
@@ -48,30 +49,30 @@ def _fellows(context: Context, task: CatalogObject) -> list[CatalogObject]:
 
 
 def _after(task: CatalogObject) -> Sequence[Value]:
-    """The names of a task's predecessors: of new ones the parts as written."""
+    """Return the stored predecessor names. Unresolved ones are still tuples of name parts."""
     names = task.properties["AFTER"]
     return names if isinstance(names, Sequence) else ()
 
 
 def predecessors(context: Context, task: CatalogObject) -> list[CatalogObject]:
-    """The tasks that a task runs after, by name."""
+    """Return the task's predecessors, ordered by name."""
     found = (_fellow(context, task, str(name)) for name in _after(task))
     return [each for each in found if each is not None]
 
 
 def finalized(context: Context, task: CatalogObject) -> CatalogObject | None:
-    """The root that a task finalizes."""
+    """Return the root task that this task finalizes, or None."""
     name = task.properties["FINALIZE"]
     return _fellow(context, task, name) if isinstance(name, str) else None
 
 
 def is_root(context: Context, task: CatalogObject) -> bool:
-    """Whether a task neither runs after others nor finalizes a graph."""
+    """Return True if the task has no predecessors and is not a finalizer."""
     return finalized(context, task) is None and not predecessors(context, task)
 
 
 def _followers(context: Context, task: CatalogObject) -> Mapping[str, Sequence[CatalogObject]]:
-    """What runs directly after each task that can be in a graph with this one, by that task's name."""
+    """Map task names to their direct children among the peers of `task`."""
     followers: defaultdict[str, list[CatalogObject]] = defaultdict(list)
     for fellow in _fellows(context, task):
         for name in _after(fellow):
@@ -88,7 +89,7 @@ def _finalizer(context: Context, root: CatalogObject) -> CatalogObject | None:
 
 
 def dependents(context: Context, task: CatalogObject) -> list[CatalogObject]:
-    """The tasks that run after a task and after those, the nearest first, and the graph's finalizer."""
+    """Return the task's descendants in breadth-first order, followed by its finalizer."""
     followers = _followers(context, task)
     found: dict[int, CatalogObject] = {}
     waiting = deque([task])
@@ -102,7 +103,7 @@ def dependents(context: Context, task: CatalogObject) -> list[CatalogObject]:
 
 
 def _roots(context: Context, *tasks: CatalogObject) -> list[CatalogObject]:
-    """The roots of the graphs that tasks are in: of one task several, or none, only while no graph of them can run."""
+    """Return the roots of the tasks' graphs. A task has several roots, or none, only if its graph cannot run."""
     waiting = [finalized(context, task) or task for task in tasks]
     seen = {task.id: task for task in waiting}
     while waiting:
@@ -130,30 +131,30 @@ def show_relations(context: Context, task: CatalogObject) -> Scalar:
     return json.dumps(relations, separators=(",", ":"), ensure_ascii=False)
 
 
-# --- whether it may change -------------------------------------------------------------------------------------------
+# --- Change checks ---
 
 
 def check_suspended(context: Context, task: CatalogObject) -> None:
-    """Refuse with 091421 while the root of a task's graph runs."""
+    """Raise 091421 if the root of the task's graph is started."""
     for root in _roots(context, task):
         if root.properties["STATE"] == STARTED:
             raise errors.graph_running(context.print_path(root))
 
 
 def check_changeable(context: Context, task: CatalogObject) -> None:
-    """As `check_suspended`, for ALTER, which a task in no graph may bear while it runs."""
+    """Like `check_suspended`, but allow altering a started standalone task if the bundle is enabled."""
     if not (context.bundle(ALTERED_WHILE_STARTED) and is_standalone(context, task)):
         check_suspended(context, task)
 
 
-# --- linking ---------------------------------------------------------------------------------------------------------
+# --- Linking ---
 
 
 def link(context: Context, task: CatalogObject) -> CatalogObject:
-    """The record with the names of AFTER and FINALIZE resolved, which for new ones are as written: parts of a name.
+    """Return the task with the names in AFTER and FINALIZE resolved. Unresolved names are tuples of parts.
 
     Raises:
-        SqlError: 091085 for a predecessor, 091421 while the graph runs, 999999 for what no graph allows.
+        SqlError: 091085 for an invalid predecessor, 091421 if the graph is running, 999999 for an invalid graph.
     """
     after = tuple(sorted({each.name for each in _resolve_predecessors(context, task)}))
     linked = replace(task, properties={**task.properties, "AFTER": after})
@@ -188,7 +189,7 @@ def _has_finalizer(context: Context, task: CatalogObject) -> SqlError:
 
 
 def _resolve_predecessor(context: Context, task: CatalogObject, name: Value) -> CatalogObject:
-    """The task that AFTER names: of the same schema and the same owner, and not the task itself."""
+    """Resolve a name in AFTER. It must be another task with the same schema and owner."""
     parts = _parts(name)
     if _is_itself(context, task, parts):
         raise errors.unnumbered(f"Task {task.name} cannot use itself as its predecessor.", family="")
@@ -255,7 +256,7 @@ def _is_itself(context: Context, task: CatalogObject, parts: Name) -> bool:
 
 
 def _find(context: Context, task: CatalogObject, parts: Name) -> CatalogObject | None:
-    """The visible task of this name; one that is not qualified is looked up beside the other task."""
+    """Return the visible task with this name, or None. An unqualified name resolves in the schema of `task`."""
     path = parts if len(parts) > 1 else (*context.catalog.path(task)[:-1], *parts)
     try:
         return context.resolve(context.types["TASK"], path, "ALTER")
@@ -264,10 +265,10 @@ def _find(context: Context, task: CatalogObject, parts: Name) -> CatalogObject |
 
 
 def without(context: Context, task: CatalogObject, names: Sequence[Name]) -> tuple[str, ...]:
-    """The names of a task's predecessors that remain when these are removed.
+    """Return the predecessor names that remain after removing `names`.
 
     Raises:
-        SqlError: 999999 for one that is no predecessor, 091085 for one that is no task.
+        SqlError: 999999 for a task that is not a predecessor, 091085 for an unknown task.
     """
     found = {parts: _find(context, task, parts) for parts in names}
     kept = {each.id: each.name for each in predecessors(context, task)}
@@ -280,11 +281,11 @@ def without(context: Context, task: CatalogObject, names: Sequence[Name]) -> tup
     return tuple(kept.values())
 
 
-# --- states ----------------------------------------------------------------------------------------------------------
+# --- States ---
 
 
 def suspended(context: Context, task: CatalogObject, reason: str, *, always: bool = False) -> CatalogObject:
-    """The record of a task that no longer runs; one that did not run stays as it is, unless `always`."""
+    """Return the task in the suspended state. An already suspended task is unchanged unless `always` is set."""
     if task.properties["STATE"] != STARTED and not always:
         return task
     state: Given = {"STATE": _SUSPENDED, "LAST_SUSPENDED_ON": context.now, "LAST_SUSPENDED_REASON": reason}
@@ -292,10 +293,10 @@ def suspended(context: Context, task: CatalogObject, reason: str, *, always: boo
 
 
 def unlink(context: Context, task: CatalogObject, *, forget: bool) -> None:
-    """Let what depends on a task go on without it: what is left without a predecessor is suspended.
+    """Detach a task's children and finalizer, and suspend those that become roots.
 
     Args:
-        forget: Whether the links are to be gone for good, or only while the task has another owner.
+        remove_links: Delete the links. If False, they remain but are ignored while the task has another owner.
     """
     for child in _children(context, task):
         kept = tuple(each.name for each in predecessors(context, child) if each.id != task.id)
@@ -307,10 +308,10 @@ def unlink(context: Context, task: CatalogObject, *, forget: bool) -> None:
 
 
 def commit(context: Context, root: CatalogObject) -> None:
-    """Set a version of the graph that a root begins, which shows whether it can run.
+    """Validate the root's graph and commit a new version of it.
 
     Raises:
-        SqlError: 999999 for a cycle and for a second root.
+        SqlError: 999999 for a cycle or a second root.
     """
     graph = dependents(context, root)
     if _roots(context, *graph) not in ([], [root]):

@@ -1,4 +1,4 @@
-"""The rules between the properties of a task, and those between them and its graph."""
+"""Validation of a task's properties, alone and against its graph."""
 
 import json
 import uuid
@@ -25,12 +25,12 @@ USER = "EXECUTE AS USER"
 
 
 def fresh() -> Given:
-    """What no task takes from another."""
+    """Return a new ID and the initial state, which a task never copies from another."""
     return {"ID": str(uuid.uuid4()), **graph.FRESH}
 
 
 def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Check the statement's values, resolve what it names, and keep the rules of serverless tasks and of graphs."""
+    """Validate a new or changed task, resolve its references and link it into its graph."""
     old = context.catalog.get(draft.id)
     if old is not None:
         graph.check_changeable(context, old)
@@ -78,7 +78,7 @@ def _is_json_object(config: str) -> bool:
 
 
 def _warehouse(context: Context, value: Value) -> Value:
-    """The id of a warehouse that a statement names."""
+    """Resolve a warehouse name to its ID and require USAGE."""
     if value is None or isinstance(value, int):
         return value
     name = tuple(map(str, value)) if isinstance(value, tuple) else (str(value),)
@@ -90,7 +90,7 @@ def _warehouse(context: Context, value: Value) -> Value:
 
 
 def _user(context: Context, value: Value) -> Value:
-    """The id of a user that a statement names: the session's own, or one that its role may act as."""
+    """Resolve a user name to its ID. Any user but the session's own requires IMPERSONATE."""
     if not isinstance(value, str):
         return value
     user = context.catalog.find("USER", value)
@@ -102,7 +102,7 @@ def _user(context: Context, value: Value) -> Value:
 
 
 def _overlap(task: CatalogObject, given: frozenset[str]) -> Given:
-    """The older switch says the same as two of the policies."""
+    """Translate the older ALLOW_OVERLAPPING_EXECUTION to the equivalent OVERLAP_POLICY."""
     switch, policy = task.properties[OVERLAPPING], task.properties[POLICY]
     if OVERLAPPING not in given:
         return {POLICY: policy}
@@ -140,7 +140,7 @@ def _check_serverless(task: CatalogObject, given: frozenset[str]) -> None:
 
 
 def _check_root_settings(context: Context, task: CatalogObject, given: frozenset[str]) -> None:
-    """What only a root takes."""
+    """Reject root-only settings on a child or finalizer task."""
     if graph.is_root(context, task):
         return
     name, path = task.name, context.print_path(task)
@@ -162,7 +162,7 @@ def _check_root_settings(context: Context, task: CatalogObject, given: frozenset
 
 
 def check_triggered(context: Context, task: CatalogObject) -> None:
-    """A serverless task that changes in a stream run has to say how long it may take."""
+    """Require TARGET_COMPLETION_INTERVAL on a serverless task that is triggered by a stream."""
     properties = task.properties
     triggered = "SYSTEM$STREAM_HAS_DATA" in str(properties["WHEN"]).upper() and properties["SCHEDULE"] is None
     serverless = properties["WAREHOUSE"] is None and properties[COMPLETION] is None

@@ -1,4 +1,4 @@
-"""When a task runs: intervals, and cron expressions with their time zone.
+"""Task schedules: intervals, and cron expressions with a time zone.
 
 https://docs.snowflake.com/en/sql-reference/sql/create-task
 """
@@ -25,19 +25,19 @@ _DAYS = ("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT")
 
 
 def interval(text: str) -> int | None:
-    """The seconds of `<number> { HOURS | MINUTES | SECONDS }`; None for what is no such thing."""
+    """Convert `<number> { HOURS | MINUTES | SECONDS }` to seconds. Return None for any other string."""
     match = _INTERVAL.fullmatch(text)
     return None if match is None else int(match["count"]) * _SECONDS[match["unit"][0].upper()]
 
 
 def is_completion_interval(text: str) -> bool:
-    """Whether a text is an interval from ten seconds to a day."""
+    """Return True for an interval between 10 seconds and one day."""
     seconds = interval(text)
     return seconds is not None and _SHORTEST <= seconds <= _DAY
 
 
 def check_schedule(text: str) -> None:
-    """Refuse with 999999 what is neither an interval within the limits nor a cron expression with a time zone."""
+    """Raise 999999 unless the schedule is an interval within the limits or a cron expression with a time zone."""
     words = text.split()
     if [word.upper() for word in words[:2]] == ["USING", "CRON"]:
         _check_cron(words[2:])
@@ -51,7 +51,7 @@ def check_schedule(text: str) -> None:
         raise _refusal(f"Cannot set schedule greater than {_LONGEST // 60:,} minutes.")
 
 
-# --- cron ------------------------------------------------------------------------------------------------------------
+# --- Cron ---
 
 
 @dataclass(frozen=True)
@@ -59,8 +59,8 @@ class _Field:
     """One field of a cron expression.
 
     Attributes:
-        names: Words that stand for numbers.
-        last: What else the field takes, as a pattern.
+        names: Aliases for numbers, such as JAN.
+        last_pattern: Regular expression for the field's `L` (last) syntax, if it has one.
     """
 
     low: int

@@ -1,4 +1,4 @@
-"""How tasks are started and suspended."""
+"""Resuming and suspending tasks."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -32,7 +32,7 @@ def resume(_parser: Parser) -> Act:
 
 
 def _start(context: Context, task: CatalogObject) -> None:
-    """Resume a task, unless its owner could not run it or it is in a graph that runs or can't run."""
+    """Resume a task. Fails if its owner lacks privileges, or if its graph is running or invalid."""
     is_root = graph.is_root(context, task)
     if not is_root:
         graph.check_suspended(context, task)
@@ -44,7 +44,7 @@ def _start(context: Context, task: CatalogObject) -> None:
 
 
 def enable_dependents(context: Context, arguments: Sequence[Cell]) -> Cell:
-    """SYSTEM$TASK_DEPENDENTS_ENABLE: start a task and all that depend on it, the task last."""
+    """SYSTEM$TASK_DEPENDENTS_ENABLE: resume all dependents of a task, then the task itself."""
     parser = Parser(tokenize(str(arguments[0])), source=str(arguments[0]))
     name = parser.name(parts=3)
     parser.end()
@@ -56,7 +56,7 @@ def enable_dependents(context: Context, arguments: Sequence[Cell]) -> Cell:
 
 
 def _check_owner(context: Context, task: CatalogObject) -> None:
-    """Refuse what the owner could not run."""
+    """Check that the owner has the privileges to run the task."""
     owner = Authority(context.catalog, context.session.role if task.owner is None else task.owner)
     warehouse = task.properties["WAREHOUSE"]
     for privilege in ("EXECUTE TASK", *(["EXECUTE MANAGED TASK"] if warehouse is None else [])):

@@ -1,6 +1,6 @@
-"""Programmatic access tokens: the forms of ALTER USER that make and change them, and their SHOW.
+"""ALTER USER actions and SHOW for programmatic access tokens.
 
-https://docs.snowflake.com/en/sql-reference/sql/alter-user-add-programmatic-access-token and the pages beside it
+https://docs.snowflake.com/en/sql-reference/sql/alter-user-add-programmatic-access-token and related pages
 """
 
 import uuid
@@ -20,11 +20,10 @@ from freehold_devstack.snowflake.results import Result, number, text, timestamp
 from freehold_devstack.snowflake.values import Boolean, Integer, Reference, Text
 
 PRIVILEGE = "MODIFY PROGRAMMATIC AUTHENTICATION METHODS"
-"""What it takes on a user that isn't one's own."""
+"""Privilege required to manage another user's tokens."""
 
 _MAX_TOKENS = 15
 _KEPT_DAYS = 7
-"""Days after which an expired token is gone."""
 _ROTATED_HOURS = 24
 _HOUR = 60 * MILLISECONDS_PER_MINUTE
 
@@ -46,7 +45,7 @@ Token = Mapping[str, Value]
 
 
 def _tokens(context: Context, user: CatalogObject) -> dict[str, Token]:
-    """A user's tokens by name, without those that expired long ago."""
+    """Return a user's tokens by name, excluding expired ones past their retention."""
     long_ago = context.now - _KEPT_DAYS * MILLISECONDS_PER_DAY
     return {
         name: mapped(token)
@@ -89,7 +88,7 @@ def _check_names(names: Mapping[str, object], allowed: tuple[str, ...]) -> None:
             raise errors.invalid_property(name, "PROGRAMMATIC_ACCESS_TOKEN")
 
 
-# --- making ----------------------------------------------------------------------------------------------------------
+# --- Adding tokens ---
 
 
 def _parse_add(parser: Parser) -> Act:
@@ -136,20 +135,20 @@ def _check_new(context: Context, user: CatalogObject, tokens: Mapping[str, Token
 
 
 def _bypass(context: Context, given: Mapping[str, Value]) -> dict[str, Value]:
-    """Until when a token needs no network policy; what it was set to is not kept."""
+    """Convert the network policy bypass from minutes to an end time. The original value is not stored."""
     minutes = given.get(_BYPASS)
     until = context.now + minutes * MILLISECONDS_PER_MINUTE if isinstance(minutes, int) else None
     return {_BYPASS: until} if _BYPASS in given else {}
 
 
-# --- changing --------------------------------------------------------------------------------------------------------
+# --- Changing tokens ---
 
 _Change = Callable[[Context, CatalogObject, dict[str, Token], str], Result | None]
-"""Does something with one of a user's tokens, which are given by name."""
+"""Changes one token. Receives all of the user's tokens by name, and the name of the target."""
 
 
 def _on_token(parse: Callable[[Parser], _Change], parser: Parser) -> Act:
-    """What follows the words of an action on a token that is there."""
+    """Parse the rest of an action on an existing token."""
     if_exists = parser.accept("IF", "EXISTS")
     name = parser.identifier()
     change = parse(parser)
@@ -238,10 +237,10 @@ ACTIONS = tuple(
     for verb, parse in _PARSERS.items()
     for words in ("PROGRAMMATIC ACCESS TOKEN", "PAT")
 )
-"""The forms of ALTER USER."""
+"""ALTER USER actions for tokens."""
 
 
-# --- SHOW ------------------------------------------------------------------------------------------------------------
+# --- SHOW ---
 
 _COLUMNS = (
     text("name"), text("user_name"), text("role_restriction"), timestamp("expires_at"), text("status"), text("comment"),
@@ -280,10 +279,10 @@ class ShowTokens:
 
 
 def named_or_self(context: Context, name: Name) -> CatalogObject:
-    """The user of this name; without one, the session's own.
+    """Return the named user, or the session's user if `name` is empty.
 
     Raises:
-        SqlError: 002003 for a missing one; 999999 in a session of nobody.
+        SqlError: 002003 for a missing user, 999999 if the session has no user.
     """
     if name:
         return context.resolve(context.types["USER"], name, "SHOW")
@@ -293,7 +292,7 @@ def named_or_self(context: Context, name: Name) -> CatalogObject:
 
 
 def parse_for_user(parser: Parser) -> Name:
-    """Take `[FOR USER <user>]`."""
+    """Parse `[FOR USER <user>]`."""
     return (parser.identifier(),) if parser.accept("FOR", "USER") else ()
 
 

@@ -1,4 +1,4 @@
-"""What goes together in a user, and what the server keeps of what it is given."""
+"""Validation of user properties and their conversion to the stored form."""
 
 import re
 from collections.abc import Mapping
@@ -27,25 +27,25 @@ FOREIGN: Mapping[str, frozenset[str]] = {
     "SERVICE_AGENT": _OF_MACHINES,
     "LEGACY_SERVICE": _OF_PERSONS,
 }
-"""What a user of each type can't be given, and what isn't shown of it where it was given before."""
+"""Properties that each user type cannot have. Values set under an earlier type are hidden."""
 
 COUNTDOWNS: Mapping[str, tuple[str, int]] = {
     "DAYS_TO_EXPIRY": ("EXPIRES_AT", MILLISECONDS_PER_DAY),
     "MINS_TO_UNLOCK": ("LOCKED_UNTIL", MILLISECONDS_PER_MINUTE),
     "MINS_TO_BYPASS_MFA": ("MFA_BYPASSED_UNTIL", MILLISECONDS_PER_MINUTE),
 }
-"""What runs down, under which name its end is kept, and the milliseconds of a unit."""
+"""Maps each countdown to the property that stores its end time and to its unit in milliseconds."""
 
 
 _MIN_KEY_BITS = 2048
 
-# https://docs.snowflake.com/en/user-guide/password-authentication: the policy without a policy of one's own.
+# Default password policy: https://docs.snowflake.com/en/user-guide/password-authentication
 _MIN_PASSWORD, _MAX_PASSWORD = 14, 256
 _PASSWORD_RULES = {"DIGITS": r"\d", "UPPER_CASE": "[A-Z]", "LOWER_CASE": "[a-z]"}
 
 
 def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Check a user's record and keep passwords, keys and periods in the form in which they are used."""
+    """Validate a user and convert its password, keys and countdowns to their stored form."""
     _check_type(draft, given)
     old = context.catalog.get(draft.id)
     properties = {**draft.properties, "LOGIN_NAME": _login_name(context, draft, old)}
@@ -76,7 +76,7 @@ def _check_type(user: CatalogObject, given: frozenset[str]) -> None:
 
 
 def _login_name(context: Context, user: CatalogObject, old: CatalogObject | None) -> str:
-    """By default the user's own name; no two users have the same."""
+    """Return the login name, which must be unique and defaults to the user's name."""
     login_name = str(user.properties["LOGIN_NAME"] or user.name).upper()
     if old is None or old.properties["LOGIN_NAME"] != login_name:
         others = (other for other in context.catalog.of_kind("USER") if other.id != user.id)
@@ -91,11 +91,11 @@ def _check_network_policy(context: Context, user: CatalogObject) -> None:
     check_activation(context, user, policy)
 
 
-# --- credentials -----------------------------------------------------------------------------------------------------
+# --- Credentials ---
 
 
 def _password(context: Context, user: CatalogObject, old: CatalogObject | None) -> dict[str, Value]:
-    """What is kept of a password. A first one may be weak, so that it can be a common one until it is changed."""
+    """Return the properties that store a password. An initial password may be weak, as it is often temporary."""
     password = user.properties["PASSWORD"]
     if password is None:
         return {}
@@ -117,7 +117,7 @@ def _check_password(password: str, old: Value) -> None:
 
 
 def _key(context: Context, user: CatalogObject, name: str) -> dict[str, Value]:
-    """When a key was set, which is one that can be used."""
+    """Validate a public key and return the property that records when it was set."""
     body = user.properties[name]
     if not body:
         return {}
@@ -133,7 +133,7 @@ def _key(context: Context, user: CatalogObject, name: str) -> dict[str, Value]:
 
 
 def _countdown(context: Context, name: str, value: Value) -> dict[str, Value]:
-    """When a period ends. A negative one has ended already, which only an expiry keeps."""
+    """Return the property with a countdown's end time. A negative value is kept only for DAYS_TO_EXPIRY."""
     end, unit = COUNTDOWNS[name]
     runs = isinstance(value, int) and (value > 0 or (value < 0 and name == "DAYS_TO_EXPIRY"))
     return {end: context.now + int(str(value)) * unit if runs else None}

@@ -1,4 +1,4 @@
-"""What SHOW USERS and DESCRIBE USER print."""
+"""SHOW USERS and DESCRIBE USER."""
 
 import base64
 import hashlib
@@ -18,7 +18,7 @@ _Shown = Callable[[Context, CatalogObject], Scalar]
 
 
 def own(user: CatalogObject, name: str) -> Value:
-    """A property, unless it is one that the user's type hides."""
+    """Return a property, or None if the user's type hides it."""
     return None if name in FOREIGN[str(user.properties["TYPE"])] else user.properties.get(name)
 
 
@@ -43,14 +43,14 @@ def _secondary_roles(_context: Context, user: CatalogObject) -> Scalar:
 
 
 def _days_to_expiry(context: Context, user: CatalogObject) -> Scalar:
-    """Whole seconds as a fraction of days; what has expired goes on counting."""
+    """Return fractional days with a precision of seconds. The value is negative after expiry."""
     end = user.properties.get("EXPIRES_AT")
     seconds = (end - context.now) // 1000 if isinstance(end, int) else 0
     return str(seconds * 1000 / MILLISECONDS_PER_DAY) if isinstance(end, int) else None
 
 
 def _minutes(name: str, end_name: str) -> _Shown:
-    """Whole minutes that are left."""
+    """Return a getter for the whole minutes left in a countdown."""
 
     def value(context: Context, user: CatalogObject) -> Scalar:
         end = user.properties.get(end_name)
@@ -74,11 +74,11 @@ def _until(name: str) -> _Shown:
     return value
 
 
-# --- SHOW USERS ------------------------------------------------------------------------------------------------------
+# --- SHOW USERS ---
 
 
 def _private(column: Column, value: _Shown) -> ShowColumn:
-    """A column that is empty without the right to see what a user is."""
+    """Return a column that is NULL unless the session may see the user's details."""
 
     def shown(context: Context, user: CatalogObject) -> Scalar:
         sees = context.authority.owns(user) or context.authority.holds_on_account("MANAGE GRANTS", "MONITOR USER")
@@ -157,7 +157,7 @@ SHOW = Show(
 )
 
 
-# --- DESCRIBE USER ---------------------------------------------------------------------------------------------------
+# --- DESCRIBE USER ---
 
 
 def _nothing(*_: object) -> Scalar:
@@ -226,7 +226,7 @@ _PROPERTIES: Mapping[str, tuple[_Shown, str, str]] = {
     "CUSTOM_LANDING_PAGE_URL_FLUSH_NEXT_UI_LOAD": (lambda *_: "false", "false", "Reserved"),
     "IS_FROM_ORGANIZATION_USER": (lambda *_: "false", "false", "Whether it is a user of the organization"),
 }
-"""The properties that DESCRIBE lists: their values, defaults and descriptions."""
+"""The value getter, default and description of each DESCRIBE row."""
 
 
 def describe(context: Context, user: CatalogObject) -> Result:

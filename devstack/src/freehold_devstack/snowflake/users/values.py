@@ -1,4 +1,4 @@
-"""The types of a user's properties."""
+"""Value types of user properties."""
 
 import re
 from collections.abc import Mapping
@@ -27,7 +27,7 @@ def _is_word(literal: Literal, *words: str) -> bool:
 
 @dataclass(frozen=True)
 class Words:
-    """A text: a string, what stands in double quotes, or a bare word; the word NULL is none."""
+    """A string, a double-quoted identifier or a bare word. The keyword NULL means no value."""
 
     max_length: int | None = None
     sql_name: str = "STRING"
@@ -47,7 +47,7 @@ class Words:
 
 @dataclass(frozen=True)
 class Countdown:
-    """A whole number of days or minutes that run down from now; the word NULL stops them."""
+    """A whole number of days or minutes that counts down from now. NULL cancels the countdown."""
 
     high: int
     sql_name: str = "NUMBER"
@@ -65,7 +65,7 @@ class Countdown:
 
 @dataclass(frozen=True)
 class Namespace:
-    """The name of a database or of a schema in one, which nobody looks up; a database's is printed in capitals."""
+    """A database or schema name, which need not exist. A database name on its own is uppercased."""
 
     sql_name: str = "STRING"
 
@@ -86,7 +86,7 @@ _WORKLOADS: Mapping[str, tuple[frozenset[str], frozenset[str]]] = {
     "GCP": (frozenset({"SUBJECT"}), frozenset()),
     "OIDC": (frozenset({"ISSUER", "SUBJECT"}), frozenset({"OIDC_AUDIENCE_LIST"})),
 }
-"""Who attests a workload: what has to be given then, and what may be."""
+"""Required and optional fields for each workload identity provider."""
 
 _IDENTITY = Group(
     {
@@ -102,15 +102,15 @@ _IDENTITY = Group(
 
 @dataclass(frozen=True)
 class WorkloadIdentity:
-    """Who a workload is: `(TYPE = … …)`."""
+    """The WORKLOAD_IDENTITY value: `(TYPE = … …)`."""
 
     sql_name: str = "STRING"
 
     def read(self, literal: Literal) -> Value:
-        """As `ValueType.read`.
+        """Read the identity and validate it for its type.
 
         Raises:
-            SqlError: 001420 for what the type of identity doesn't have, 002029 for what it lacks.
+            SqlError: 001420 for a field that the type does not have, 002029 for a missing field.
         """
         identity = _IDENTITY.read(literal)
         if not isinstance(identity, Mapping):

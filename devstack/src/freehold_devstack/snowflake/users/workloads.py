@@ -21,7 +21,7 @@ _COLUMNS = (
 
 
 def _details(identity: Mapping[str, Value]) -> dict[str, object]:
-    """What tells the workload from others, in the words of who attests it."""
+    """Return the provider-specific fields for the `additional_info` column."""
     if identity["TYPE"] == "AWS":
         _, partition, _, _, account, resource = str(identity["ARN"]).split(":", 5)
         kind, _, name = resource.partition("/")

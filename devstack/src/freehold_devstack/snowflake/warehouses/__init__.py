@@ -1,1 +1,1 @@
-"""Warehouses: their types and what goes together in one, their states, and the tables attached to them."""
+"""Warehouse types, validation, states and attached tables."""

@@ -1,4 +1,4 @@
-"""The types of warehouses, and what each has and takes."""
+"""Warehouse types and their settings, defaults and limits."""
 
 from collections.abc import Mapping
 
@@ -9,7 +9,7 @@ STANDARD, SNOWPARK, ADAPTIVE, INTERACTIVE = "STANDARD", "SNOWPARK-OPTIMIZED", "A
 
 ADAPTIVE_STATES = ("ENABLED", "DISABLED")
 WORKING = ("STARTED", "ENABLED")
-"""The states in which a warehouse takes statements."""
+"""States in which a warehouse accepts statements."""
 
 GENERATIONS = ("STANDARD_GEN_1", "STANDARD_GEN_2")
 TIMEOUT = "STATEMENT_TIMEOUT_IN_SECONDS"
@@ -34,7 +34,7 @@ FOREIGN: Mapping[str, frozenset[str]] = {
     ),
     INTERACTIVE: frozenset({*_STANDARD_ONLY, "RESOURCE_CONSTRAINT", "GENERATION", *_ADAPTIVE_ONLY}),
 }
-"""Settings that a warehouse of each type does not take."""
+"""Settings that each warehouse type does not support."""
 
 CONSTRAINT_SIZES: Mapping[str, tuple[str, str]] = {
     "MEMORY_1X": ("X-Small", "4X-Large"),
@@ -44,7 +44,7 @@ CONSTRAINT_SIZES: Mapping[str, tuple[str, str]] = {
     "MEMORY_64X": ("Large", "4X-Large"),
     "MEMORY_64X_x86": ("Large", "4X-Large"),
 }
-"""The smallest and the largest size of each resource constraint."""
+"""Minimum and maximum size for each resource constraint."""
 
 MAX_CLUSTERS: Mapping[str, int] = {
     **dict.fromkeys(("X-Small", "Small", "Medium"), 300),
@@ -54,7 +54,7 @@ MAX_CLUSTERS: Mapping[str, int] = {
     "3X-Large": 20,
     **dict.fromkeys(("4X-Large", "5X-Large", "6X-Large"), 10),
 }
-"""The most clusters of each size: https://docs.snowflake.com/en/user-guide/warehouses-multicluster"""
+"""Maximum cluster count by size: https://docs.snowflake.com/en/user-guide/warehouses-multicluster"""
 
 # https://docs.snowflake.com/en/sql-reference/sql/create-interactive-warehouse
 INTERACTIVE_MAX_CLUSTERS = 10
@@ -66,7 +66,7 @@ INTERACTIVE_DEFAULTS: Mapping[str, Scalar] = {"AUTO_SUSPEND": None, "AUTO_RESUME
 LEVEL, MULTIPLIER = "MAX_QUERY_PERFORMANCE_LEVEL", "QUERY_THROUGHPUT_MULTIPLIER"
 ADAPTIVE_LEVEL, ADAPTIVE_MULTIPLIER = "X-Large", 2
 ACCELERATED_FACTOR = 2
-"""The scale factor of warehouses for which Snowflake itself turns query acceleration on."""
+"""Scale factor used when Snowflake enables query acceleration automatically."""
 
 REGAINED: Mapping[str, Scalar] = {
     "MAX_CLUSTER_COUNT": 1,
@@ -77,7 +77,7 @@ REGAINED: Mapping[str, Scalar] = {
     "ENABLE_QUERY_ACCELERATION": False,
     "QUERY_ACCELERATION_MAX_SCALE_FACTOR": 8,
 }
-"""What a warehouse that was adaptive has again as a standard one."""
+"""Defaults restored when an adaptive warehouse becomes a standard one."""
 
 ABSENT: Mapping[str, Scalar] = {
     "AUTO_SUSPEND": None,
@@ -93,10 +93,10 @@ ABSENT: Mapping[str, Scalar] = {
     "MAX_QUERY_PERFORMANCE_LEVEL": None,
     "QUERY_THROUGHPUT_MULTIPLIER": None,
 }
-"""What a property is on a warehouse of a type that does not have it."""
+"""Value of each property on a warehouse type that does not support it."""
 
 
 def require_type(warehouse: CatalogObject, kind: str, clause: str) -> None:
-    """Refuse with 999999 a clause that is for warehouses of another type."""
+    """Raise 999999 if the clause is used on a warehouse of another type."""
     if warehouse.properties["WAREHOUSE_TYPE"] != kind:
         raise errors.unnumbered(f"{clause} applies to {kind.lower()} warehouses only.")

@@ -1,4 +1,4 @@
-"""What goes together in a warehouse."""
+"""Validation and defaulting of warehouse properties."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -36,7 +36,7 @@ from freehold_devstack.snowflake.warehouses.tables import check_tables
 
 
 def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
-    """Complete what depends on the type and refuse what doesn't go together."""
+    """Apply the defaults of the warehouse's type and reject invalid combinations."""
     properties = dict(draft.properties)
     kind = str(properties["WAREHOUSE_TYPE"])
     old = context.catalog.get(draft.id)
@@ -58,7 +58,7 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
 
 
 def _check_conversion(old: CatalogObject, kind: str) -> None:
-    """Refuse the changes of type that there are not."""
+    """Reject unsupported changes of the warehouse type."""
     pair = {str(old.properties["WAREHOUSE_TYPE"]), kind}
     too_large = old.properties["WAREHOUSE_SIZE"] in SIZE_ORDER[-2:] and pair == {STANDARD, ADAPTIVE}
     if len(pair) > 1 and (INTERACTIVE in pair or pair == {SNOWPARK, ADAPTIVE} or too_large):
@@ -68,7 +68,7 @@ def _check_conversion(old: CatalogObject, kind: str) -> None:
 def _completed(
     context: Context, kind: str, properties: dict[str, Value], old: CatalogObject | None, given: frozenset[str]
 ) -> dict[str, Value]:
-    """The properties with what the type makes of those that nobody gave."""
+    """Return the properties with the type's defaults filled in."""
     before = dict(properties)
     properties |= {name: None if kind == ADAPTIVE else ABSENT[name] for name in FOREIGN[kind] & ABSENT.keys()}
     if kind == ADAPTIVE:
@@ -79,7 +79,7 @@ def _completed(
         if old is None:
             properties |= {name: value for name, value in INTERACTIVE_DEFAULTS.items() if name not in given}
         idle = properties["AUTO_SUSPEND"] or None  # 0 and NULL both mean never
-        # Less is raised without a word.
+        # Lower values are silently raised to the minimum.
         properties["AUTO_SUSPEND"] = max(idle, INTERACTIVE_MIN_AUTO_SUSPEND) if isinstance(idle, int) else None
     if kind == SNOWPARK and properties["RESOURCE_CONSTRAINT"] is None:
         properties["RESOURCE_CONSTRAINT"] = "MEMORY_16X"
@@ -93,7 +93,7 @@ def _completed(
 
 
 def _adaptive(properties: Mapping[str, Value], before: Mapping[str, Value]) -> dict[str, Value]:
-    """Level and multiplier of an adaptive warehouse, derived from what it was before where nobody gives them."""
+    """Return an adaptive warehouse's level and multiplier, by default derived from its earlier size and clusters."""
     size, clusters = before.get("WAREHOUSE_SIZE"), before.get("MAX_CLUSTER_COUNT")
     level = properties[LEVEL] or size or ADAPTIVE_LEVEL
     derived = max(clusters, ADAPTIVE_MULTIPLIER) if isinstance(clusters, int) else ADAPTIVE_MULTIPLIER
@@ -104,7 +104,7 @@ def _adaptive(properties: Mapping[str, Value], before: Mapping[str, Value]) -> d
 
 
 def _accelerated(properties: Mapping[str, Value], given: frozenset[str]) -> dict[str, Value]:
-    """Query acceleration, which Snowflake turns on for new warehouses of several clusters or of generation 2."""
+    """Enable query acceleration by default for new multi-cluster or generation 2 warehouses, as Snowflake does."""
     several = properties["MAX_CLUSTER_COUNT"] != 1 or properties["GENERATION"] == "2"
     if not several or "ENABLE_QUERY_ACCELERATION" in given:
         return {}
@@ -116,7 +116,7 @@ def _accelerated(properties: Mapping[str, Value], given: frozenset[str]) -> dict
 
 
 def _capped(kind: str, parameters: Mapping[str, Scalar]) -> Mapping[str, Scalar]:
-    """The parameters with the time limit that interactive warehouses have."""
+    """Return the parameters with the statement timeout capped for an interactive warehouse."""
     limit = parameters.get(TIMEOUT)
     if kind != INTERACTIVE or not isinstance(limit, int):
         return parameters

@@ -1,4 +1,4 @@
-"""Whether a warehouse runs or takes work, and the forms of ALTER that change it."""
+"""Warehouse states and the ALTER actions that change them."""
 
 import uuid
 from dataclasses import replace
@@ -12,14 +12,14 @@ from freehold_devstack.snowflake.warehouses.kinds import ADAPTIVE, ADAPTIVE_STAT
 
 
 def with_state(context: Context, properties: dict[str, Value]) -> dict[str, Value]:
-    """The properties with what the server keeps by itself, and without what counts for one statement."""
+    """Add the server-managed properties and remove those that apply to one statement only."""
     suspended = properties.pop("INITIALLY_SUSPENDED", False)
     properties.pop("WAIT_FOR_COMPLETION", None)
     if "UUID" not in properties:
         properties["UUID"] = str(uuid.uuid4())
         properties["STATE"] = "SUSPENDED" if suspended else "STARTED"
         properties["RESUMED_ON"] = context.now
-    # What an adaptive warehouse shows is not whether it runs but whether it takes work.
+    # An adaptive warehouse is ENABLED or DISABLED instead of STARTED or SUSPENDED.
     if (properties["WAREHOUSE_TYPE"] == ADAPTIVE) != (properties["STATE"] in ADAPTIVE_STATES):
         properties["STATE"] = "ENABLED" if properties["WAREHOUSE_TYPE"] == ADAPTIVE else "STARTED"
         properties["RESUMED_ON"] = context.now
@@ -28,7 +28,7 @@ def with_state(context: Context, properties: dict[str, Value]) -> dict[str, Valu
 
 
 def state_of(context: Context, warehouse: CatalogObject) -> str:
-    """The state of now: nothing uses a warehouse here, so that AUTO_SUSPEND counts from when it was started."""
+    """Return the current state. Emulated warehouses are always idle, so AUTO_SUSPEND counts from the last resume."""
     state, idle = str(warehouse.properties["STATE"]), warehouse.properties["AUTO_SUSPEND"]
     started = warehouse.properties["RESUMED_ON"]
     if state == "STARTED" and isinstance(idle, int) and isinstance(started, int) and idle:
@@ -49,7 +49,7 @@ def _refuse_adaptive(warehouse: CatalogObject) -> None:
 
 
 def suspend(_parser: Parser) -> Act:
-    """SUSPEND: 090064 for what is suspended."""
+    """Parse SUSPEND. The action raises 090064 if the warehouse is already suspended."""
 
     def act(context: Context, warehouse: CatalogObject) -> None:
         _refuse_adaptive(warehouse)
@@ -61,7 +61,7 @@ def suspend(_parser: Parser) -> Act:
 
 
 def resume(parser: Parser) -> Act:
-    """RESUME [IF SUSPENDED]: 090063 for what runs."""
+    """Parse RESUME [IF SUSPENDED]. Without IF SUSPENDED, the action raises 090063 for a started warehouse."""
     if_suspended = parser.accept("IF", "SUSPENDED")
 
     def act(context: Context, warehouse: CatalogObject) -> None:
@@ -75,12 +75,12 @@ def resume(parser: Parser) -> Act:
 
 
 def abort_all_queries(_parser: Parser) -> Act:
-    """ABORT ALL QUERIES: of those that run in the warehouse."""
+    """Parse ABORT ALL QUERIES, which aborts the queries running in the warehouse."""
     return lambda context, warehouse: context.aborted.add(warehouse.id)
 
 
 def switch(state: str, _parser: Parser) -> Act:
-    """ENABLE and DISABLE, which lead to a state."""
+    """Parse ENABLE or DISABLE, which puts an adaptive warehouse in `state`."""
 
     def act(context: Context, warehouse: CatalogObject) -> None:
         require_type(warehouse, ADAPTIVE, "ENABLE | DISABLE")

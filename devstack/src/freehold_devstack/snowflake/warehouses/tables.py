@@ -1,4 +1,4 @@
-"""The tables attached to interactive warehouses, which only the seed provides."""
+"""Tables attached to interactive warehouses. Interactive tables exist only in the seed."""
 
 from dataclasses import replace
 
@@ -14,7 +14,7 @@ _MAX_TABLES = 100
 
 
 def check_tables(context: Context, tables: Value, verb: str) -> None:
-    """Refuse too many tables, and those that aren't interactive, as none is that was made here."""
+    """Reject too many tables, and any table that is not a seeded interactive table."""
     names = list(map(texts, listed(tables)))
     if len(names) > _MAX_TABLES:
         raise errors.unnumbered(f"At most {_MAX_TABLES} tables can be attached to a warehouse.")
@@ -24,7 +24,7 @@ def check_tables(context: Context, tables: Value, verb: str) -> None:
 
 
 def parse_tables(parser: Parser) -> Given:
-    """Take `(<table> [, …])`."""
+    """Parse `(<table> [, …])`."""
     parser.expect("(")
     tables = tuple(parse_names(parser))
     parser.expect(")")
@@ -32,7 +32,7 @@ def parse_tables(parser: Parser) -> Given:
 
 
 def attach_tables(parser: Parser, *, adding: bool) -> Act:
-    """ADD TABLES and DROP TABLES."""
+    """Parse the rest of ADD TABLES or DROP TABLES."""
     tables = parse_tables(parser)[TABLES]
 
     def act(context: Context, warehouse: CatalogObject) -> None:
@@ -47,7 +47,7 @@ def attach_tables(parser: Parser, *, adding: bool) -> Act:
 
 
 def shown_tables(_context: Context, warehouse: CatalogObject) -> str | None:
-    """The column `tables` of SHOW."""
+    """Return the `tables` column of SHOW WAREHOUSES."""
     return ",".join(sorted(map(print_name, _attached(warehouse)))) or None
 
 

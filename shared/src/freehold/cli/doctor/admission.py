@@ -1,4 +1,4 @@
-"""Checks of admission: the certificate, the way from the API server to the webhook, the policies that guard claims."""
+"""Doctor checks for admission: the certificate, webhook connectivity and the policies that protect claims."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS as CONFIGURA
 from freehold.resolve import live
 
 _OVERDUE = 0.1
-"""Share of its lifetime below which a certificate should long have been renewed; cert-manager does so at a third."""
+"""Renewal is overdue below this fraction of remaining lifetime. cert-manager renews at one third."""
 
 _POLICIES = tuple(
     GroupResource(CONFIGURATIONS.group, "v1", plural, kind, namespaced=False)
@@ -41,11 +41,13 @@ _PROBE = {
         "credentials": {"secretRef": {"name": "none", "key": "none"}},
     },
 }
-"""What the schema admits and the webhook alone refuses: nobody allows a host of the domain `invalid` (RFC 2606)."""
+"""A ProviderConfig that passes schema validation but that the webhook denies. No installation allows a host in the
+`invalid` domain (RFC 2606).
+"""
 
 
 async def certificates(installation: Installation) -> Findings:
-    """Whether the webhook has a valid certificate of an authority that the API server trusts."""
+    """Check that the webhook has a valid certificate from a CA that the API server trusts."""
     if WEBHOOK not in installation.deployments:
         return
     namespace, name = installation.namespace, _secret(installation)
@@ -65,12 +67,12 @@ async def certificates(installation: Installation) -> Findings:
 def judge(
     chain: Sequence[x509.Certificate], bundle: Sequence[x509.Certificate], now: datetime
 ) -> Iterator[tuple[Status, str]]:
-    """What is to be said of a certificate. Pure.
+    """Check the validity period and the issuer of a certificate.
 
     Args:
-        chain: what is served, the leaf first.
-        bundle: what the API server trusts; that there is nothing is another check's to tell.
-        now: the API server's time.
+        chain: The serving chain, leaf first.
+        bundle: CAs that the API server trusts. An empty bundle is reported by `check_webhook`.
+        now: Current time of the API server.
     """
     yield _validity("the serving certificate", chain[0], now)
     if trusted := [root for root in bundle if any(_issued(each, root) for each in chain)]:
@@ -80,7 +82,7 @@ def judge(
 
 
 async def webhook(installation: Installation) -> Findings:
-    """Whether the API server knows the webhook, trusts it and gets its answers."""
+    """Check that the webhook is registered, trusted and reachable from the API server."""
     name = f"{CONFIGURATIONS.kind} {installation.name}"
     if WEBHOOK not in installation.deployments:
         message = "there is no webhook: a second owner is reported by a condition, not refused by kubectl apply"
@@ -101,7 +103,7 @@ async def webhook(installation: Installation) -> Findings:
 
 
 async def policies(installation: Installation) -> Findings:
-    """Whether the policies are there that keep everybody else from writing claims, verified accounts and Leases."""
+    """Check that the admission policies exist that prevent others from writing claims, verified accounts and Leases."""
     get = live(installation.kube)
     names = [f"{installation.name}-{each}" for each in ("claims", "accounts", "leases")]
     if missing := [f"{path.kind} {name}" for name in names for path in _POLICIES if not await get(path, "", name)]:
@@ -112,7 +114,7 @@ async def policies(installation: Installation) -> Findings:
 
 
 async def _answers(installation: Installation) -> bool:
-    # Strict admission leaves the release's own namespace out.
+    # Strict admission excludes the release namespace, so prefer another one.
     namespace = min(installation.option("watch-namespaces") or ["default"], key=installation.namespace.__eq__)
     try:
         await installation.kube.create(PROVIDER_CONFIG.path, _PROBE, namespace, dry_run=True)
@@ -131,7 +133,7 @@ def _secret(installation: Installation) -> str:
 
 
 async def _bundle(installation: Installation) -> Sequence[x509.Certificate] | None:
-    """What the webhook's configuration trusts; None where there is none."""
+    """Return the caBundle of the webhook configuration, or None if no webhook is registered."""
     found = await live(installation.kube)(CONFIGURATIONS, "", installation.name)
     webhooks = found.raw.get("webhooks") if found else None
     return _parsed(webhooks[0]["clientConfig"].get("caBundle", "")) if webhooks else None

@@ -1,5 +1,3 @@
-"""Checks of what the chart installs: Deployments, CRDs, and the permissions of service accounts."""
-
 from __future__ import annotations
 
 import asyncio
@@ -20,13 +18,12 @@ from freehold.kube.objects import DEFINITIONS, LEASES, Object
 from freehold.resolve import live
 
 _TOGETHER = 20
-"""Access reviews at a time."""
 
 _MEMBERSHIP = rbac.Rule(LEASES.group, (LEASES.plural,), (*rbac.READ, "create", "update", "delete"))
 
 
 async def deployments(installation: Installation) -> Findings:
-    """Whether each component has its replicas, and this command is of their version. Warn of an emulator."""
+    """Check that all replicas are ready and that the CLI version matches. Warn if the emulator is installed."""
     if (ours := version("freehold")) != installation.version:
         message = f"this command is of version {ours} and the installation of {installation.version}"
         yield Finding(Status.WARNING, message, "use the installation's version: CRDs and RBAC are judged by this one")
@@ -49,7 +46,7 @@ async def deployments(installation: Installation) -> Findings:
 
 
 async def definitions(installation: Installation) -> Findings:
-    """Whether every CRD that is needed is served, in the installation's version."""
+    """Check that every required CRD is served and has the version of the installation."""
     paths = [CLAIM.path, PROVIDER_CONFIG.path, *(each.resource.path for each in installation.enabled)]
     found = await asyncio.gather(*(live(installation.kube)(DEFINITIONS, "", path.definition) for path in paths))
     faults: dict[str, list[str]] = {}
@@ -64,7 +61,7 @@ async def definitions(installation: Installation) -> Findings:
 
 
 async def permissions(installation: Installation) -> Findings:
-    """Whether the API server allows each service account what follows from the kinds."""
+    """Check that each service account has the RBAC permissions that the enabled kinds require."""
     limit = asyncio.Semaphore(_TOGETHER)
 
     async def refused(subject: reviews.Subject, request: Mapping[str, str]) -> str:
@@ -104,7 +101,7 @@ def _requests(installation: Installation, component: str) -> Iterator[Mapping[st
 
 
 def _rules(installation: Installation, component: str) -> Iterator[tuple[rbac.Rule, str]]:
-    """Each with the namespace that it must hold in; empty for all."""
+    """Yield each required rule with its namespace. An empty namespace means cluster-wide."""
     enabled = installation.enabled
     if component == WEBHOOK:
         yield from product(rbac.webhook(enabled, PROVIDER_CONFIG), [""])

@@ -1,4 +1,4 @@
-"""The command `freehold doctor`."""
+"""`freehold doctor`: run health checks against an installation and print the findings."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from freehold.resolve import describe
 
 Check = Callable[[Installation], Findings]
 Report = Mapping[str, Sequence[Finding]]
-"""Findings by check."""
+"""Findings by check name."""
 
 _STYLES = {Status.OK: "green", Status.WARNING: "yellow", Status.ERROR: "bold red", Status.UNKNOWN: "magenta"}
 
@@ -81,7 +81,7 @@ def _the_one(found: Sequence[Installation]) -> Installation:
 
 
 async def _run(name: str, check: Check, installation: Installation) -> Sequence[Finding]:
-    """A check that can't be made says so, and holds up no other."""
+    """Run one check. A check that cannot run yields an UNKNOWN finding, so the other checks continue."""
     try:
         with console.err.status(f"checking {name}"):
             return [each async for each in check(installation)]
@@ -94,7 +94,7 @@ async def _run(name: str, check: Check, installation: Installation) -> Sequence[
 
 async def _privileges(installation: Installation, only: str | None) -> Findings:
     try:
-        # The command line installs without the driver, and does all else without it.
+        # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.doctor.privileges import privileges  # noqa: PLC0415
     except ImportError:
         yield Finding(Status.UNKNOWN, "Snowflake's driver is missing", "install this command with the extra snowflake")
@@ -110,7 +110,7 @@ def _document(installation: Installation, report: Report) -> Mapping[str, Any]:
         "namespace": installation.namespace,
         "name": installation.name,
         "version": installation.version,
-        # Without their environment, which may hold a proxy's password.
+        # Omit the environment, which may contain a proxy password.
         "components": {name: {"image": each["image"], "args": each.get("args")} for name, each in containers.items()},
         "findings": [{"check": check, **asdict(each)} for check, findings in report.items() for each in findings],
     }

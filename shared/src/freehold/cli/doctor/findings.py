@@ -1,5 +1,3 @@
-"""What a check finds."""
-
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Collection
@@ -10,24 +8,18 @@ _NAMED = 5
 
 
 class Status(StrEnum):
-    """How bad a finding is."""
+    """Severity of a finding."""
 
     OK = "ok"
     WARNING = "warning"
     ERROR = "error"
     UNKNOWN = "unknown"
-    """The check could not be made."""
+    """The check could not run."""
 
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One fact about the installation.
-
-    Attributes:
-        status: how bad it is.
-        message: what was found.
-        remedy: what to do about it; empty where all is well.
-    """
+    """One result of a doctor check. `remedy` is empty if there is nothing to fix."""
 
     status: Status
     message: str
@@ -38,6 +30,6 @@ Findings = AsyncIterator[Finding]
 
 
 def some(names: Collection[str]) -> str:
-    """The first few of many names, and how many more there are."""
+    """Join the first few names in sorted order and append the number of remaining ones."""
     more = f" and {len(names) - _NAMED:,} more" if len(names) > _NAMED else ""
     return ", ".join(sorted(names)[:_NAMED]) + more

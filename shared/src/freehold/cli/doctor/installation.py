@@ -1,4 +1,7 @@
-"""The installation that is examined, as its Deployments describe it: helm's own records may not exist (Argo CD)."""
+"""Find Freehold installations and check their Deployments, CRDs and RBAC permissions.
+
+Installations are discovered from their Deployments, because Helm release records may not exist (Argo CD).
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ DEPLOYMENTS = GroupResource("apps", "v1", "deployments", "Deployment")
 
 WEBHOOK = "webhook"
 EMULATOR = "freehold.dev/emulator"
-"""Label of the objects of the chart's Snowflake emulator."""
+"""Label on the objects of the chart's Snowflake emulator."""
 VERSION = "app.kubernetes.io/version"
 REAPPLY = "apply the chart again: helm upgrade, or a sync of your GitOps tool"
 
@@ -26,13 +29,11 @@ _COMPONENT = "app.kubernetes.io/component"
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """One release.
+    """One release of the chart.
 
     Attributes:
-        kube: its cluster.
-        namespace: its namespace.
-        name: what the names of its objects begin with.
-        deployments: by component.
+        name: Name prefix of the release's objects.
+        deployments: Deployments by component.
     """
 
     kube: Kube
@@ -47,43 +48,43 @@ class Installation:
 
     @property
     def domains(self) -> Sequence[Domain]:
-        """Those that have a controller."""
+        """The domains that have a controller deployed."""
         return [each for each in Domain if each.value in self.deployments]
 
     @property
     def enabled(self) -> Sequence[Declared]:
-        """The kinds that it reconciles."""
+        """The kinds that this installation reconciles."""
         disabled, domains = self.option("disabled-kinds"), self.domains
         return [each for each in DECLARED.values() if each.domain in domains and each.name not in disabled]
 
     def pod(self, component: str) -> Mapping[str, Any]:
-        """The spec of a component's pods."""
+        """Return the pod spec of a component."""
         return dict(self.deployments[component].spec["template"]["spec"])
 
     def option(self, name: str) -> Sequence[str]:
-        """The comma-separated values of an option of its processes; none where it isn't given."""
+        """Return the comma-separated values of a container flag. Empty if the flag is not set."""
         arguments = (each for part in self.deployments for each in self.pod(part)["containers"][0].get("args", ()))
         given = dict(each.partition("=")[::2] for each in arguments)
         return [each for each in given.get(f"--{name}", "").split(",") if each]
 
     def covers(self, namespace: str) -> bool:
-        """Whether it works in a namespace; on what has none it always does."""
+        """Return True if the namespace is watched. Cluster-scoped resources (empty namespace) always are."""
         watched = self.option("watch-namespaces")
         return not watched or not namespace or namespace in watched
 
     async def resources(self, path: GroupResource) -> Sequence[Object]:
-        """Those of a type that it works on; listed once."""
+        """Return the watched resources of a type. The list is read once and cached."""
         if path not in self._resources:
             self._resources[path] = [each for each in await self.kube.list_all(path) if self.covers(each.namespace)]
         return self._resources[path]
 
     def logs(self, component: str) -> str:
-        """The command that shows a component's log."""
+        """Return the kubectl command that prints the logs of a component."""
         return f"kubectl -n {self.namespace} logs deployment/{self.name}-{component}"
 
 
 async def installations(kube: Kube, namespace: str | None) -> Sequence[Installation]:
-    """The releases of a namespace, or of all for None."""
+    """Return the installations in a namespace, or in all namespaces if it is None."""
     releases: dict[tuple[str, str], dict[str, Object]] = {}
     ours = f"app.kubernetes.io/name=freehold,{_COMPONENT},!{EMULATOR}"
     for each in await kube.list_all(DEPLOYMENTS, namespace, label_selector=ours):

@@ -1,7 +1,7 @@
-"""Checks of the controllers' replicas by their Leases: who works on the partitions, and whether clocks agree.
+"""Doctor checks for shard coverage and clock skew, based on the Leases of the controller replicas.
 
-A Lease tells two times of its last renewal: `renewTime` by its holder's clock, and that in `managedFields` by the API
-server's. The second says whether the holder lives, and their difference how far its clock is off.
+A Lease records its last renewal twice: `renewTime` uses the holder's clock and `managedFields` uses the API server's.
+The latter shows whether the holder is alive. The difference is the holder's clock skew.
 """
 
 from __future__ import annotations
@@ -15,11 +15,11 @@ from freehold.kube.objects import LEASES, Object
 from freehold.placement import CONTROLLER_LABEL, PARTITIONS, Assignment, holder_of, is_member
 
 _SKEW = 30
-"""Seconds; Snowflake refuses a key pair's token that it gets more than 60 s after the time that it was issued at."""
+"""Snowflake rejects a key pair token that arrives more than 60 seconds after its issue time."""
 
 
 async def leases(installation: Installation) -> Findings:
-    """Whether every partition is held by a member that lives."""
+    """Check that every shard is owned by a live replica."""
     found = await _leases(installation)
     for domain in installation.domains:
         status, message = coverage(f"freehold-{domain.value}", found, installation.kube.server_time)
@@ -30,13 +30,7 @@ async def leases(installation: Installation) -> Findings:
 
 
 def coverage(controller: str, found: Sequence[Object], now: datetime) -> tuple[Status, str]:
-    """What is to be said of a controller's partitions. Pure.
-
-    Args:
-        controller: its name.
-        found: the Leases of the installation.
-        now: the API server's time.
-    """
+    """Report whether the shards of a controller are all owned, given the API server's time `now`."""
     alive = {holder_of(each) for each in found if is_member(each, controller) and _alive(each, now)}
     if not alive:
         return Status.ERROR, "no replica renews a Lease, so nothing is reconciled"
@@ -52,19 +46,13 @@ def coverage(controller: str, found: Sequence[Object], now: datetime) -> tuple[S
 
 
 async def clocks(installation: Installation) -> Findings:
-    """Whether the clocks of the controllers, and of this machine, agree with the API server's."""
+    """Check that the clocks of the controllers and of this machine match the API server's."""
     found = await _leases(installation)
     yield agreement(found, installation.kube.server_time, datetime.now(UTC))
 
 
 def agreement(found: Iterable[Object], now: datetime, here: datetime) -> Finding:
-    """What is to be said of the clocks. Pure.
-
-    Args:
-        found: the Leases of the installation.
-        now: the API server's time.
-        here: this machine's.
-    """
+    """Report clocks that differ from the API server's time, `now`."""
     members = (each for each in found if is_member(each, each.labels[CONTROLLER_LABEL]) and _alive(each, now))
     offsets = {holder_of(each): datetime.fromisoformat(each.spec["renewTime"]) - _written(each) for each in members}
     offsets["this machine"] = here - now

@@ -1,5 +1,3 @@
-"""The check that asks Snowflake itself: which privileges on the account the roles have that resources work as."""
-
 from __future__ import annotations
 
 import os
@@ -22,22 +20,21 @@ from freehold.snowflake.visibility import SEES_ALL
 
 
 async def privileges(installation: Installation, only: str | None) -> Findings:
-    """Log in by each ProviderConfig, and compare what its roles have with what the kinds need.
+    """Log in with each ProviderConfig and compare the account privileges of its roles with those the kinds need.
 
     Args:
-        installation: what is examined.
-        only: `<namespace>/<name>` of the one ProviderConfig to look at; None for all.
+        provider: `<namespace>/<name>` of the only ProviderConfig to check. None checks all.
     """
     kinds = [each for each in installation.enabled if isinstance(each, Kind)]
     configs = {f"{each.namespace}/{each.name}": each for each in await installation.resources(PROVIDER_CONFIG.path)}
     if only and only not in configs:
         yield Finding(Status.ERROR, f"there is no ProviderConfig {only}", "give --provider as NAMESPACE/NAME")
-    # A person's own credential goes to the one account that they name, never to wherever tenants point.
+    # Send the user's own credentials only to the account they named, never to hosts chosen by tenants.
     policy = LoginPolicy(tuple(installation.option("allowed-hosts")))
     access = Access(live(installation.kube), policy, os.environ if only else {})
     async with Snowflake("freehold-doctor") as snowflake:
         for name, config in configs.items():
-            # One more log-in with a credential that is being refused could lock the user out.
+            # Skip unready ProviderConfigs. Another login with a rejected credential could lock the user.
             if only not in (None, name) or unready(config):
                 continue
             if EMULATOR in config.labels:
@@ -59,14 +56,14 @@ async def privileges(installation: Installation, only: str | None) -> Findings:
 def judge(
     provider: str, role: str, held: Collection[str], kinds: Collection[Kind], used: Collection[str]
 ) -> Iterator[Finding]:
-    """What is to be said of a role. Pure.
+    """Report the account privileges that a role is missing.
 
     Args:
-        provider: its ProviderConfig, for people.
-        role: its stored name.
-        held: its privileges on the account.
-        kinds: those that are enabled.
-        used: names of those that it has resources of.
+        provider: Display name of the ProviderConfig.
+        role: Exact name of the role.
+        held: Account privileges of the role.
+        kinds: Enabled kinds.
+        used: Names of the kinds whose resources use the role.
     """
     who = f"{provider}: role {role}"
     lacking = {kind.name: missing for kind in kinds if (missing := role_script.required(kind).difference(held))}
@@ -85,7 +82,7 @@ def judge(
 async def _uses(
     installation: Installation, kinds: Collection[Kind], config: Object, own: str
 ) -> Mapping[str, set[str]]:
-    """The kinds of a ProviderConfig's resources, by the role that they work as."""
+    """Return the kinds of a ProviderConfig's resources, grouped by the role they use."""
     uses: dict[str, set[str]] = {own: set()}
     for kind in kinds:
         for each in await installation.resources(kind.resource.path):

@@ -1,4 +1,4 @@
-"""Checks of what the installation works on: ProviderConfigs, resources and claims, as the cluster has them."""
+"""Doctor checks for ProviderConfigs, resources, claims and the account privileges of Snowflake roles."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from freehold.kube.objects import Object
 
 
 def unready(resource: Object) -> tuple[str, str] | None:
-    """Reason and message of why a resource isn't Ready for its present generation; None where it is."""
+    """Return the reason and message if a resource is not Ready at its current generation, or None."""
     ready = next((each for each in conditions_of(resource) if each.type == "Ready"), None)
     if ready is None or ready.observed_generation != resource.generation:
         return "not reconciled", "no controller has reported on its present spec"
@@ -24,7 +24,7 @@ def unready(resource: Object) -> tuple[str, str] | None:
 
 
 async def providers(installation: Installation) -> Findings:
-    """Whether the controllers can log in: theirs is the network and the identity that count."""
+    """Check that each ProviderConfig is Ready. Its status reflects the network and identity of the controllers."""
     if Domain.ACCOUNT not in installation.domains:
         return
     configs = await installation.resources(PROVIDER_CONFIG.path)
@@ -40,7 +40,7 @@ async def providers(installation: Installation) -> Findings:
 
 
 async def resources(installation: Installation) -> Findings:
-    """Which resources aren't Ready, by kind and reason. Privileges that lack on databases and schemas show here."""
+    """Report unready resources by kind and reason. This includes missing privileges on databases and schemas."""
     ready = 0
     for kind in installation.enabled:
         path = kind.resource.path
@@ -57,7 +57,7 @@ async def resources(installation: Installation) -> Findings:
 
 
 async def claims(installation: Installation) -> Findings:
-    """Which claims wait for somebody: their holder is gone or unknown, or a statement's outcome is."""
+    """Report claims whose holder is deleted or unknown, or whose last statement has an unknown outcome."""
     store = ClaimStore(installation.kube, get=Snapshot(installation.kube).get)
     entries = await judged(store, await search(store, lambda spec: installation.covers(spec.holder.namespace)))
     doubts = (

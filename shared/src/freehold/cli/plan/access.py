@@ -1,4 +1,4 @@
-"""The ways into the accounts that a plan looks at: as the controllers log in, or as the person who asks."""
+"""Snowflake logins for read-only commands, with the ProviderConfig's credentials or the user's own."""
 
 from __future__ import annotations
 
@@ -18,25 +18,24 @@ from freehold.snowflake.errors import ConfigurationError
 from freehold.snowflake.settings import ConnectionSettings, settings_from
 
 USER, ROLE = "SNOWFLAKE_USER", "SNOWFLAKE_ROLE"
-"""Variables that say who looks, named as Snowflake's own command line has them."""
+"""Environment variables that override the user and role. Snowflake CLI uses the same names."""
 
 _CREDENTIALS = {
     "SNOWFLAKE_PRIVATE_KEY_RAW": "KeyPair",
     "SNOWFLAKE_TOKEN": "ProgrammaticAccessToken",
     "SNOWFLAKE_PASSWORD": "UsernamePassword",
 }
-"""Variables that hold what that user logs in with, and how."""
+"""Environment variables that hold the user's credential, with their authentication types."""
 
 
 @dataclass(frozen=True, slots=True)
 class Login:
-    """A log-in for looking, and what the controllers would log in as.
+    """Connection settings for planning, and the identity that the controllers would use.
 
     Attributes:
-        settings: the log-in.
-        role: the role that would own what is created.
-        user: stored name of the user whom the ProviderConfig logs in as; empty before it did.
-        fingerprint: of the key that it does so with; None where it has none, empty where that isn't known here.
+        role: Role that would own created objects.
+        user: Exact name of the ProviderConfig's user. Empty before its first login.
+        fingerprint: Fingerprint of that user's key. None without a key pair, and empty if unknown.
     """
 
     settings: ConnectionSettings
@@ -47,12 +46,12 @@ class Login:
 
 @dataclass(frozen=True, slots=True)
 class Access:
-    """Log-ins for looking.
+    """Builds the logins for a plan.
 
     Attributes:
-        get: reads resources, Secrets among them.
-        policy: what may be connected to.
-        environment: variables that say who looks, in place of the user of the ProviderConfig.
+        get: Reads resources, including Secrets.
+        policy: Restricts the hosts that may be connected to.
+        environment: Environment variables, which may override the user of the ProviderConfig.
     """
 
     get: Get
@@ -60,15 +59,11 @@ class Access:
     environment: Mapping[str, str] = field(repr=False)
 
     async def login(self, provider: Provider, use_role: str | None) -> Login:
-        """The log-in for a resource.
-
-        Args:
-            provider: its ProviderConfig, whose account is proven.
-            use_role: the role that it asks for.
+        """Return the login for a resource, given its verified ProviderConfig and its useRole.
 
         Raises:
-            ConfigurationError: there is none.
-            ApiError: there is no answer.
+            ConfigurationError: No usable login is configured.
+            ApiError: An API request failed.
         """
         namespace, name = provider.namespace, provider.name
         found = await self.get(PROVIDER_CONFIG.path, namespace, name)
@@ -93,10 +88,10 @@ class Access:
         )
 
     async def secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:
-        """Data of a Secret; None when there is none.
+        """Return the decoded data of a Secret, or None if it does not exist.
 
         Raises:
-            ConfigurationError: the person may not read it.
+            ConfigurationError: The user cannot read the Secret.
         """
         try:
             found = await self.get(SECRETS, namespace, name)

@@ -1,4 +1,4 @@
-"""The command `freehold plan`."""
+"""`freehold plan`: show the effect of applying manifests, or print their SQL offline."""
 
 from __future__ import annotations
 
@@ -26,15 +26,17 @@ from freehold.login_policy import LoginPolicy
 from freehold.options import SNOWFLAKE
 
 CHANGES = 2
-"""Exit code where there is something to do; 0 where there is nothing, 1 where something is refused or unknown. As
-`terraform plan -detailed-exitcode` has it ("Command: plan" in its documentation)."""
+"""Exit code for a plan with changes. 0 means no changes, and 1 means a denial or an unknown result.
+
+This matches `terraform plan -detailed-exitcode` (see "Command: plan" in the Terraform documentation).
+"""
 
 
 _OF_POSTGRES = tuple(path.kind for path in postgres.PLANNED)
 
 
 class Form(StrEnum):
-    """How a plan is printed."""
+    """Output format of a plan."""
 
     TEXT = "text"
     JSON = "json"
@@ -42,15 +44,15 @@ class Form(StrEnum):
 
 
 class PlanCommand(TyperCommand):
-    """A command that is asked wrongly by the exit code of an error: 2 would tell a pipeline of changes."""
+    """A command that exits with 1 on usage errors, because a pipeline would interpret 2 as pending changes."""
 
     def parse_args(self, *arguments: Any) -> Any:
-        """As the base class has it."""
+        """Parse the arguments, replacing the exit code of usage errors."""
         try:
             return super().parse_args(*arguments)
         except Exception as error:
             if getattr(error, "exit_code", None) == USAGE:
-                setattr(error, "exit_code", FAILED)  # noqa: B010  # of a class that is private to typer
+                setattr(error, "exit_code", FAILED)  # noqa: B010  # The class is private to typer.
             raise
 
 
@@ -117,9 +119,9 @@ def plan(
 def _of_snowflake(
     manifests: Sequence[Mapping[str, Any]], allowed_hosts: str, prune: bool, selector: str | None
 ) -> Callable[[Kube], Awaitable[Sequence[Entry]]]:
-    """The plan for Snowflake's kinds, to be asked of a cluster."""
+    """Return a function that plans the Snowflake manifests against a cluster."""
     try:
-        # The command line installs without the driver, and does all else without it.
+        # The Snowflake driver is an optional dependency of the CLI.
         from freehold.cli.plan import session  # noqa: PLC0415
     except ImportError as error:
         raise console.fail("Snowflake's driver is missing: pip install 'freehold[snowflake]', or --offline") from error

@@ -1,4 +1,4 @@
-"""The lines of a plan: one for each object of a resource."""
+"""Plan entries, one per object, and their output as text, JSON or Markdown."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from freehold.kube.objects import Key
 
 
 class Action(StrEnum):
-    """What becomes of an object."""
+    """The action planned for an object."""
 
     CREATE = "create"
     ALTER = "alter"
@@ -26,18 +26,18 @@ class Action(StrEnum):
 
     @property
     def changes(self) -> bool:
-        """Whether something would be sent or taken over."""
+        """True if the action sends a statement or takes over an object."""
         return self not in (Action.NONE, Action.REFUSE)
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A field of an object of Kubernetes' that isn't as it should be.
+    """A field of a Kubernetes object that differs from its desired value.
 
     Attributes:
-        name: path in the object.
-        found: its value; None where it has none.
-        wanted: what it should be; None when it is to go.
+        name: Path of the field.
+        actual: Current value. None if unset.
+        desired: Desired value. None if the field will be removed.
     """
 
     name: str
@@ -59,17 +59,16 @@ def _written(value: Any) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """What a plan says of one object.
+    """The plan for one object.
 
     Attributes:
-        resource: whose object it is.
-        object: its type and name; empty where that isn't known.
-        action: what becomes of it.
-        differences: the fields that are altered or reset, or, where nothing is done about them, left as they are.
-        statements: what would be sent, as people may see it.
-        why: why it is refused, or left alone.
-        notes: what to know beside.
-        manifest: the object of Kubernetes' that would be created; None where that isn't what is done.
+        resource: The resource that manages the object.
+        object: Type and name of the object. Empty if unknown.
+        differences: Fields to alter or reset, or differences that are reported but not corrected.
+        statements: Statements to send, with secrets redacted.
+        reason: Why the resource is denied or the object is left unchanged.
+        notes: Warnings.
+        manifest: The Kubernetes object to create, if any.
     """
 
     resource: Key

@@ -1,5 +1,3 @@
-"""The SQL of manifests, without a cluster or an account."""
-
 from __future__ import annotations
 
 from collections.abc import Generator, Mapping, Sequence
@@ -23,12 +21,9 @@ T = TypeVar("T")
 
 
 def show(manifests: Sequence[Mapping[str, Any]]) -> bool:
-    """Print the statements that would create the objects of manifests if none existed yet.
+    """Print the statements that would create all objects from scratch. Return True if any manifest is invalid.
 
-    Rules that span fields, and whether a name is taken, only the API server knows: kubectl apply --dry-run=server.
-
-    Returns:
-        Whether no statement can be made of one of them.
+    Cross-field rules and name conflicts are only checked by the API server. Use `kubectl apply --dry-run=server`.
     """
     by_key = {(each["kind"], namespace_of(each), each["metadata"]["name"]): each for each in manifests}
     failed = False
@@ -52,7 +47,7 @@ def show(manifests: Sequence[Mapping[str, Any]]) -> bool:
 def _creation(
     kind: Kind, manifest: Mapping[str, Any], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
 ) -> tuple[tuple[Sql, ...], tuple[str, ...]]:
-    """What would be sent to create a manifest's object, and what is likely wrong with it."""
+    """Return the statements that create the object of a manifest, and any warnings."""
     spec = kind.spec.model_validate(manifest.get("spec", {}))
     if wrong := faults(kind, spec):
         raise FaultyManifest(wrong)
@@ -75,7 +70,7 @@ def _creation(
 def _computed(
     computation: Generator[Requested, SnowflakeSpec, T], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
 ) -> T:
-    """What is computed from names, with what is referred to looked up among the manifests given."""
+    """Run a name resolution, looking up each referenced resource in the manifests."""
     try:
         asked = next(computation)
         while True:

@@ -1,5 +1,3 @@
-"""The order in which manifests take effect: whatever another one needs comes first. Pure."""
-
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -9,11 +7,7 @@ from freehold.kube.objects import Key
 
 
 class Circle(ValueError):
-    """Resources that wait for each other.
-
-    Attributes:
-        members: these.
-    """
+    """The resources in `members` depend on each other in a cycle."""
 
     def __init__(self, members: tuple[Key, ...]) -> None:
         way = " -> ".join(map(str, members))
@@ -22,13 +16,13 @@ class Circle(ValueError):
 
 
 def ranks(needs: Mapping[Key, Iterable[Key]]) -> Iterator[tuple[Key, ...]]:
-    """Resources in ranks, each of which needs nothing but what comes before.
+    """Yield resources in levels, each of which depends only on earlier levels.
 
     Args:
-        needs: what each refers to; others than those that are given don't count.
+        dependencies: Dependencies of each resource. Those that are not keys of the mapping are ignored.
 
     Raises:
-        Circle: some wait for each other.
+        DependencyCycleError: The dependencies contain a cycle.
     """
     sorter = TopologicalSorter(
         {key: [each for each in needed if each in needs and each != key] for key, needed in needs.items()}

@@ -1,5 +1,8 @@
-"""What would be done about the objects of manifests: decided by the functions that decide for the controllers, on live
-reads of cluster and account. Nothing is written to either."""
+"""Plan the changes to Snowflake objects, in dependency order.
+
+Uses the same decision functions as the controllers, on live reads of the cluster and the account. Nothing is written to
+either.
+"""
 
 from __future__ import annotations
 
@@ -45,27 +48,23 @@ from freehold.snowflake.secret_values import SecretValues
 from freehold.snowflake.sight import Sight
 
 TOGETHER = 8
-"""Resources that are looked at at a time."""
 
 
 class Refused(Exception):
-    """A resource would not be worked on."""
+    """The resource would be denied or would not be reconciled."""
 
 
 @dataclass(slots=True)
 class Planner:
-    """Plans for the manifests of one command.
+    """Plans the Snowflake manifests of one command.
 
     Attributes:
-        kube: the cluster.
-        snowflake: the accounts.
-        access: the ways into them.
-        manifests: the resources as they would be.
-        configs: the ProviderConfigs among the manifests, likewise.
-        needs: what each of them refers to, and what its objects lie in.
-        planned: what each of them stands for.
-        entries: what is planned so far.
-        drops: how many objects that hold data are planned to be dropped so far, by ProviderConfig.
+        manifests: The resources as they would be after applying.
+        configs: The ProviderConfigs among the manifests, also as applied.
+        dependencies: For each resource, the resources that it references or that contain its objects.
+        identities: The objects that each resource manages.
+        entries: Entries planned so far.
+        drops: Number of planned drops of objects that hold data, by ProviderConfig.
     """
 
     kube: Kube
@@ -80,17 +79,14 @@ class Planner:
 
     @property
     def get(self) -> Get:
-        """Reads resources as they would be."""
+        """Reads resources as they would be after applying the manifests."""
         return overlaid(live(self.kube), {**self.configs, **self.manifests})
 
     async def plan(self, tell: Callable[[], None]) -> Sequence[Entry]:
-        """What would be done, in the order in which it can be.
-
-        Args:
-            tell: called when one resource more is planned for.
+        """Return the plan entries in dependency order. Call `on_progress` after each resource.
 
         Raises:
-            ApiError: the cluster gives no answer.
+            ApiError: An API request failed.
         """
         for each in self.manifests.values():
             await self._take_in(each)
@@ -112,7 +108,7 @@ class Planner:
         return [entry for rank in order for key in rank for entry in self.entries[key]]
 
     async def prune(self, found: Object) -> Sequence[Entry]:
-        """What would be sent if a resource were deleted that no manifest declares."""
+        """Plan the deletion of a resource that no manifest declares."""
         kind = KINDS[found.kind]
         try:
             spec = kind.spec.model_validate(found.spec)
@@ -124,11 +120,11 @@ class Planner:
             return [Entry(found.key, "", Action.REFUSE, why=str(error))]
 
     def _holds(self, outer: Key) -> Callable[[Identity], bool]:
-        """Tells whether an object lies in one of a resource's."""
+        """Return a predicate that tests whether an object is contained in an object of the resource `outer`."""
         return lambda inner: any(each.holds(inner) for each in self.planned[outer])
 
     async def _take_in(self, found: Object) -> None:
-        """Remember what a resource refers to and stands for; nothing of one that can't be read, which is told later."""
+        """Record the dependencies and identities of a resource. An invalid resource is skipped and reported later."""
         kind = KINDS[found.kind]
         self.needs[found.key] = set()
         try:
@@ -149,7 +145,7 @@ class Planner:
             return (Entry(found.key, "", Action.REFUSE, why=str(error), notes=tuple(notes)),)
 
     async def _foreseen(self, found: Object, notes: list[str]) -> AsyncIterator[Entry]:
-        """The entries of a resource; what is to be known beside is added to the notes."""
+        """Yield the entries of a resource, appending warnings to `notes`."""
         key, kind = found.key, KINDS[found.kind]
         await self._require_admission(found, notes)
         spec: SnowflakeSpec = kind.spec.model_validate(found.spec)
@@ -172,7 +168,7 @@ class Planner:
         try:
             identities = (await expand(identities, spec, holder_of(found), ClaimStore(self.kube), sight_of)).identities
         except SnowflakeError as error:
-            # A database or schema that is yet to be made holds nothing to grant on.
+            # A database or schema that does not exist yet has no objects to grant on.
             if error.error_class is not ErrorClass.MISSING:
                 raise
             notes.append(str(error))
@@ -204,7 +200,7 @@ class Planner:
     async def _removals(
         self, found: Object, spec: SnowflakeSpec, resolved: Resolved, login: Login, claims: Iterable[Claim]
     ) -> AsyncIterator[Entry]:
-        """What would be sent for claims of a resource that goes, or doesn't ask for what they are to any more."""
+        """Plan the removal of claimed objects that belong to a deleted resource or are no longer in its spec."""
         kind, force = resolved.kind, wishes.force_destroyed(found.annotations)
         tracked = SnowflakeStatus.model_validate(found.status).tracked_parameters or {}
         told = frozenset(kind.details if kind.spared else ())
@@ -218,7 +214,7 @@ class Planner:
                 yield await self._with_cap(kind, entry, resolved.provider)
 
     async def _with_cap(self, kind: Kind, entry: Entry, provider: Provider) -> Entry:
-        """An entry with what the ProviderConfig's cap of DROPs says of it."""
+        """Count a drop, and add a note if the ProviderConfig's drop limit would delay it."""
         if entry.action not in (Action.DROP, Action.RECREATE) or not kind.holds_data:
             return entry
         if (config := await self._config(provider)) is None:
@@ -229,7 +225,7 @@ class Planner:
         return replace(entry, notes=(*entry.notes, f"it waits: {waits.message}")) if waits else entry
 
     async def _require_admission(self, found: Object, notes: list[str]) -> None:
-        """What admission would refuse, by its own functions."""
+        """Run the admission checks, appending warnings to `notes`. Raise ResourceDenied if a check fails."""
         kind = KINDS[found.kind]
         asked = explanation.Subject(kind, found.namespace, found.name, found.spec, found.annotations)
         stored = await live(self.kube)(kind.resource.path, found.namespace, found.name)
@@ -239,7 +235,7 @@ class Planner:
             raise Refused("; ".join(refused))
 
     def _unproven(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
-        """What to do where nobody has logged in yet, since the ProviderConfig is to be applied as well."""
+        """Return a hint if the account is unverified because the ProviderConfig has not been applied yet."""
         provider = resolved.provider
         config = self.configs.get(Key(PROVIDER_CONFIG.kind, provider.namespace, provider.name)) if provider else None
         if config is None or config.uid or not isinstance(resolved, Resolved):
@@ -248,7 +244,7 @@ class Planner:
         return (f"{what}: apply it, and plan again when it is Ready; --offline prints the SQL until then",)
 
     def _require_way(self, key: Key, identities: Sequence[Identity]) -> None:
-        """What stands in the way among the manifests themselves."""
+        """Raise ResourceDenied if a dependency is denied or another manifest declares the same object."""
         for needed in sorted(self.needs[key]):
             if any(each.action is Action.REFUSE for each in self.entries.get(needed, ())):
                 raise Refused(f"it waits for {needed}, which is refused")
@@ -287,12 +283,12 @@ class Planner:
         return with_secrets(spec, values) if values else spec
 
     async def _claim(self, identity: Identity, resolved: Resolved, found: Object) -> ClaimSpec:
-        """The claim that a resource has or would have; a dry run, which admission has let pass."""
+        """Return the claim that the resource has or would get, based on a dry run. Admission has already passed."""
         account = resolved.provider.account
         asked = new_claim(identity, account.name if account else "", holder_of(found))
         outcome = await acquire(ClaimStore(self.kube, get=self.get), asked, dry_run=True)
         if isinstance(outcome, Awaiting):
-            # With all that proves the object to be the other's, as when it is handed over.
+            # A transfer keeps the previous holder's proof of ownership.
             return outcome.claim.spec.model_copy(update={"holder": asked.spec.holder})
         ours = outcome.claim.spec.holder.same(asked.spec.holder)
         return outcome.claim.spec if ours else asked.spec

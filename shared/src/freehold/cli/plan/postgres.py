@@ -1,5 +1,7 @@
-"""What would become of the objects of PostgreSQL's kinds in Kubernetes: decided by the functions that admission and the
-controller decide by, on live reads. Nothing is written."""
+"""Plan the Kubernetes objects of the PostgreSQL kinds.
+
+Uses the same functions as admission and the controller, on live reads. Nothing is written.
+"""
 
 from __future__ import annotations
 
@@ -40,18 +42,14 @@ from freehold.postgres.wanted import Wanted
 from freehold.resolve import Unresolved, account_of, live
 
 PLANNED = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
-"""The types of resources that are planned for, in the order in which they need one another."""
+"""Resource types that are planned, in dependency order."""
 
 
 async def entries(kube: Kube, manifests: Sequence[Mapping[str, Any]]) -> Sequence[Entry]:
-    """Plan for manifests of PostgreSQL's kinds. Of a class that is among them, all its clusters are planned for.
-
-    Args:
-        kube: the cluster.
-        manifests: as people wrote them.
+    """Plan the manifests of PostgreSQL kinds. A class among them adds all clusters of that class to the plan.
 
     Raises:
-        ApiError: the cluster gives no answer.
+        ApiError: An API request failed.
     """
     get = live(kube)
     resources: dict[Key, Object] = {}
@@ -75,26 +73,21 @@ async def entries(kube: Kube, manifests: Sequence[Mapping[str, Any]]) -> Sequenc
 
 
 class _Refused(Exception):
-    """A resource would not be worked on."""
+    """The resource would be denied or would not be reconciled."""
 
 
 class _Planner:
-    """Plans for resources as they would be."""
+    """Plans PostgreSQL resources."""
 
     def __init__(self, kube: Kube, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
-        """
-        Args:
-            kube: the cluster.
-            resources: as they would be.
-            stored: as they are.
-        """
+        """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
         self._store = ClaimStore(kube)
         self._live = live(kube)
         self._get = overlaid(self._live, resources)
         self._stored = stored
 
     async def of(self, found: Object) -> list[Entry]:
-        """What a plan says of one resource."""
+        """Return the plan entries for one resource."""
         utility, notes = UTILITIES[found.kind], list[str]()
         try:
             spec = found.parsed(utility.resource.spec)
@@ -119,10 +112,10 @@ class _Planner:
         return [_with_notes(first, notes), *others]
 
     async def _basis(self, utility: Utility, found: Object, spec: Model) -> Object | None:
-        """What a resource rests on; None where that is nothing.
+        """Return the parent resource, or None if the kind has no parent.
 
         Raises:
-            _Refused: it isn't there.
+            _PlanDenied: The parent does not exist.
         """
         if (basis := BASES.get(utility.name)) is None:
             return None
@@ -133,13 +126,10 @@ class _Planner:
         return rests_on
 
     def _admitted(self, utility: Utility, found: Object, spec: Model, rests_on: Object | None) -> tuple[str, ...]:
-        """Look at a resource as admission does.
-
-        Returns:
-            What is to be known beside.
+        """Run the admission checks and return their warnings.
 
         Raises:
-            _Refused: it would be refused.
+            _PlanDenied: Admission would deny the resource.
         """
         if faults := utility.faults(spec):
             raise _Refused("; ".join(faults))
@@ -154,17 +144,14 @@ class _Planner:
         return basis.advice(spec, found.key, rests_on)
 
     async def _claimed(self, utility: Utility, found: Object, spec: Model) -> Evidence | None:
-        """Ask for what a resource claims, without claiming it.
-
-        Returns:
-            The proof that its first claim has.
+        """Acquire the claims as a dry run. Return the proof of ownership of the first claim, if any.
 
         Raises:
-            _Refused: somebody else has it.
+            _PlanDenied: Another resource holds a claim.
         """
         account = await account_of(utility, spec, found.namespace, self._live)
         if isinstance(account, Unresolved):
-            # On a cluster that isn't there yet, nobody has anything.
+            # A cluster that does not exist yet has no claims.
             return None
         asker, evidence = holder_of(found), list[Evidence | None]()
         for identity in utility.claims(spec, found.key, account.key):
@@ -223,12 +210,12 @@ class _Planner:
         try:
             return await self._live(path, namespace, name)
         except NotServed:
-            # Its operator may come later.
+            # The operator for this type may be installed later.
             return None
 
 
 def _planned(resource: Key, made: Wanted, there: Object | None, judgement: Judgement | None) -> Entry:
-    """What would become of one object."""
+    """Return the plan entry for one child object."""
     what = f"{made.path.kind} {made.name}"
     if there is None or judgement is None:
         return Entry(resource, what, Action.CREATE, manifest=_shown(made.body))
@@ -249,7 +236,7 @@ def _judged(found: Object, live: Object | None, owner: Owner, evidence: Evidence
 
 
 def _held(effective: Effective, live: Object | None) -> list[str]:
-    """What stays as it is for now: the major version, and parameters that others have set."""
+    """Describe changes that are held back: a major upgrade, and parameters that others have set."""
     if live is None:
         return []
     change = cnpg_cluster.upgrade(effective, live)
@@ -262,13 +249,13 @@ def _roles(cluster: Object | None) -> Iterable[Mapping[str, Any]]:
 
 
 def _shown(body: Mapping[str, Any]) -> Mapping[str, Any]:
-    """An object as people may read it: what leads back to its owner tells nothing."""
+    """Remove ownerReferences, which add nothing to a printed manifest."""
     metadata = {key: value for key, value in body["metadata"].items() if key != "ownerReferences"}
     return {**body, "metadata": metadata}
 
 
 def _differences(patch: Mapping[str, Any], live: Mapping[str, Any], path: str = "") -> Iterator[Field]:
-    """What a merge patch changes, field by field."""
+    """Yield each field that a merge patch changes."""
     for name, value in patch.items():
         at = f"{path}.{name}" if path else name
         found = live.get(name) if isinstance(live, Mapping) else None
@@ -281,7 +268,7 @@ def _differences(patch: Mapping[str, Any], live: Mapping[str, Any], path: str = 
 
 
 def _parameters(made: Wanted, live: Object) -> Iterator[Field]:
-    """What is changed of PostgreSQL's parameters, which are applied apart."""
+    """Yield the changes to PostgreSQL parameters, which are applied separately."""
     if made.path is not CNPG_CLUSTERS:
         return
     given = made.body["spec"].get("postgresql", {}).get("parameters", {})

@@ -1,5 +1,3 @@
-"""A plan as people read it: on a terminal, or in the comment of a pull request."""
-
 from __future__ import annotations
 
 from collections import Counter
@@ -22,11 +20,11 @@ _SIGNS = {
     Action.NONE: ("=", "dim"),
     Action.REFUSE: ("!", "red"),
 }
-"""How each action is marked."""
+"""Symbol and style of each action."""
 
 
 def summary(entries: Sequence[Entry]) -> str:
-    """A plan in one line."""
+    """Summarize a plan in one line."""
     counts = Counter(each.action for each in entries)
     changes = ", ".join(f"{counts[each]} to {each.value}" for each in Action if counts[each] and each.changes)
     refused = f"; {counts[Action.REFUSE]} refused" if counts[Action.REFUSE] else ""
@@ -34,7 +32,7 @@ def summary(entries: Sequence[Entry]) -> str:
 
 
 def show(entries: Sequence[Entry]) -> None:
-    """Print a plan on the terminal."""
+    """Print a plan for a terminal."""
     for each in entries:
         sign, style = _SIGNS[each.action]
         console.out.print(Text(f"{sign} {_title(each)}", style))
@@ -50,7 +48,7 @@ def show(entries: Sequence[Entry]) -> None:
 
 
 def markdown(entries: Sequence[Entry]) -> None:
-    """Print a plan as the comment of a pull request."""
+    """Print a plan as Markdown for a pull request comment."""
     typer.echo(f"### Freehold plan: {summary(entries)}\n")
     told = [each for each in entries if each.action is not Action.NONE or each.why or each.notes]
     if told:
@@ -65,7 +63,7 @@ def markdown(entries: Sequence[Entry]) -> None:
 
 
 def _folded(summary: str, language: str, blocks: Sequence[str]) -> None:
-    # A fence longer than any in the texts, which may hold whatever people write into comments.
+    # Comments can contain backticks, so the fence must be longer than any run of them.
     fence = "`" * (1 + max(3, *(_longest_run(each) for each in blocks)))
     opening = f"\n<details><summary>{summary}</summary>\n"
     typer.echo("\n".join([opening, f"{fence}{language}", *map(_lines, blocks), fence]))
@@ -73,7 +71,7 @@ def _folded(summary: str, language: str, blocks: Sequence[str]) -> None:
 
 
 def _manifest(entry: Entry) -> str:
-    """The object that would be created, in YAML; empty where none would."""
+    """Return the object to create as YAML, or an empty string if there is none."""
     return "" if entry.manifest is None else yaml.safe_dump(entry.manifest, sort_keys=False, width=120)
 
 

@@ -1,4 +1,4 @@
-"""What would become of one object: looked at, and decided as the controllers do."""
+"""Dry run for one object: observe it and make the same decisions as the controllers, without writing."""
 
 from __future__ import annotations
 
@@ -21,28 +21,26 @@ from freehold.snowflake.preflight import missing_parent
 from freehold.snowflake.sight import Sight
 
 _LEFT = frozenset({Reason.RECONCILE_PAUSED, Reason.DEPENDENCY_NOT_READY})
-"""Reasons to leave an object as it is for now, which nobody has to do anything about."""
+"""Reasons that postpone an action without requiring user intervention."""
 
 
 async def upkeep(
     resource: Key, sight: Sight, subject: Subject, login: Login, *, parent_planned: bool, force: bool
 ) -> Entry:
-    """What would become of the object of a resource that stays.
+    """Predict the outcome of reconciling a resource that is not being deleted.
 
     Args:
-        resource: whose object it is.
-        sight: the object.
-        subject: what is known of it, with the claim that it has or would have.
-        login: whom the controllers log in as.
-        parent_planned: whether what contains it is made by the same plan.
-        force: whether the user wants it dropped with all that is inside, where it is recreated.
+        subject: The reconcile input, with the claim that the resource holds or would acquire.
+        login: The identity that the controllers log in with.
+        parent_planned: The object's container is created by the same plan.
+        force: If the object is recreated, drop it with all its contents.
 
     Raises:
-        SnowflakeError: it can't be looked at.
+        SnowflakeError: The object cannot be observed.
     """
     if stop := paused(subject.spec):
         return Entry(resource, str(subject), Action.NONE, why=stop.message)
-    # Snowflake shows some objects to no role that only reads. That is no reason to foresee trouble for what is ours.
+    # A read-only role cannot see some objects. Do not predict a failure for an owned object because of that.
     stand_in = _evidence(subject) is not None and sight.settings.role not in (None, login.role)
     try:
         view = await _view(sight, _evidence(subject))
@@ -76,18 +74,17 @@ async def upkeep(
 
 
 async def removal(resource: Key, sight: Sight, subject: Subject, login: Login, *, force: bool) -> Entry | None:
-    """What would become of the object of a resource that is deleted, or of a slot that one doesn't ask for any more;
-    None where nothing would be sent for it.
+    """Predict the outcome of deleting a resource or removing one of its bindings.
+
+    Return None if there is no statement to send and nothing blocks the deletion.
 
     Args:
-        resource: whose object it is.
-        sight: the object.
-        subject: what is known of it, with the user's wishes.
-        login: whom the controllers log in as.
-        force: whether the user wants it dropped with all that is inside.
+        subject: The reconcile input, with annotations applied.
+        login: The identity that the controllers log in with.
+        force: Drop the object with all its contents.
 
     Raises:
-        SnowflakeError: it can't be looked at.
+        SnowflakeError: The object cannot be observed.
     """
     decision = decide_deletion(subject, None)
     if isinstance(decision, Look):
@@ -105,7 +102,7 @@ async def removal(resource: Key, sight: Sight, subject: Subject, login: Login, *
 
 
 def _unread(resource: Key, sight: Sight, subject: Subject) -> Entry:
-    """What can be told of an object by what was last applied to it."""
+    """Predict the outcome from the last applied spec, for an object that the role cannot read."""
     note = f"role {sight.settings.role} can't read it: what the manifest changes is told, and no drift or SQL"
     why = f"the manifest changes {', '.join(sorted(subject.changed))}" if subject.changed else ""
     action = Action.RECREATE if subject.order == subject.spec_hash else Action.ALTER
@@ -125,14 +122,14 @@ def _decided(subject: Subject, view: Observation | Absence) -> tuple[Subject, Fo
     if subject.claim is not None:
         return foreseen(subject, view)
     decision = decide(subject, view)
-    # Who claims nothing only watches, and has nothing written.
+    # A resource without a claim is observe-only and never writes.
     return subject, decision if isinstance(decision, InSync | Stop) else InSync()
 
 
 async def _in_the_way(
     sight: Sight, subject: Subject, decision: Foreseen, login: Login, *, parent_planned: bool, force: bool
 ) -> Stop | None:
-    """What the controllers would find before they sent anything."""
+    """Run the checks that the controllers run before they send a statement."""
     if isinstance(decision, Create) and _evidence(subject) is None and not parent_planned:
         return await missing_parent(sight, subject.spec)
     if isinstance(decision, Recreate):
@@ -145,13 +142,12 @@ async def _in_the_way(
 
 
 async def _kept_by(sight: Sight, subject: Subject, login: Login, *, force: bool) -> Stop | None:
-    """What stands in the way of a DROP."""
     stop = lock_out.by_drop(subject.kind, subject.target, {login.user})
     return stop or await teardown.hindrance(sight, subject, subject.tracked, force=force)
 
 
 async def _at_birth(sight: Sight) -> tuple[str, ...]:
-    """What becomes of an object right when it is created."""
+    """Return a warning if a future grant would give the new object to another role."""
     owner = await owner_at_birth(sight)
     if owner in (None, sight.role):
         return ()

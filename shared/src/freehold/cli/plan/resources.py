@@ -1,5 +1,3 @@
-"""Resources as they would be once their manifests are applied."""
-
 from __future__ import annotations
 
 from collections.abc import Mapping
@@ -14,7 +12,7 @@ from freehold.resolve import Get
 
 
 def overlaid(get: Get, manifests: Mapping[Key, Object]) -> Get:
-    """Reads resources as they would be once manifests are applied."""
+    """Wrap `get` so that the manifests take precedence over stored resources."""
 
     async def over(path: GroupResource, namespace: str, name: str) -> Object | None:
         return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
@@ -23,7 +21,7 @@ def overlaid(get: Get, manifests: Mapping[Key, Object]) -> Get:
 
 
 def applied_over(manifest: Mapping[str, Any], stored: Object | None) -> Object:
-    """A resource as it would be once its manifest is applied: what others have annotated stays."""
+    """Return the resource as it would be after applying the manifest. Existing annotations are preserved."""
     key = {"name": manifest["metadata"]["name"], "namespace": namespace_of(manifest)}
     before = stored.metadata if stored else {}
     annotations = {**(before.get("annotations") or {}), **(manifest["metadata"].get("annotations") or {})}
@@ -32,6 +30,6 @@ def applied_over(manifest: Mapping[str, Any], stored: Object | None) -> Object:
 
 
 def holder_of(found: Object) -> Holder:
-    """Who a resource is as the holder of a claim."""
+    """Return the claim holder that represents a resource."""
     group = DECLARED[found.kind].resource.path.group
     return Holder(group=group, kind=found.kind, namespace=found.namespace, name=found.name, uid=found.uid)

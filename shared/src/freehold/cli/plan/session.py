@@ -1,5 +1,3 @@
-"""A plan from beginning to end: one cluster, and the accounts that its ProviderConfigs lead to."""
-
 from __future__ import annotations
 
 import os
@@ -24,17 +22,15 @@ from freehold.snowflake.client import Snowflake
 async def entries(
     kube: Kube, manifests: Sequence[Mapping[str, Any]], policy: LoginPolicy, *, prune: bool, selector: str | None
 ) -> Sequence[Entry]:
-    """Plan for manifests, and tell how far it is.
+    """Plan the manifests of Snowflake kinds and ProviderConfigs, showing progress on standard error.
 
     Args:
-        kube: the cluster.
-        manifests: as people wrote them, of kinds that have objects and of ProviderConfigs.
-        policy: what may be connected to.
-        prune: also for resources that no manifest declares.
-        selector: labels of these; None for all in the manifests' namespaces.
+        policy: Restricts the hosts that may be connected to.
+        prune: Also plan the deletion of resources that no manifest declares.
+        selector: Label selector for pruning. None selects all resources in the namespaces of the manifests.
 
     Raises:
-        ApiError: the cluster gives no answer.
+        ApiError: An API request failed.
     """
     get = live(kube)
     resources: dict[Key, Object] = {}
@@ -64,7 +60,7 @@ async def entries(
 
 
 async def _undeclared(kube: Kube, declared: Mapping[Key, Object], selector: str | None) -> Sequence[Object]:
-    """The resources in the manifests' namespaces that no manifest declares; what lies inside others first."""
+    """Return the resources in the manifests' namespaces that no manifest declares, children before parents."""
     namespaces = sorted({key.namespace for key in declared})
     kinds = sorted(KINDS.values(), key=lambda kind: -kind.level.value)
     return [

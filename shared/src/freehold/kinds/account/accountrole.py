@@ -1,4 +1,4 @@
-"""Account roles."""
+"""The AccountRole kind."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from freehold.kinds.roles import ownership_kept
 from freehold.observation import Observation
 
 SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "USERADMIN", "SYSADMIN", "PUBLIC")
-"""Roles that every account has. Source: "System-defined roles" in Snowflake's documentation."""
+"""Roles that every account has. Source: "System-defined roles" in the Snowflake documentation."""
 
 
 class AccountRoleSpec(SnowflakeSpec):
@@ -26,7 +26,7 @@ class AccountRoleSpec(SnowflakeSpec):
 
 
 def _adoptable(observation: Observation) -> str | None:
-    """The role of the session can't be dropped, and must not be by any other session."""
+    """Reject adoption of the session's current role, which this session cannot drop and no other session should."""
     return "it is the role that Freehold works with" if observation.row.get("is_current") == "Y" else None
 
 

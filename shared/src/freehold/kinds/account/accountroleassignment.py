@@ -1,4 +1,4 @@
-"""Account roles in the hands of roles and users."""
+"""The AccountRoleAssignment kind."""
 
 from __future__ import annotations
 

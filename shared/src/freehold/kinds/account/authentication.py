@@ -1,4 +1,4 @@
-"""How a ProviderConfig logs in: its fields, and which of them each authentication type has."""
+"""Authentication fields of a ProviderConfig, their CEL rules, and the session parameters that Freehold reserves."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ AuthenticationType = Literal[
 
 
 class Credentials(Model):
-    """What to log in with."""
+    """Credentials for logging in to Snowflake."""
 
     secret_ref: SecretKeyReference
     """The private key (PEM, DER, or base64 of either), the password, or the token."""
@@ -45,7 +45,7 @@ class OAuth(Model):
 
 
 class WorkloadIdentity(Model):
-    """A token of the platform instead of a secret."""
+    """Authentication with a platform-issued token instead of a Secret."""
 
     provider: Literal["OIDC", "AWS", "GCP", "Azure"] = "OIDC"
     """Who issues the token."""
@@ -73,11 +73,11 @@ class Proxy(Model):
 
 
 _SECRETS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))
-"""Fields that refer to a Secret, and where in them."""
+"""Paths of the Secret references in the spec."""
 
 
 def secret_name(spec: Mapping[str, Any]) -> str:
-    """Name of the one Secret that a spec, as it is in the manifest, refers to; empty where it needs none."""
+    """Return the name of the Secret that a raw spec references, or an empty string if there is none."""
     references = ((spec.get(field) or {}).get(reference) or {} for field, reference in _SECRETS)
     return next((str(each["name"]) for each in references if each.get("name")), "")
 
@@ -101,7 +101,7 @@ def _only(field: str, types: Sequence[str], part: str = "") -> Rule:
 
 
 def _one_secret() -> Iterator[Rule]:
-    """A ProviderConfig has one Secret, so that it is watched, held and replaced as a whole."""
+    """Require all references to name the same Secret, so that it is watched, protected and rotated as a unit."""
     for (one, inner), (other, other_inner) in combinations(_SECRETS, 2):
         first, second = f"{one}.{inner}", f"{other}.{other_inner}"
         absent = " || ".join(f"!has(self.{each})" for each in (one, first, other, second))
@@ -136,4 +136,4 @@ RULES = (
     ),
     *_one_secret(),
 )
-"""Each type demands exactly its fields."""
+"""CEL rules that require exactly the fields of the selected authentication type."""

@@ -1,4 +1,4 @@
-"""Databases."""
+"""The Database kind."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ class ReplicationTarget(Model):
 
 
 class Replication(Model):
-    """Which accounts may hold a replica."""
+    """The accounts that can hold a replica."""
 
     enable_to_accounts: list[ReplicationTarget] = Field(min_length=1, max_length=100)
     """All accounts that may replicate the database; others are taken off."""
@@ -44,11 +44,11 @@ class Replication(Model):
 
 
 Accounts = tuple[frozenset[str], frozenset[str]]
-"""Accounts (ORG.ACCOUNT) that may replicate, and those of them that may take over."""
+"""Accounts (ORG.ACCOUNT) with replication enabled, and the subset with failover enabled."""
 
 
 class ReplicationCodec(Codec):
-    """Replication as two sets of accounts, compared without order and case."""
+    """Codec for replication settings, compared as two case-insensitive sets of accounts."""
 
     def canonical(self, value: Replication) -> Accounts:
         targets = [(t.account_identifier.upper(), t.with_failover) for t in value.enable_to_accounts]
@@ -59,13 +59,13 @@ class ReplicationCodec(Codec):
 
 
 def _observed_replication(observation: Observation) -> object:
-    """The accounts in SHOW REPLICATION DATABASES, without our own, which the lists always contain."""
+    """Observe the replication and failover accounts. The local account, which SHOW always lists, is excluded."""
     row = own_row(observation)
     if isinstance(row, Unknown):
         return row
     if row is None or not is_primary(row):
         return frozenset[str](), frozenset[str]()
-    # ORGANIZATION.ACCOUNT.DATABASE, where only the last part may hold dots of its own.
+    # The format is ORGANIZATION.ACCOUNT.DATABASE. Only the database name can contain dots.
     own = ".".join(str(row["primary"]).upper().split(".", 2)[:2])
     columns = ("replication_allowed_to_accounts", "failover_allowed_to_accounts")
     replicated, failover = (_accounts(row.get(column)) - {own} for column in columns)
@@ -77,7 +77,7 @@ def _accounts(raw: object) -> frozenset[str]:
 
 
 def _alter_replication(target: Target, desired: Replication | None, observed: object) -> Sequence[Sql]:
-    """Enable what is missing, then disable what is too much. Disabling replication disables failover as well."""
+    """Enable missing accounts, then disable extra accounts. Disabling replication also disables failover."""
     wanted = ReplicationCodec().canonical(desired) if desired else (frozenset[str](), frozenset[str]())
     have = observed if isinstance(observed, tuple) else (frozenset[str](), frozenset[str]())
     suffix = " IGNORE EDITION CHECK" if desired and desired.ignore_edition_check else ""
@@ -139,7 +139,10 @@ def _drop_public_schema(target: Target, spec: DatabaseSpec) -> tuple[Step, ...]:
 
 
 def _adoptable(observation: Observation) -> str | None:
-    """Shared and application databases stand in the same SHOW as ordinary ones; a secondary one even looks like one."""
+    """Return the reason the database cannot be adopted, or None.
+
+    SHOW DATABASES also lists shared and application databases, and it does not distinguish secondary databases.
+    """
     row = own_row(observation)
     if row is not None and not isinstance(row, Unknown) and not is_primary(row):
         return f"it is a replica of {row.get('primary')}: declare a SecondaryDatabase"
@@ -163,7 +166,7 @@ DATABASE = Kind(
     rules=CONTAINER_RULES,
     details=REPLICATION,
     after_create=_drop_public_schema,
-    # INFORMATION_SCHEMA and an empty PUBLIC come with every database and are nobody's content.
+    # Every database has INFORMATION_SCHEMA and PUBLIC, so they do not block a drop while empty.
     content=(
         Content(
             lambda target: sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=target.name),

@@ -1,4 +1,4 @@
-"""Database roles."""
+"""The DatabaseRole kind."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Database roles in the hands of roles."""
+"""The DatabaseRoleAssignment kind."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Who owns an object, or objects to come."""
+"""The GrantOwnership kind, which transfers ownership of existing or future objects."""
 
 from __future__ import annotations
 
@@ -32,15 +32,15 @@ from freehold.sql import Sql
 _OWNED = tuple(each for each in SECURABLES.values() if each.owned)
 
 OwnedObject = Annotated[str, OneOf(words(_OWNED))]
-"""Types of objects whose ownership can be transferred: not connections, models, services and shares."""
+"""Object types whose ownership can be transferred. Connections, models, services and shares are excluded."""
 
 OwnedPlural = Annotated[str, OneOf(plurals(each for each in SECURABLES.values() if each.owned_in_future))]
-"""Types of objects to come that can have an owner beforehand."""
+"""Plural object types that support future ownership grants."""
 
 _IN_BULK = (each for each in _OWNED if each.inside is not Inside.ACCOUNT and each.in_bulk)
 
 MovedPlural = Annotated[str, OneOf(plurals(each for each in _IN_BULK if each.words not in ("DATABASE ROLE", "PIPE")))]
-"""Types of objects all of which can be given away: not pipes, each of which must be paused for that."""
+"""Plural object types that support bulk transfers. Pipes are excluded because each must be paused first."""
 
 _IN_ACCOUNT = frozenset(words(each for each in _OWNED if each.inside is Inside.ACCOUNT))
 _IN_DATABASE = frozenset(words(each for each in _OWNED if each.inside is Inside.DATABASE))
@@ -55,7 +55,7 @@ _MOVED: Mapping[str, str] = {
     "DYNAMIC TABLE": "without USAGE on its warehouse the new owner's dynamic table isn't refreshed any more",
     "EXTERNAL TABLE": "the transfer turns automatic refreshes off: the new owner turns them on again",
 }
-"""What else becomes of an object that gets another owner ("Usage notes" of GRANT OWNERSHIP)."""
+"""Warnings about the side effects of a transfer, by object type (see "Usage notes" of GRANT OWNERSHIP)."""
 
 
 _IN_CONTAINER = ConfigDict(
@@ -71,14 +71,14 @@ _IN_CONTAINER = ConfigDict(
 
 
 class OwnedReference(ReferenceWithKind):
-    """A resource whose object can get another owner."""
+    """Reference to a resource that manages an object with transferable ownership."""
 
     kind: Annotated[str, object_references.kinds_of(words(_OWNED))]
     """Its kind."""
 
 
 class OwnedObjects(Objects):
-    """All objects of a type in a database or schema."""
+    """Selects all existing objects of a type in a database or schema."""
 
     model_config = _IN_CONTAINER
 
@@ -87,7 +87,7 @@ class OwnedObjects(Objects):
 
 
 class FutureOwnership(Future):
-    """All objects of a type that are yet to come in a database or schema. Only one role can have them."""
+    """Selects future objects of a type in a database or schema. Only one role can own them."""
 
     model_config = _IN_CONTAINER
 
@@ -96,7 +96,7 @@ class FutureOwnership(Future):
 
 
 class _BareRole(Codec):
-    """A database role by its name alone, as SHOW GRANTS prints it: its database is that of the object."""
+    """Codec for a database role by unqualified name, as SHOW GRANTS prints it. The database is that of the object."""
 
     def canonical(self, value: str) -> str:
         return split_in_database(value)[-1]
@@ -104,12 +104,12 @@ class _BareRole(Codec):
     def read(self, raw: object) -> object:
         if not isinstance(raw, str):
             return None
-        # Some accounts print its database as well.
+        # Some accounts qualify the name with the database.
         return split(raw)[-1] if "." in raw else unquoted(raw)
 
 
 _NAMES: Mapping[str, Codec] = {"ROLE": Identifier(), "DATABASE ROLE": _BareRole()}
-"""How owners are printed, by what they are."""
+"""Codec for the owner's name, by role type."""
 
 
 def _role_type(row: Row) -> str:
@@ -117,7 +117,7 @@ def _role_type(row: Row) -> str:
 
 
 def _owner(role_type: str, observation: Observation) -> object:
-    """The owner as SHOW GRANTS prints it, if it is such a role."""
+    """Return the owner as SHOW GRANTS prints it, or None if the owner has a different role type."""
     row = observation.row
     return row["grantee_name"] if _role_type(row) == role_type else None
 
@@ -215,7 +215,7 @@ def _fill(slot: Slot, spec: GrantOwnershipSpec) -> Sql:
 
 
 def _named(slot: Slot, row: Row) -> Slot:
-    """The slot with the owner that REVOKE must name."""
+    """Return the binding extended with its current owner, which REVOKE must name."""
     role_type = _role_type(row)
     (container, *_) = (each for each in slot.phrase if isinstance(each, Named))
     database = container.parts[:1] if role_type == "DATABASE ROLE" else ()
@@ -223,14 +223,14 @@ def _named(slot: Slot, row: Row) -> Slot:
     return Slot((*slot.phrase, f"FROM {role_type}", owner))
 
 
-def _revoke(slot: Slot, force: bool) -> Sql | None:  # noqa: ARG001  # nothing depends on it
-    """What is there always has an owner."""
+def _revoke(slot: Slot, force: bool) -> Sql | None:  # noqa: ARG001  # ownership has no dependent grants
+    """Build the REVOKE for future ownership. Return None for an existing object, which always has an owner."""
     future = str(slots.owned(slot)[0]).startswith("FUTURE ")
     return sql.sql("REVOKE {it}", it=sql.named(slot)) if future else None
 
 
 def _is_own(row: Row, role: str) -> bool:
-    """Whether Freehold's role may give it away without taking it from anybody."""
+    """Return whether Freehold's role is the owner, so that a transfer takes nothing from another role."""
     return _role_type(row) == "ROLE" and _NAMES["ROLE"].read(row["grantee_name"]) == role
 
 
@@ -240,12 +240,12 @@ class _Ending(SnowflakeSpec):
 
 
 def _taken_back(role: str) -> GrantOwnershipSpec:
-    """Always with COPY: what was granted on the object meanwhile isn't ours to revoke."""
+    """Return the spec that transfers ownership back. It uses COPY so that grants made by others are kept."""
     return GrantOwnershipSpec.model_validate({"accountRole": role, "currentGrantsBehavior": "COPY"})
 
 
 def _moves(slot: Slot) -> tuple[str, Named] | None:
-    """The object that gets another owner; of objects to come there is none yet."""
+    """Return the type and name of the transferred object, or None for future objects."""
     match slots.owned(slot):
         case (str(object_type), Named() as name) if not object_type.startswith("FUTURE "):
             return object_type, name
@@ -271,7 +271,10 @@ def _advice(spec: GrantOwnershipSpec) -> tuple[str, ...]:
 
 
 def _fixed_in_future(owner: str) -> Rule:
-    """No GRANT replaces a future owner (003504): it takes a REVOKE, which the deletion of the resource sends."""
+    """Return a rule that makes an owner field immutable for future objects.
+
+    GRANT cannot replace a future owner (error 003504). That requires the REVOKE that deleting the resource sends.
+    """
     return Rule(
         f"!has(self.future) || !has(self.{owner}) || (has(oldSelf.{owner}) && self.{owner} == oldSelf.{owner})",
         "the owner of objects to come can't be changed: delete the resource, and apply it with the other role",

@@ -1,4 +1,4 @@
-"""Privileges of account roles."""
+"""The GrantPrivilegesToAccountRole kind."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def _securable(spec: GrantPrivilegesToAccountRoleSpec, namespace: str, kinds: Ma
 
 
 def _type(spec: GrantPrivilegesToAccountRoleSpec) -> str:
-    """The type of object whose privileges they are."""
+    """Return the type of the securable."""
     if spec.on_account_object is not None:
         return spec.on_account_object.object_type
     return "ACCOUNT" if spec.on_account else grants.type_in_schema(spec.on_schema_object)

@@ -1,4 +1,4 @@
-"""Privileges of database roles."""
+"""The GrantPrivilegesToDatabaseRole kind."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def _securable(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: M
 
 
 def _type(spec: GrantPrivilegesToDatabaseRoleSpec) -> str:
-    """The type of object whose privileges they are."""
+    """Return the type of the securable."""
     on_database = spec.on_database or spec.on_database_ref
     return "DATABASE" if on_database else grants.type_in_schema(spec.on_schema_object)
 

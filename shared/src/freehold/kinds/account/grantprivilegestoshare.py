@@ -1,4 +1,4 @@
-"""What is in a share: privileges that the accounts get to which it is offered."""
+"""The GrantPrivilegesToShare kind, which adds objects to a share."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _FIELDS = {
     "DATABASE": "on_database", "SCHEMA": "on_schema", "TABLE": "on_table", "VIEW": "on_view", "TAG": "on_tag",
     "FUNCTION": "on_function",
 }  # fmt: skip
-"""Fields of the spec by the type of object that they name."""
+"""The spec field that names an object of each type."""
 
 _SHAREABLE: Mapping[str, tuple[str, ...]] = {
     "DATABASE": ("USAGE",),
@@ -34,8 +34,11 @@ _SHAREABLE: Mapping[str, tuple[str, ...]] = {
     "TAG": ("READ",),
     "FUNCTION": ("USAGE",),
 }
-"""Privileges that a share may have, by type of object ("GRANT <privilege> ... TO SHARE" in Snowflake's SQL reference),
-as far as SHOW GRANTS tells of them: of REFERENCE_USAGE it has no row."""
+"""Privileges that can be granted to a share, by object type.
+
+Source: "GRANT <privilege> ... TO SHARE" in the Snowflake SQL reference. REFERENCE_USAGE is omitted because SHOW GRANTS
+does not report it.
+"""
 
 
 class GrantPrivilegesToShareSpec(PrivilegesSpec):
@@ -75,7 +78,7 @@ class GrantPrivilegesToShareSpec(PrivilegesSpec):
 
 
 def _type(spec: GrantPrivilegesToShareSpec) -> str:
-    """The type of object that they are on."""
+    """Return the type of the securable."""
     set_ = (kind for kind, field in _FIELDS.items() if getattr(spec, field) or getattr(spec, f"{field}_ref", None))
     return next(set_, "TABLE" if spec.on_all_tables_in_schema else "DATABASE")
 
@@ -109,7 +112,11 @@ def _faults(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
 
 
 def _show(slot: Slot) -> Listing:
-    """One list tells all of a share, but prints functions with names and results, so that each is asked for itself."""
+    """Return the query that lists a grant.
+
+    SHOW GRANTS TO SHARE covers the whole share, but it prints functions with argument names and return types. Functions
+    are therefore queried individually.
+    """
     given = slots.granted(slot)
     object_type, name = given.on
     if object_type == "FUNCTION":
@@ -122,13 +129,13 @@ def _show(slot: Slot) -> Listing:
 def _fills(slot: Slot, row: Row) -> bool:
     given = slots.granted(slot)
     object_type, name = given.on
-    # A share is printed behind its account.
+    # Snowflake prefixes a share with its account.
     to = {str(row["grantee_name"]), str(row["grantee_name"]).partition(".")[2]}
     return (
         row["privilege"] == given.privilege
         and row["granted_to"] == "SHARE"
         and not to.isdisjoint(printed(*given.grantee.parts))
-        # Tables of every sort are granted as tables, and all of them share their names with views.
+        # All table types are granted as TABLE. Tables and views use the same namespace.
         and shown_type(row["granted_on"]).endswith(object_type)
         and (object_type == "FUNCTION" or row["name"] in printed(*name.parts))
     )

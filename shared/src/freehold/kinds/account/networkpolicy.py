@@ -1,4 +1,4 @@
-"""Network policies."""
+"""The NetworkPolicy kind."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _DETAIL = "lists"
 
 
 def _list_of(name: str) -> Callable[[Observation], object]:
-    """The row of a list, which is there only while the list holds something."""
+    """Return an observer for a list in DESCRIBE output, which has no row for an empty list."""
 
     def read(observation: Observation) -> object:
         rows = (observation.details or {}).get(_DETAIL)
@@ -52,14 +52,14 @@ def _blockable(text: str) -> None:
 
 
 class _Addresses(TextSet):
-    """IPv4 addresses and ranges as a set; bits beyond a range's prefix mean nothing."""
+    """Codec for a set of IPv4 addresses and CIDR ranges. Host bits in a range are ignored."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
         return tuple(sorted({str(_network(each)).removesuffix("/32") for each in value}))
 
 
 class _Rules(Codec):
-    """Network rules as a set of names. Accounts print them as JSON with qualified names, or bare with commas."""
+    """Codec for a set of network rules. Accounts print either JSON with qualified names or comma-separated bare names."""
 
     def render(self, value: Any) -> Sql:
         names = sorted(value) if isinstance(value, frozenset) else [split(each) for each in value]
@@ -139,7 +139,7 @@ _ALLOWED = ("allowed_ip_list", "allowed_network_rule_list", "allowed_network_rul
 
 
 def _faults(spec: NetworkPolicySpec) -> Iterator[str]:
-    """What lets nobody in locks everybody out who has the policy: it must be written."""
+    """Require an explicit allow list, because a policy that allows nothing locks out all of its users."""
     if all(getattr(spec, each) is None for each in _ALLOWED) and not spec.management_policies.observe_only:
         yield (
             "spec.allowedIPList: a policy that allows nothing lets nobody sign in: list addresses here or rules in "
@@ -160,7 +160,7 @@ NETWORK_POLICY = Kind(
     level=Level.ACCOUNT,
     holds_data=False,
     short_names=("np",),
-    # CREATE OR ALTER is refused while a policy is attached, which it is made for.
+    # CREATE OR ALTER is not used because Snowflake rejects it for an attached policy.
     separator=" ",
     shown_by_name=False,
     shown_in_pages=False,

@@ -1,4 +1,4 @@
-"""Network policies on the account and on users."""
+"""The NetworkPolicyAttachment kind."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def _show(slot: Slot) -> Listing:
 
 
 def _fills(slot: Slot, row: Row) -> bool:
-    """Whether the target has a policy of its own: users are shown what they have of the account, too."""
+    """Return whether the policy is set directly on the target. SHOW also reports a policy that a user inherits."""
     return row["key"] == _PARAMETER and row["level"] == slots.holder(slot).type and bool(row["value"])
 
 

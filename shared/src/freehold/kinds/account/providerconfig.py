@@ -1,4 +1,4 @@
-"""ProviderConfig: an account, the credentials for it, and who may use them for what."""
+"""The ProviderConfig API: a Snowflake account, its credentials, and the rules for using them."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ _UNITS = {"s": 1, "m": 60, "h": 3600}
 
 
 ABANDON_DEPENDENTS = "freehold.dev/abandon-dependents"
-"""Annotation of a ProviderConfig: "true" frees all its resources that are being deleted, and leaves their objects."""
+"""ProviderConfig annotation. If "true", resources being deleted are finalized without dropping their objects."""
 
 CONFIRMED_UNTIL = "freehold.dev/confirm-deletions-until"
-"""Annotation of a ProviderConfig: time (RFC 3339) until which spec.deletion.maxPerHour doesn't hold."""
+"""ProviderConfig annotation with an RFC 3339 time until which spec.deletion.maxPerHour is not enforced."""
 
 
 def interval(duration: str) -> timedelta:
-    """The time that a `Duration` means."""
+    """Parse a `Duration` string, such as `5m`."""
     return timedelta(seconds=int(duration[:-1]) * _UNITS[duration[-1]])
 
 
@@ -57,7 +57,7 @@ PER_ACCOUNT = Bucket(rate=50, burst=100)
 
 
 class Budget(Model):
-    """How many statements may be sent. Of several ProviderConfigs for one account, the smallest numbers hold."""
+    """Statement rate limits. If several ProviderConfigs use the same account, the lowest values apply."""
 
     per_controller: Bucket | None = None
     """By each process of a controller, to the account: 10 a second, 20 at once, unless the chart says otherwise."""
@@ -66,7 +66,7 @@ class Budget(Model):
 
 
 class Deletion(Model):
-    """How objects are dropped."""
+    """Deletion defaults and limits."""
 
     default: Literal["Delete", "Orphan"] | None = None
     """deletionPolicy of resources that set none. An adopted object that holds data is dropped only where its resource
@@ -88,7 +88,7 @@ class LabelSelectorRequirement(Model):
 
 
 class LabelSelector(Model):
-    """Labels that an object must have."""
+    """A Kubernetes label selector."""
 
     match_labels: dict[str, str] | None = None
     """Exact values."""
@@ -172,7 +172,7 @@ class ProviderConfigSpec(Model):
 
 
 class VerifiedAccount(Model):
-    """The account as the server named it after a log-in."""
+    """The account identity that Snowflake reported after login."""
 
     key: str
     """CURRENT_REGION() and CURRENT_ACCOUNT(), joined by a dot: what identities are computed from."""
@@ -197,7 +197,7 @@ class ProviderConfigStatus(Status):
     """CURRENT_VERSION()."""
     secret_resource_version: str | None = None
     """Version of the Secret that was logged in with."""
-    # Counted one by one, by patches: never applied with the rest.
+    # Each drop is recorded by its own patch, so this field is excluded when the status is applied.
     recent_drops: list[datetime] | None = Field(default=None, exclude=True)
     """When objects that hold data were dropped in the past hour; only where spec.deletion.maxPerHour is set."""
     held_secret: str | None = None

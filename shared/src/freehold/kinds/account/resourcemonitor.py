@@ -1,4 +1,4 @@
-"""Resource monitors."""
+"""The ResourceMonitor kind."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _COLUMNS: Mapping[TriggerAction, str] = {
     "SUSPEND": "suspend_at",
     "SUSPEND_IMMEDIATE": "suspend_immediately_at",
 }
-"""Where SHOW prints the thresholds of an action."""
+"""The SHOW column that lists the thresholds of each action."""
 _TIME = r"[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}"
 
 
@@ -46,7 +46,7 @@ class Trigger(Model):
 
 
 class _Triggers(Codec):
-    """Triggers as a set."""
+    """Codec for an unordered set of triggers."""
 
     def render(self, value: Sequence[Trigger]) -> Sql:
         return sql.join(
@@ -79,14 +79,14 @@ def _triggers(observation: Observation) -> object:
 
 
 class _Credits(Number):
-    """Credits, printed with two decimals, or as NULL where there is no limit."""
+    """Codec for a credit quota. SHOW prints two decimals, or NULL if there is no limit."""
 
     def read(self, raw: object) -> float | None:
         return float(str(raw)) if raw not in (None, "") else None
 
 
 class _Time(Codec):
-    """A minute in UTC, which SHOW prints in the time zone of the session; or that it is to be at once."""
+    """Codec for IMMEDIATELY or a UTC timestamp with minute precision. SHOW prints it in the session time zone."""
 
     def render(self, value: Any) -> Sql:
         if value == IMMEDIATELY:
@@ -106,10 +106,10 @@ class _Time(Codec):
 
 
 def _minute(text: str) -> datetime:
-    """A date with a time; without a zone it is UTC.
+    """Parse a timestamp into UTC, truncated to the minute. A timestamp without a time zone is UTC.
 
     Raises:
-        ValueError: there is no such time.
+        ValueError: The timestamp is invalid.
     """
     found = datetime.fromisoformat(text)
     found = found.astimezone(UTC) if found.tzinfo else found.replace(tzinfo=UTC)
@@ -117,7 +117,7 @@ def _minute(text: str) -> datetime:
 
 
 class _Users(Codec):
-    """Users by their stored names, as a set, printed with a comma and a blank between them."""
+    """Codec for a set of exact user names, which SHOW separates with a comma and a space."""
 
     def render(self, value: Sequence[str]) -> Sql:
         return sql.sql("({all})", all=sql.join(map(sql.identifier, dict.fromkeys(value)), ", "))
@@ -173,7 +173,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
         show="notify_users",
         codec=_Users(),
         reset=set_to(()),
-        # One user without a verified address, and the whole statement fails: the limits must go through.
+        # One user without a verified email address fails the whole statement, which must not block the limits.
         own_statement=True,
         check=_listable,
         max_length=100,
@@ -187,7 +187,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
         joint=" ",
         observe=_triggers,
         codec=_Triggers(),
-        # Snowflake lets no monitor lose all of them.
+        # Snowflake cannot remove all triggers from a monitor.
         recreate_when=lambda _old, new: not new,
         min_length=1,
         max_length=7,
@@ -211,7 +211,7 @@ RESOURCE_MONITOR = Kind(
     created_by="ACCOUNTADMIN",
     separator=" ",
     introduction="WITH",
-    # Neither of the first two is taken without the other; triggers alone are refused at times.
+    # Snowflake requires frequency and start time together, and sometimes rejects a change of only the triggers.
     companions={
         "frequency": ("startTimestamp",),
         "startTimestamp": ("frequency",),

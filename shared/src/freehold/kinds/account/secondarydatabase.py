@@ -1,4 +1,4 @@
-"""Databases that are replicas of those of other accounts."""
+"""The SecondaryDatabase kind: a replica of a database in another account."""
 
 from __future__ import annotations
 
@@ -22,21 +22,21 @@ _PARTS = 3
 
 
 def _primary(text: str) -> tuple[str, ...]:
-    """The name of another account's database.
+    """Parse ORGANIZATION.ACCOUNT.DATABASE.
 
     Raises:
-        InvalidName: it isn't one.
+        InvalidName: The string is not a valid three-part name.
     """
     parts = split(text)
     if len(parts) != _PARTS:
         raise InvalidName(f"a primary database is named as ORGANIZATION.ACCOUNT.DATABASE: {text!r}")
-    # Accounts have no case, whatever stands in quotes.
+    # Organization and account names are case-insensitive even when quoted.
     organization, account, name = parts
     return organization.upper(), account.upper(), name
 
 
 class _Primary(Codec):
-    """The database that another one is a replica of."""
+    """Codec for the name of the primary database."""
 
     def canonical(self, value: str) -> tuple[str, ...]:
         return _primary(value)
@@ -50,7 +50,7 @@ class _Primary(Codec):
 
 def _replicated_from(observation: Observation) -> object:
     row = own_row(observation)
-    # A role that isn't shown the row can't tell.
+    # The primary is unknown if the role cannot see the row.
     return UNKNOWN if row is None or isinstance(row, Unknown) or is_primary(row) else row.get("primary")
 
 
@@ -105,7 +105,10 @@ def _disowned(observation: Observation) -> str | None:
 
 
 def _spared(observation: Observation) -> str | None:
-    """What may have become a database of its own holds the only copy of its data: none but a replica is dropped."""
+    """Return the reason not to drop the database, or None if it is confirmed to be a replica.
+
+    A database that may have been promoted could hold the only copy of its data.
+    """
     row = own_row(observation)
     if row is None or isinstance(row, Unknown):
         return (
@@ -116,7 +119,7 @@ def _spared(observation: Observation) -> str | None:
 
 
 def _adoptable(observation: Observation) -> str | None:
-    """All databases stand in the same SHOW."""
+    """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
     row = own_row(observation)
     if row is None or isinstance(row, Unknown):
         return "it is no replica"

@@ -1,4 +1,4 @@
-"""Shares: what an account offers to others."""
+"""The Share kind: an outbound share."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ from freehold.observation import Observation
 AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
 
 _SHOWN = 3
-"""Accounts of a share that SHOW SHARES names at most."""
+"""Maximum number of consumer accounts that SHOW SHARES lists per share."""
 
 
 class _Accounts(Codec):
-    """Accounts as ORGANIZATION.ACCOUNT in any case; of a share that can't be offered now, why not."""
+    """Codec for case-insensitive ORGANIZATION.ACCOUNT names. An observed string explains why accounts cannot be set."""
 
     def canonical(self, value: Collection[str]) -> frozenset[str]:
         return frozenset(each.upper() for each in value)
@@ -48,7 +48,7 @@ def _offered(observation: Observation) -> object:
 
 
 def _differ(spec: ShareSpec, observed: frozenset[str] | str, tracked: Collection[str]) -> Iterator[Deviation]:
-    """By the difference alone: whoever has the share is never without it for the sake of another."""
+    """Yield the accounts to add and remove. Changes are incremental so that existing consumers never lose access."""
     wanted = {each.upper(): each for each in spec.accounts or ()}
     if isinstance(observed, str):
         if wanted:
@@ -56,7 +56,7 @@ def _differ(spec: ShareSpec, observed: frozenset[str] | str, tracked: Collection
             yield Deviation("", frozenset(wanted), None, Change.TOLD, said=what, remedy=remedy)
         return
     sent = {name.upper(): name for name in (each[9:-1] for each in tracked if each.startswith("accounts["))}
-    # What SHOW doesn't name when it may not name all is taken to be as it was left.
+    # If SHOW may have truncated the list, assume that previously added accounts are still present.
     have = observed | sent.keys() if len(observed) >= _SHOWN else observed
     restrictions = spec.share_restrictions
     for account in sorted(wanted.keys() - have):
@@ -66,7 +66,7 @@ def _differ(spec: ShareSpec, observed: frozenset[str] | str, tracked: Collection
 
 
 def _deviation(account: str, verb: str, written: Mapping[str, str], *, restrictions: bool | None = None) -> Deviation:
-    """An account that is to be added, or removed, under the name that the manifest has for it."""
+    """Return the diff that adds or removes an account, labeled with the manifest's spelling."""
     clause = sql.identifier(*account.split("."))
     if restrictions is not None:
         clause = sql.sql("{account} SHARE_RESTRICTIONS = {on}", account=clause, on=sql.boolean(restrictions))
@@ -129,9 +129,9 @@ SHARE = Kind(
     create_or_alter=True,
     shown_to_all_seeing=False,
     shown_with="IMPORT SHARE",
-    # What other accounts offer to this one may have the same name.
+    # An inbound share can have the same name.
     shown_among=lambda row: row.get("kind") == "OUTBOUND",
-    # Another account may use the share without being named by SHOW SHARES.
+    # SHOW SHARES does not list every consumer account.
     content=(
         Content(
             lambda target: sql.sql("SHOW GRANTS OF SHARE {name}", name=target.name),

@@ -1,4 +1,4 @@
-"""Databases that another account offers by a share."""
+"""The SharedDatabase kind: a database created from another account's share or listing."""
 
 from __future__ import annotations
 
@@ -23,17 +23,17 @@ from freehold.sql import Sql
 
 _NOT_OURS = "it has no effect on what belongs to another account: leave it out"
 _REVOKED = "<revoked>"
-"""What SHOW DATABASES prints as the origin of a database whose share was withdrawn."""
+"""The origin that SHOW DATABASES reports after the provider revokes the share."""
 
 
 _ACCOUNT = re.compile("[A-Z0-9_]+")
 
 
 def _share(text: str) -> tuple[str, ...]:
-    """The name of another account's share.
+    """Parse ORGANIZATION.ACCOUNT.SHARE or LOCATOR.SHARE.
 
     Raises:
-        InvalidName: it isn't one.
+        InvalidName: The string has neither form.
     """
     parts = split(text)
     if len(parts) not in (2, 3):
@@ -44,7 +44,7 @@ def _share(text: str) -> tuple[str, ...]:
 
 
 class _Share(Codec):
-    """The share that a database is made from, which SHOW tells some time after its creation."""
+    """Codec for the source share. SHOW reports it only some time after the database is created."""
 
     def canonical(self, value: str) -> tuple[str, ...]:
         return _share(value)
@@ -53,7 +53,7 @@ class _Share(Codec):
         return UNKNOWN if raw in (None, "", _REVOKED) else split(str(raw))
 
     def matches(self, desired: tuple[str, ...], observed: object) -> bool:
-        """Behind an account's locator SHOW may print its name: then the share's own name is all there is to compare."""
+        """Compare share names. If only one side uses an account locator, compare only the last part."""
         if not isinstance(observed, tuple):
             return True
         return desired[-1:] == observed[-1:] if len(desired) != len(observed) else desired == observed
@@ -103,7 +103,7 @@ class SharedDatabaseSpec(ContainerSpec):
 
 
 def _unready(observation: Observation) -> str | None:
-    """The database is there before the share behind it is, and after."""
+    """Return the reason the database is unreadable, or None. The share may be not yet attached, or revoked."""
     origin = observation.row.get("origin")
     if origin == _REVOKED:
         return "can't be read any more, since the account that it comes from has withdrawn the share: ask who runs that"
@@ -111,8 +111,8 @@ def _unready(observation: Observation) -> str | None:
 
 
 def _adoptable(observation: Observation) -> str | None:
-    """All databases stand in the same SHOW."""
-    # Replicas and applications have an origin, too, and data of their own that a DROP would take along.
+    """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
+    # Replicas and applications also have an origin, but they hold local data that a DROP would destroy.
     if observation.row.get("origin") and observation.row.get("kind") in (None, "IMPORTED DATABASE"):
         return None
     return "it isn't made from a share"
@@ -131,7 +131,7 @@ SHARED_DATABASE = Kind(
     domain=Domain.ACCOUNT,
     object_type="DATABASE",
     level=Level.ACCOUNT,
-    # Its data are another account's, and stay there.
+    # The data belongs to the provider account and survives a drop.
     holds_data=False,
     short_names=("sdb",),
     parameters=True,

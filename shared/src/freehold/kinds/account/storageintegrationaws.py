@@ -1,4 +1,4 @@
-"""Storage integrations with Amazon S3."""
+"""The StorageIntegrationAWS kind."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ _DETAIL = "describe"
 _told = partial(described_property, _DETAIL)
 
 Location = Annotated[str, Field(min_length=1, max_length=1024, pattern=r"^(\*|s3(gov|china)?://[A-Za-z0-9][^,]*)$")]
-"""DESCRIBE prints commas between them."""
+"""An S3 location. It cannot contain commas, because DESCRIBE uses them as separators."""
 
 
 def _described(keyword: str, *, missing: object = "", **facts: Any) -> Any:
-    """A property that DESCRIBE tells; it leaves some out that aren't set."""
+    """Declare a property that is observed with DESCRIBE, which omits some unset properties."""
     return prop(keyword, observe=_told(keyword, missing=missing), details=(_DETAIL,), **facts)
 
 
 class _Given(Codec):
-    """A text, where an empty one means that there is none."""
+    """Codec for a string where an empty value means unset."""
 
     def read(self, raw: object) -> Any:
         return str(raw) if raw else None

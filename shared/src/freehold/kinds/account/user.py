@@ -1,4 +1,4 @@
-"""Users."""
+"""The User kind."""
 
 from __future__ import annotations
 
@@ -34,16 +34,16 @@ USER_PARAMETERS = {
     "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR": BOOLEAN,
     "PREVENT_UNLOAD_TO_INTERNAL_STAGES": BOOLEAN,
 }
-"""What can be set on users, beside their network policy."""
+"""Parameters that can be set on a user. NETWORK_POLICY has its own field."""
 
 PRIOR_USE = DoneOn(3002, "PRIOR_USE")
-"""Snowflake's answer to a password that the user has already."""
+"""Snowflake error for setting a password that the user already has."""
 NOT_FOR_TYPE = DoneOn(511503)
-"""Its answer to a property that users of the type don't have, to which there is nothing to reset."""
+"""Snowflake error for a property that the user type does not have, which therefore needs no reset."""
 
 _DESCRIBE = "describe"
 _PROVISIONERS = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
-"""Roles that identity providers work with. Source: "SCIM overview" in Snowflake's documentation."""
+"""Roles that identity providers use. Source: "SCIM overview" in the Snowflake documentation."""
 
 
 def _login_name(observation: Observation) -> object:
@@ -55,7 +55,7 @@ def _type(observation: Observation) -> object:
 
 
 def _password(observation: Observation) -> object:
-    """Whether there is one is all that can be seen."""
+    """Return None if the user has no password, and otherwise UNKNOWN, because the value cannot be read."""
     return None if Boolean().read(observation.row.get("has_password")) is False else UNKNOWN
 
 
@@ -184,7 +184,7 @@ class UserSpec(SnowflakeSpec):
 
 
 def _adoptable(observation: Observation) -> str | None:
-    # Accounts that have no such column have no such users.
+    # An account without the type column has only PERSON users.
     type_, owner = str(observation.row.get("type") or "PERSON"), observation.owner
     if type_ not in ("PERSON", SERVICE, LEGACY_SERVICE):
         return f"it is one of Snowflake's own users, of type {type_}"
@@ -194,7 +194,7 @@ def _adoptable(observation: Observation) -> str | None:
 
 
 def _locks_out(difference: Difference, fingerprint: str | None) -> bool:
-    """Whether who logs in couldn't any more. Of a password nothing can be told."""
+    """Return whether a change would block the current login. The effect of a password change cannot be determined."""
     match difference.field.name:
         case "disabled":
             return difference.desired is True
@@ -269,7 +269,7 @@ USER = Kind(
     sensitive=frozenset({"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"}),
     always_shown=frozenset({"login_name", "owner"}),
     details={_DESCRIBE: _describe, workload_identities.DETAIL: workload_identities.query},
-    # What the old type allows goes before the new type comes, and what needs the new one waits for it.
+    # Fields of the old type are reset before the type changes. Fields of the new type are set afterward.
     discriminator="type",
     adoptable=_adoptable,
     also_unique=("loginName",),

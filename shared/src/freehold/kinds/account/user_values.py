@@ -1,4 +1,4 @@
-"""How users' values are written and printed, where no other kind has such."""
+"""Codecs and models specific to users: login name, session defaults, public keys and workload identity."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from freehold.sql import Sql
 
 
 class LoginName(Codec):
-    """A log-in name, which is kept in upper case."""
+    """Codec for a login name, which Snowflake stores in uppercase."""
 
     def canonical(self, value: Any) -> str:
         return str(value).upper()
 
 
 class SecondaryRoles(Codec):
-    """All secondary roles or none; an empty column means all, as does a user that nobody has set them of."""
+    """Codec for default secondary roles, ALL or NONE. An empty column means ALL, which is the default."""
 
     def render(self, value: Any) -> Sql:
         return sql.words("('ALL')" if value == "ALL" else "()")
@@ -28,7 +28,7 @@ class SecondaryRoles(Codec):
 
 
 class Namespace(Codec):
-    """A database or a schema in one, as people write its name; Snowflake prints that of a database in upper case."""
+    """Codec for DATABASE or DATABASE.SCHEMA in SQL syntax. Snowflake prints a lone database name in uppercase."""
 
     def canonical(self, value: Any) -> str:
         return qualified(split(str(value)))
@@ -47,5 +47,5 @@ class Namespace(Codec):
 
 
 def check_namespace(text: str) -> None:
-    if len(split(text)) > 2:  # a database and a schema
+    if len(split(text)) > 2:  # at most DATABASE.SCHEMA
         raise InvalidName(f"a default namespace is DATABASE or DATABASE.SCHEMA: {text!r}")

@@ -1,4 +1,8 @@
-"""Warehouses."""
+"""The Warehouse kind and the rules for valid combinations of type, size and dependent fields.
+
+Sources: "CREATE WAREHOUSE", "CREATE ADAPTIVE WAREHOUSE", "CREATE INTERACTIVE WAREHOUSE", "Multi-cluster warehouses" and
+"Snowpark-optimized warehouses" in the Snowflake documentation.
+"""
 
 from __future__ import annotations
 
@@ -32,11 +36,11 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 ALREADY_SUSPENDED = 90064
-"""Snowflake's answer to SUSPEND of a suspended warehouse."""
+"""Snowflake error code for suspending a warehouse that is already suspended."""
 
 
 class QualifiedNames(Codec):
-    """Fully-qualified names as a set, whatever their quoting and order."""
+    """Codec for a set of fully qualified names. Order and quoting style are ignored."""
 
     def canonical(self, value: Sequence[str]) -> frozenset[tuple[str, ...]]:
         return frozenset(split(name) for name in value)
@@ -67,13 +71,13 @@ def _alter_tables(target: Target, desired: Sequence[str] | None, observed: objec
 
 
 def _constraint(observation: Observation) -> object:
-    """For other types the column speaks of the generation, with which it shares a property of the server."""
+    """Observe the resource constraint of a Snowpark-optimized warehouse. Other types use the column for the generation."""
     row = observation.row
     return row.get("resource_constraint", UNKNOWN) if row.get("type") == SNOWPARK else UNKNOWN
 
 
-# Snowflake checks after each statement what goes together. So what limits a field of the spec goes back in the same
-# SET as that, and by UNSET otherwise.
+# Snowflake validates field combinations after each statement. A removed field that limits a field still in the spec is
+# therefore reset in the same SET statement. Otherwise it is reset with UNSET.
 _ONE_CLUSTER = Reset(
     of=lambda spec: 1 if spec.warehouse_size or spec.min_cluster_count or spec.max_cluster_count else None
 )
@@ -90,7 +94,7 @@ class WarehouseSpec(SnowflakeSpec):
         "WAREHOUSE_TYPE",
         show="type",
         reset=set_to("STANDARD"),
-        # An interactive warehouse has a CREATE of its own.
+        # An interactive warehouse uses CREATE INTERACTIVE WAREHOUSE instead.
         clause=lambda value: None if value == INTERACTIVE else sql.sql("WAREHOUSE_TYPE = {v}", v=sql.literal(value)),
         recreate_when=lambda old, new: (old == INTERACTIVE) != (new == INTERACTIVE),
     )
@@ -175,13 +179,13 @@ class WarehouseSpec(SnowflakeSpec):
 def _suspended_for_type_change(
     target: Target, observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """Older accounts refuse a change of type while the warehouse runs; suspended first, it works everywhere.
+    """Wrap a type change in SUSPEND and RESUME, because older accounts reject it on a running warehouse.
 
-    It is resumed whatever came of the change.
+    The warehouse is resumed even if the change fails.
     """
     changes = (each for each in differences if each.name == "warehouseType")
     old, new = next(((each.observed, each.desired or "STANDARD") for each in changes), (None, None))
-    # An adaptive warehouse is enabled or disabled, and knows neither SUSPEND nor RESUME.
+    # An adaptive warehouse is enabled or disabled instead. It supports neither SUSPEND nor RESUME.
     if old == new or ADAPTIVE in (old, new) or observation.row.get("state") == "SUSPENDED":
         return steps
     suspend = Step(
@@ -236,7 +240,7 @@ WAREHOUSE = Kind(
         }
     ),
     create_prefix=lambda spec: sql.words(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
-    # A new type brings defaults of its own for size and constraint; growing may need fewer clusters at once.
+    # A type change resets size and constraint to new defaults. A larger size may allow fewer clusters.
     companions={"warehouseType": ("warehouseSize", "resourceConstraint"), "warehouseSize": ("maxClusterCount",)},
     void=lambda spec: VOID.get(spec.warehouse_type or "STANDARD", ()),
     around_alter=_suspended_for_type_change,

@@ -1,9 +1,3 @@
-"""What goes together in a warehouse: its type, its size, and what depends on them.
-
-Sources: "CREATE WAREHOUSE", "CREATE ADAPTIVE WAREHOUSE", "CREATE INTERACTIVE WAREHOUSE", "Multi-cluster warehouses" and
-"Snowpark-optimized warehouses" in Snowflake's documentation.
-"""
-
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
@@ -25,7 +19,7 @@ _CLUSTERS: Mapping[str, int] = {
     "X5LARGE": 10,
     "X6LARGE": 10,
 }
-"""The most clusters of larger sizes."""
+"""Maximum cluster count of the sizes that allow fewer than `MAX_CLUSTERS`."""
 
 DEFAULT_CONSTRAINT = "MEMORY_16X"
 SMALLEST: Mapping[str, str] = {
@@ -36,7 +30,7 @@ SMALLEST: Mapping[str, str] = {
     "MEMORY_64X": "LARGE",
     "MEMORY_64X_x86": "LARGE",
 }
-"""The smallest size that each resource constraint is for."""
+"""Smallest size that each resource constraint supports."""
 _LARGEST: Mapping[str, str] = {**dict.fromkeys(SMALLEST, "X4LARGE"), "MEMORY_16X": "X6LARGE"}
 
 _INTERACTIVE_CLUSTERS = 10
@@ -64,7 +58,7 @@ VOID: Mapping[str, tuple[str, ...]] = {
     SNOWPARK: (*_ADAPTIVE_ONLY, "generation", "enableQueryAcceleration"),
     ADAPTIVE: _NOT_ADAPTIVE,
 }
-"""The fields that a warehouse loses when it gets a type."""
+"""Fields that no longer apply once a warehouse changes to each type."""
 
 
 def _is(*types: str) -> str:
@@ -145,7 +139,7 @@ RULES = (
         "queryThroughputMultiplier is 2 or more, or 0 for no limit",
         "queryThroughputMultiplier",
     ),
-    # What it doesn't take of the next two, Snowflake changes without a word.
+    # Snowflake silently adjusts out-of-range values of the next two fields.
     _interactive(
         "autoSuspend",
         f"self.autoSuspend == 0 || self.autoSuspend >= {_DAY}",

@@ -1,5 +1,3 @@
-"""Workload identities of users: who a workload is in the words of the cloud that attests it."""
-
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
@@ -17,7 +15,7 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 DETAIL = "workloads"
-"""Name of the query that tells of them."""
+"""Key of the workload identity query among the detail queries."""
 
 _Text = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 
@@ -31,7 +29,7 @@ def _only(field: str, types: tuple[str, ...]) -> Rule:
 
 
 class WorkloadIdentity(Model):
-    """Who a workload is that logs in without a secret."""
+    """The identity of a workload that logs in without a secret."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -61,7 +59,7 @@ class WorkloadIdentity(Model):
 
 
 class WorkloadIdentityCodec(Codec):
-    """Compared by what Snowflake prints: nothing of what the spec leaves out, and of an ARN the parts."""
+    """Codec for a workload identity. Only fields set in the spec are compared, and an ARN is compared by its parts."""
 
     def render(self, value: WorkloadIdentity) -> Sql:
         return sql.sql("({all})", all=sql.join(_options(value)))
@@ -76,19 +74,19 @@ class WorkloadIdentityCodec(Codec):
 
 
 def query(target: Target) -> Sql:
-    """The query that tells of a user's."""
+    """Build the query that lists a user's workload identities."""
     return sql.sql("SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS FOR USER {name}", name=target.name)
 
 
 def observed(observation: Observation) -> object:
-    """What is told of the one that WORKLOAD_IDENTITY sets, which is called DEFAULT; None where there is none."""
+    """Observe the identity named DEFAULT, which WORKLOAD_IDENTITY sets. Return None if there is none."""
     rows = (observation.details or {}).get(DETAIL)
     if rows is None:
         return UNKNOWN
     row = next((each for each in rows if each["name"] == "DEFAULT"), None)
     if row is None:
         return None
-    # The information has a `type` of its own, of the sort of an AWS identity.
+    # Override the `type` key of additional_info, which holds the AWS identity type.
     return {**orjson.loads(str(row["additional_info"] or "{}")), "type": row["type"]}
 
 
@@ -103,7 +101,7 @@ def _options(value: WorkloadIdentity) -> Iterator[Sql]:
 
 
 def _printed(value: WorkloadIdentity) -> dict[str, object]:
-    """What Snowflake prints of an identity, as far as the spec says it."""
+    """Return the values that Snowflake would report for the fields set in the spec."""
     if value.arn is not None:
         _, partition, _, _, account, resource = (*value.arn.split(":", 5), *[""] * 5)[:6]
         arn = {"awsPartition": partition, "awsAccount": account, "iamRole": resource.partition("/")[2]}

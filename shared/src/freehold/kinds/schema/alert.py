@@ -1,4 +1,4 @@
-"""Alerts."""
+"""The Alert kind."""
 
 from __future__ import annotations
 

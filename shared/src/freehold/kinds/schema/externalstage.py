@@ -1,4 +1,4 @@
-"""External stages."""
+"""The ExternalStage kind."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ Text = Annotated[str, StringConstraints(min_length=1, max_length=4096)]
 
 
 class _Url(Codec):
-    """A location, with or without a final slash."""
+    """Codec for a stage URL. A trailing slash is ignored."""
 
     def matches(self, desired: Any, observed: Any) -> bool:
         return not _elsewhere(observed, desired)
@@ -44,17 +44,17 @@ def _elsewhere(old: str, new: str) -> bool:
 
 
 def _needs_another(_old: object, new: object) -> bool:
-    """Of what can be given another value, and not taken away."""
+    """Return whether a field was removed. For fields that ALTER can change but not unset, this requires recreation."""
     return new is None
 
 
 def _credentials(observation: Observation) -> object:
-    """Whether there are any is all that can be seen."""
+    """Return None if the stage has no credentials, and otherwise UNKNOWN, because their values cannot be read."""
     return None if observation.row.get("has_credentials") == "N" else UNKNOWN
 
 
 class Credentials(Model):
-    """How Snowflake logs in to the cloud."""
+    """Credentials for the cloud storage service."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -107,7 +107,7 @@ class ExternalEncryption(Model):
 
 
 class ExternalDirectory(Directory):
-    """The directory table of a stage, which lists its files."""
+    """Settings of the directory table of an external stage."""
 
     model_config = ConfigDict(
         json_schema_extra=ruled(
@@ -195,7 +195,7 @@ _INTEGRATED = "has(self.storageIntegration) || has(self.storageIntegrationRef)"
 
 EXTERNAL_STAGE = stage(
     spec=ExternalStageSpec,
-    # A DROP leaves the files where they are.
+    # Dropping an external stage does not delete its files.
     holds_data=False,
     short_names=("xstg",),
     rules=(
@@ -262,7 +262,7 @@ EXTERNAL_STAGE = stage(
             "directory",
         ),
     ),
-    # Snowflake takes what leads to the files as a whole.
+    # Snowflake only accepts changes to these access settings together with the URL.
     companions=dict.fromkeys(("storageIntegration", "credentials", "encryption", "awsAccessPointArn"), ("url",)),
     unseen={
         "directory.notificationIntegration": (

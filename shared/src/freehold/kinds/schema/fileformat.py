@@ -1,4 +1,4 @@
-"""File formats."""
+"""The FileFormat kind."""
 
 from __future__ import annotations
 
@@ -22,8 +22,10 @@ class FileFormatSpec(FormatOptions, InSchemaSpec):
 def _parsing_given_up_first(
     _target: Target, _observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """A header can't be skipped while it is parsed, nor the other way round: PARSE_HEADER has a statement of its own,
-    which comes last where it is turned on."""
+    """Order the steps so that SKIP_HEADER and PARSE_HEADER are never active together.
+
+    PARSE_HEADER has a separate statement, which runs last when turned on and first when turned off.
+    """
     turned_off = any(each.field.attribute == "parse_header" and not each.desired for each in differences)
     return steps[::-1] if turned_off else steps
 

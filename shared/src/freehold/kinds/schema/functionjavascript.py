@@ -1,4 +1,4 @@
-"""Functions whose source is JavaScript."""
+"""The FunctionJavascript kind."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def _faults(spec: FunctionJavascriptSpec) -> Iterator[str]:
 
 
 def _names(source: str) -> Iterator[str]:
-    """Names that a source refers to: neither properties of objects nor what stands in texts and comments."""
+    """Yield the identifiers in JavaScript source, excluding property names, string literals and comments."""
     for found in _LEXEMES.finditer(source):
         if found["name"]:
             yield found["name"]

@@ -1,4 +1,4 @@
-"""Functions whose handler is written in Python."""
+"""The FunctionPython kind."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Functions whose source is SQL."""
+"""The FunctionSQL kind."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ class FunctionSQLSpec(routines.FunctionSpec):
 
 
 def _not_memoizable(spec: FunctionSQLSpec) -> Iterator[str]:
-    """What Snowflake allows no memoizable function."""
-    with suppress(datatypes.InvalidDataType):  # told by the field's own check
+    """Yield the reasons why Snowflake would not accept the function as memoizable."""
+    with suppress(datatypes.InvalidDataType):  # reported by the field check
         result = returned.parse(spec.returns).type
         if result is None or result.base in ("OBJECT", "VARIANT"):
             yield f"returns {result or 'a table'}"

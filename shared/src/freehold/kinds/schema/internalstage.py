@@ -1,4 +1,4 @@
-"""Internal stages."""
+"""The InternalStage kind."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def _encrypted(observation: Observation) -> object:
 
 
 class InternalDirectory(Directory):
-    """The directory table of a stage, which lists its files."""
+    """Settings of the directory table of an internal stage."""
 
     model_config = ConfigDict(json_schema_extra=ruled(directory_rule("autoRefresh", "refreshOnCreate")))
 
@@ -70,7 +70,7 @@ INTERNAL_STAGE = stage(
     spec=InternalStageSpec,
     holds_data=True,
     short_names=("istg",),
-    # A DROP deletes every file at once, and nothing brings them back.
+    # Dropping an internal stage deletes its files immediately and irrecoverably.
     content=(
         Content(
             query=_files,

@@ -1,4 +1,4 @@
-"""Masking policies."""
+"""The MaskingPolicy kind."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _EXEMPT = "EXEMPT_OTHER_POLICIES"
 
 
 def _exempt(observation: Observation) -> object:
-    """The column `options` is a JSON object, or empty."""
+    """Observe EXEMPT_OTHER_POLICIES in the `options` column, which is a JSON object or empty."""
     options = observation.row.get("options", UNKNOWN)
     if options is UNKNOWN:
         return UNKNOWN
@@ -53,7 +53,7 @@ class MaskingPolicySpec(InSchemaSpec):
 
 
 def _faults(spec: MaskingPolicySpec) -> tuple[str, ...]:
-    """Types that can't be read are told of where they stand."""
+    """Return validation errors. Invalid data types are reported by the field checks instead."""
     found = signatures.faults(spec)
     with suppress(InvalidDataType):
         masked, returned = datatypes.parse(spec.signature[0].type), datatypes.parse(spec.return_data_type or "")

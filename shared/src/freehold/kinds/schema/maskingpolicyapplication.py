@@ -1,4 +1,4 @@
-"""Masking policies on columns."""
+"""The MaskingPolicyApplication kind, which attaches a masking policy to a column."""
 
 from __future__ import annotations
 
@@ -26,19 +26,21 @@ from freehold.sql import Sql
 
 _MASKING = "MASKING POLICY"
 _SHOWN = "policy name"
-"""Column of DESCRIBE that tells a policy which is set on a column itself; the columns that it is given are told by
-POLICY_REFERENCES alone, for which the session needs a warehouse."""
+"""DESCRIBE column that names the policy attached directly to a column.
+
+Only POLICY_REFERENCES, which requires a warehouse, reports the USING columns.
+"""
 
 
 class _PolicyName(Codec):
-    """A policy by its qualified name, however it is spelt."""
+    """Codec for a qualified policy name in any spelling."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
         return split(str(value))
 
 
 class _Columns(Codec):
-    """The columns that a policy is given, in their order."""
+    """Codec for the ordered list of USING columns."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
         return tuple(value)
@@ -102,7 +104,7 @@ def _slot(spec: MaskingPolicyApplicationSpec, namespace: str, kinds: Mapping[str
 
 
 def _relation(slot: Slot) -> tuple[str, Target]:
-    """The word by which ALTER and DESCRIBE know what has the column, and that."""
+    """Return the ALTER and DESCRIBE keyword and the target of the table or view that contains the column."""
     place = slots.holder(slot)
     if place.name is None:
         raise TypeError(f"{slot} is of no column")
@@ -147,7 +149,7 @@ def _references(target: Target) -> Sql:
     if target.slot is None:
         raise TypeError(f"{target} is no slot")
     word, relation = _relation(target.slot)
-    # The function knows tables of all sorts by one word.
+    # POLICY_REFERENCES uses the domain TABLE for all table types.
     return policies.references(Target("VIEW" if word == "VIEW" else "TABLE", relation.parts))
 
 

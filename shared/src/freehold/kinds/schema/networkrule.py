@@ -1,4 +1,4 @@
-"""Network rules."""
+"""The NetworkRule kind."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from freehold.observation import UNKNOWN, Observation
 _LABEL = re.compile(r"(?!-)[a-z0-9_-]{1,63}", re.IGNORECASE)
 _PORTS = re.compile(r"([0-9]{1,5})(?:-([0-9]{1,5}))?")
 _HIGHEST_PORT = 65_535
-_EVERYWHERE = "0.0.0.0"  # noqa: S104 - no address to listen at
+_EVERYWHERE = "0.0.0.0"  # noqa: S104 - not a bind address
 _COMMA = re.compile(r",(?![^{]*\})")
 
 
-# --- values -----------------------------------------------------------------------------------------------------------
+# --- Values ---
 
 
 def _is_network(version: type[IPv4Network | IPv6Network], value: str) -> bool:
@@ -47,33 +47,33 @@ def _is_endpoint(value: str) -> bool:
 
 
 def _is_domain(text: str) -> bool:
-    """Whether it is a domain in another one; an asterisk may stand in its first label."""
+    """Return whether a string is a domain with at least two labels. The first label may contain one asterisk."""
     first, *others = text.split(".")
     labels = (first.replace("*", "x", 1), *others)
     return bool(others) and others[-1][:1].isalpha() and all(map(_LABEL.fullmatch, labels))
 
 
 def _are_ports(text: str) -> bool:
-    """Whether it is a port, of which 0 means all, or a range of them."""
+    """Return whether a string is a port or a port range. Port 0 means all ports."""
     found = _PORTS.fullmatch(text)
     numbers = [int(each) for each in found.groups() if each] if found else []
     return bool(numbers) and numbers == sorted(numbers) and numbers[-1] <= _HIGHEST_PORT
 
 
 def _is_psc_connection(value: str) -> bool:
-    """Whether it is an id, perhaps with the addresses behind it that count."""
+    """Return whether a string is a Private Service Connect ID, optionally in the form `{id:addresses}`."""
     found = re.fullmatch(r"[0-9]+|\{[0-9]+:([^{}]+)\}", value)
     return found is not None and all(_is_network(IPv4Network, each) for each in (found[1] or _EVERYWHERE).split(","))
 
 
 @dataclass(frozen=True, slots=True)
 class _Type:
-    """A type of network identifiers.
+    """A type of network identifier.
 
     Attributes:
-        modes: of the rules that hold such.
-        fits: whether a text is one.
-        form: how one is written, for people.
+        modes: Rule modes that support the type.
+        is_valid: Predicate for values of the type.
+        description: Description of the expected format, for error messages.
     """
 
     modes: tuple[str, ...]
@@ -109,11 +109,11 @@ _TYPES: Mapping[str, _Type] = {
     "PRIVATE_HOST_PORT": _HOSTS,
     "COMPUTE_POOL": _Type(("INGRESS",), lambda _value: True, "the name of a compute pool"),
 }
-"""Source: "CREATE NETWORK RULE" and "Network rules" in Snowflake's documentation."""
+"""Source: "CREATE NETWORK RULE" and "Network rules" in the Snowflake documentation."""
 
 
 class _Values(TextSet):
-    """Network identifiers as a set; those of Google Cloud may have commas in braces."""
+    """Codec for a set of network identifiers. Google Cloud identifiers can contain commas inside braces."""
 
     def read(self, raw: object) -> tuple[str, ...]:
         return self.canonical([each.strip() for each in _COMMA.split(str(raw or "")) if each.strip()])
@@ -124,11 +124,11 @@ def _listed(observation: Observation) -> object:
     return UNKNOWN if rows is None else rows[0]["value_list"] if rows else ""
 
 
-# --- the declaration --------------------------------------------------------------------------------------------------
+# --- Kind ---
 
 
 _fixed = partial(prop, codec=Word(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True)
-"""A word that every rule has, and keeps."""
+"""Declare a required keyword property that ALTER cannot change."""
 
 
 class NetworkRuleSpec(InSchemaSpec):

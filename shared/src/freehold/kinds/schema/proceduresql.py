@@ -1,4 +1,4 @@
-"""Procedures whose source is SQL."""
+"""The ProcedureSQL kind."""
 
 from __future__ import annotations
 
@@ -30,7 +30,10 @@ class ProcedureSQLSpec(routines.ProcedureSpec):
 def _off_by_unset(
     target: Target, observation: Observation, _differences: tuple[Difference, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """Snowflake is reported to refuse to set it back to OFF, so that is left for where something else is inherited."""
+    """Turn AUTO_EVENT_LOGGING off with UNSET if it is set on the procedure.
+
+    Snowflake reportedly rejects setting it back to OFF, so SET is used only to override an inherited value.
+    """
     if not isinstance(own_parameter(_EVENTS, "PROCEDURE")(observation), str):
         return steps
     off, unset = (Step(target.alter(sql.words(each))) for each in (f"SET {_EVENTS} = 'OFF'", f"UNSET {_EVENTS}"))

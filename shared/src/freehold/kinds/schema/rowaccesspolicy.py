@@ -1,4 +1,4 @@
-"""Row access policies."""
+"""The RowAccessPolicy kind."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Schemas."""
+"""The Schema kind."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ SCHEMA = Kind(
         *CONTAINER_RULES,
     ),
     content=content_of("SCHEMA"),
-    # Every new database has a schema PUBLIC, made by nobody's CREATE SCHEMA.
+    # Snowflake creates a PUBLIC schema in every new database.
     adopts=frozenset({"PUBLIC"}),
     advice=telemetry_advice,
 )

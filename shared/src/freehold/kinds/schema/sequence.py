@@ -1,4 +1,4 @@
-"""Sequences."""
+"""The Sequence kind."""
 
 from __future__ import annotations
 

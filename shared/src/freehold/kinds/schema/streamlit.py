@@ -1,4 +1,4 @@
-"""Streamlit apps."""
+"""The Streamlit kind."""
 
 from __future__ import annotations
 
@@ -24,12 +24,11 @@ _DETAIL = "describe"
 
 
 def _described(name: str, *, none: object = None, missing: object = UNKNOWN) -> Observe:
-    """A column of DESCRIBE, which has one row.
+    """Return an observer for a column of the single DESCRIBE row.
 
     Args:
-        name: the column.
-        none: its value where nothing is set.
-        missing: its value where there is no such column.
+        empty: Value to return if the column is empty.
+        missing: Value to return if the column does not exist.
     """
 
     def read(observation: Observation) -> object:
@@ -40,19 +39,19 @@ def _described(name: str, *, none: object = None, missing: object = UNKNOWN) -> 
     return read
 
 
-# --- where the files are ---------------------------------------------------------------------------------------------
+# --- File locations ---
 
 
 def _with_sign(text: str) -> str:
-    """A reference gives the stage's name alone."""
+    """Add the leading `@`, which a resolved stage reference lacks."""
     return f"@{text.removeprefix('@')}"
 
 
 def _directory(text: str) -> handlers.Place:
-    """A directory on a named stage: `@DB.SCHEMA.STAGE/app`.
+    """Parse a directory on a named stage, such as `@DB.SCHEMA.STAGE/app`.
 
     Raises:
-        InvalidName: it isn't one.
+        InvalidName: The string is not a directory on a fully qualified stage.
     """
     found = handlers.place(_with_sign(text))
     if found is None or len(found[0]) != Level.SCHEMA.value:
@@ -62,7 +61,7 @@ def _directory(text: str) -> handlers.Place:
 
 
 class _Directory(Codec):
-    """A directory on a stage, in any of its spellings."""
+    """Codec for a stage directory in any spelling."""
 
     def render(self, value: Any) -> Sql:
         return sql.literal(handlers.placed(value) if isinstance(value, tuple) else _with_sign(value))
@@ -72,8 +71,10 @@ class _Directory(Codec):
 
 
 class _Copied(_Directory):
-    """A directory that files were copied from, which nothing tells afterwards. What is seen is False for an app without
-    a live version, and where the files are for one that was made the legacy way."""
+    """Codec for the FROM directory, which Snowflake does not report after creation.
+
+    The observed value is False for an app without a live version, and the root location for a legacy app.
+    """
 
     def read(self, raw: object) -> object:
         return raw
@@ -83,7 +84,7 @@ class _Copied(_Directory):
 
 
 def _root(observation: Observation) -> object:
-    """Where the app reads its files; None where it has its own, which lie at `snow://`."""
+    """Return the root location, or None if the app stores its own files under `snow://`."""
     found = _described("root_location", missing=None)(observation)
     return found if found is UNKNOWN or str(found).startswith("@") else None
 
@@ -99,7 +100,7 @@ def _add_live_version(target: Target, _desired: str | None, _observed: object) -
     return (target.alter(sql.words("ADD LIVE VERSION FROM LAST")),)
 
 
-# --- the kind --------------------------------------------------------------------------------------------------------
+# --- Kind ---
 
 
 def _capitals(warehouse: str) -> None:
@@ -110,7 +111,7 @@ def _capitals(warehouse: str) -> None:
 _WAREHOUSE_RUNTIME = "SYSTEM$WAREHOUSE_RUNTIME"
 
 _seen = partial(prop, details=(_DETAIL,))
-"""A property that only DESCRIBE tells."""
+"""Declare a property that only DESCRIBE returns."""
 
 
 class StreamlitSpec(InSchemaSpec):
@@ -124,7 +125,7 @@ class StreamlitSpec(InSchemaSpec):
         clause=lambda value: sql.sql("FROM {directory}", directory=_Copied().render(value)),
         details=(_DETAIL,),
         reset=KEEP,
-        # Of all that is seen, an app without a live version alone can be helped.
+        # A missing live version is the only difference that ALTER can correct.
         recreate_when=lambda old, _new: old is not False,
         check=_directory,
         alias="from",
@@ -224,13 +225,13 @@ STREAMLIT = Kind(
     domain=Domain.SCHEMA,
     object_type="STREAMLIT",
     level=Level.SCHEMA,
-    # What people have edited in Snowsight lies in the app alone.
+    # Edits made in Snowsight are stored only in the app.
     holds_data=True,
     short_names=("slt",),
     separator=" ",
     details={_DETAIL: Target.describe},
     outputs={"urlId": lambda observation: observation.row.get("url_id")},
-    # A container takes a pool, and Snowflake wants both in one statement.
+    # A container runtime requires a compute pool in the same statement.
     companions={"runtimeName": ("computePool",)},
     rules=(
         *IN_SCHEMA_RULES,

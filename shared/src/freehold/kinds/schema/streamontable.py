@@ -1,4 +1,4 @@
-"""Streams on tables."""
+"""The StreamOnTable kind."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tables."""
+"""The Table kind."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ from freehold.sql import Sql
 
 
 class ClusteringKey(Codec):
-    """Expressions, which SHOW prints as LINEAR(...)."""
+    """Codec for clustering expressions, which SHOW prints as LINEAR(...)."""
 
     def canonical(self, value: Sequence[str]) -> str:
         return " , ".join(" ".join(bodies.canonical(each)) for each in value)
@@ -177,7 +177,7 @@ def _type_faults(spec: TableSpec) -> Iterator[str]:
 
 
 def _typed(spec: TableSpec) -> Iterator[tuple[str, Column, DataType]]:
-    """(place, column, its type) wherever the type can be read; what is wrong with others is told elsewhere."""
+    """Yield the field path, column and parsed type of each column. Invalid types are reported by the field check."""
     for at, each in enumerate(spec.columns):
         with suppress(InvalidDataType):
             yield f"spec.columns[{at}]", each, datatypes.parse(each.type)
@@ -192,7 +192,7 @@ def _advice(spec: TableSpec) -> tuple[str, ...]:
 
 
 def _constraint_faults(spec: TableSpec) -> Iterator[str]:
-    """Columns that keys and policies name must be there, and in a key once."""
+    """Yield errors for keys and policies that name an undeclared column, and for keys that list a column twice."""
     names = {each.name for each in spec.columns}
     named: dict[str, Sequence[str]] = {
         f"constraints[{at}].columns": each.columns or () for at, each in enumerate(spec.constraints or ())
@@ -223,7 +223,7 @@ _OTHER_TABLES: Mapping[str, str] = {
     "is_iceberg": "an Iceberg",
     "is_dynamic": "a dynamic",
 }
-"""Columns of SHOW TABLES that tell tables of other kinds."""
+"""SHOW TABLES columns that flag special table types, with their wording in messages."""
 
 
 def _adoptable(observation: Observation) -> str | None:
@@ -271,7 +271,7 @@ TABLE = Kind(
             counts=_of_another_table,
             name=lambda row: f"foreign key {row['fk_name']} of table {row['fk_table_name']}",
             remedy="its DROP would take it along, so drop it first",
-            # Those of tables that the role can't see, RESTRICT keeps.
+            # RESTRICT protects foreign keys in tables that the role cannot see.
             told_to_all=True,
         ),
     ),

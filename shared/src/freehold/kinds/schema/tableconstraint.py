@@ -1,4 +1,4 @@
-"""Keys of tables."""
+"""The TableConstraint kind: a primary, unique or foreign key."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class ForeignKeyProperties(Model):
 
 
 class Properties(Model):
-    """What else is said of a constraint. Standard tables enforce none."""
+    """Extended constraint properties. Standard tables enforce none of them."""
 
     enforced: bool | None = None
     """Whether rows must fulfil it. Only false can be had."""
@@ -72,7 +72,7 @@ class Properties(Model):
 
 @dataclass(frozen=True, slots=True)
 class _Target:
-    """What a foreign key refers to, for comparison; without words it does nothing."""
+    """The canonical form of a foreign key's target and referential actions."""
 
     table: tuple[str, ...]
     columns: tuple[str, ...]
@@ -81,7 +81,7 @@ class _Target:
 
 
 class _Columns(Codec):
-    """Columns in their order, which `_merged` has put into one column as JSON."""
+    """Codec for the ordered key columns, which `_merge_rows` stores as a JSON list."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
         return tuple(value)
@@ -116,7 +116,7 @@ def _relied(observation: Observation) -> object:
 
 
 class _Properties(Codec):
-    """Of the properties what is compared: whether it is relied on."""
+    """Codec for constraint properties. Only `rely` is compared."""
 
     def canonical(self, value: Any) -> Any:
         return value.rely if isinstance(value, Properties) else None
@@ -190,7 +190,7 @@ def _fills(slot: Slot, row: Row) -> bool:
 
 
 def _merged(rows: Sequence[Row]) -> Row:
-    """One row of those of its columns."""
+    """Merge the rows of a constraint, of which SHOW returns one per column."""
     ordered = sorted(rows, key=lambda row: int(str(row["key_sequence"])))
 
     def listed(name: str) -> str:
@@ -230,7 +230,7 @@ def _listed(columns: Sequence[str]) -> Sql:
 
 
 def _said(given: Properties) -> Iterator[str]:
-    """The words of what is set."""
+    """Yield the SQL keywords for the properties that are set."""
     initially = {"DEFERRED": True, "IMMEDIATE": False}.get(given.initially or "")
     for value, on, off in (
         (given.enforced, "ENFORCED", "NOT ENFORCED"),

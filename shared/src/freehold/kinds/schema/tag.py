@@ -1,4 +1,4 @@
-"""Tags."""
+"""The Tag kind."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from freehold.observation import UNKNOWN, Observation, Row
 from freehold.sql import Sql
 
 TagValue = Annotated[str, StringConstraints(min_length=1, max_length=256)]
-"""A value of a tag."""
+"""A tag value."""
 
 Propagate = Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"]
 
@@ -37,11 +37,11 @@ _NOTHING = "NONE"
 _POLICIES = "maskingPolicies"
 
 _PLACEHOLDER = "freehold:none"
-"""Allowed for a moment where no value is to be: a list becomes empty only by losing its last value."""
+"""Temporary allowed value. Snowflake can only produce an empty list by dropping the last value."""
 
 
 class _Values(Codec):
-    """The allowed values in their order, printed as JSON; None where any value is allowed."""
+    """Codec for the ordered allowed values, which SHOW prints as JSON. None means that any value is allowed."""
 
     def canonical(self, value: Sequence[str]) -> tuple[str, ...]:
         return tuple(value)
@@ -51,7 +51,7 @@ class _Values(Codec):
 
 
 class _None(_Values):
-    """The same, for the field that says whether there are none."""
+    """Codec for noAllowedValues, a boolean that is observed from the same column."""
 
     def canonical(self, value: Any) -> Any:
         return value if isinstance(value, bool) else super().canonical(value)
@@ -86,7 +86,7 @@ def _values_differ(spec: Any, have: tuple[str, ...] | None, _tracked: Collection
     if spec.on_conflict == _SEQUENCE and [*kept, *added] != wanted:
         actions = [_change("SET", wanted)]
     else:
-        # Added first: a tag never has no value left in between.
+        # Add before dropping so that the list is never empty in between.
         actions = [_change(verb, those) for verb, those in (("ADD", added), ("DROP", gone)) if those]
     yield Deviation("", tuple(wanted), have, actions=tuple(actions))
 
@@ -109,7 +109,7 @@ class _Propagation(Word):
 
 
 def _propagating(spec: Any) -> Sql | None:
-    """Propagation with its rule: SET without the rule would end that."""
+    """Build the PROPAGATE clause together with ON_CONFLICT, which a SET without it would clear."""
     if spec.propagate in (None, _NOTHING):
         return None
     parts = [_propagate_clause(spec.propagate), spec.on_conflict and _rule_clause(spec.on_conflict)]
@@ -141,7 +141,7 @@ def _rule_differs(spec: Any, have: str | None, _tracked: Collection[str]) -> Ite
 
 
 class _Policies(Codec):
-    """Masking policies as a set."""
+    """Codec for a set of masking policies."""
 
     def canonical(self, value: Sequence[str]) -> frozenset[Policy]:
         return frozenset(Policy(split(each)) for each in value)
@@ -150,7 +150,7 @@ class _Policies(Codec):
         return raw
 
     def parts(self, value: Sequence[str], /) -> Iterator[tuple[str, str]]:
-        # Each by its name, so that those of others can be told apart.
+        # Track each policy by name to distinguish it from policies that others attached.
         return ((str(Policy(split(each))), each) for each in value)
 
 
@@ -162,7 +162,7 @@ def _policies_on(observation: Observation) -> object:
 
 
 def _is_ours(policy: Policy, sent: Collection[str]) -> bool:
-    """Whether it was we who set a policy."""
+    """Return whether this resource attached the policy."""
     return f"{_POLICIES}.{policy}" in sent
 
 
@@ -173,8 +173,8 @@ def _policies_differ(spec: Any, have: frozenset[Policy], tracked: Collection[str
     if foreign := sorted(map(str, left - gone)) if wanted else ():
         said = f"holds {', '.join(foreign)} as well"
         yield Deviation("", wanted, have, change=Change.TOLD, said=said, remedy=NOT_OURS)
-    # A tag has one policy a data type. The new one takes the place of the old one in one statement, so that no column
-    # is bare in between; what it leaves is taken off once that has been seen. It never takes the place of another's.
+    # A tag has one policy per data type. FORCE replaces the old policy in one statement, so no column is unmasked in
+    # between. Leftover policies are unset after the next observation. FORCE is never used next to a foreign policy.
     if added:
         ending = " FORCE" if gone and not foreign else ""
         yield Deviation("", wanted, have, actions=(Action("SET", _named(added, ending), alone=True),))
@@ -183,7 +183,9 @@ def _policies_differ(spec: Any, have: frozenset[Policy], tracked: Collection[str
 
 
 def _clear(target: Target, rows: tuple[Row, ...], sent: Collection[str]) -> Clearance:
-    """Masking policies keep a tag from being dropped ("Usage notes" of DROP TAG in Snowflake's documentation)."""
+    """Plan the removal of masking policies, which block DROP TAG (see its "Usage notes" in the Snowflake
+    documentation).
+    """
     there = [Policy(each.parts) for each in policies.of_type(rows, "MASKING POLICY")]
     if foreign := sorted(str(each) for each in there if not _is_ours(each, sent)):
         return Clearance(foreign=tuple(f"masking policy {each}" for each in foreign))
@@ -275,7 +277,10 @@ def _faults(spec: TagSpec) -> Iterator[str]:
 def _old_rule_first(
     target: Target, _observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    """The rule must be among the values after each statement (391892), so one that goes does that before they do."""
+    """Unset the old ON_CONFLICT value before the allowed values change.
+
+    Snowflake requires it to be an allowed value after every statement (error 391892).
+    """
     found = {each.name: each for each in differences}
     rule, values = found.get("onConflict"), found.get("allowedValues")
     if rule and rule.observed and (values or "noAllowedValues" in found):
@@ -288,7 +293,7 @@ TAG = Kind(
     domain=Domain.SCHEMA,
     object_type="TAG",
     level=Level.SCHEMA,
-    # The values on objects, which its DROP takes along.
+    # Dropping a tag also removes its values from all objects.
     holds_data=True,
     shown_in_pages=False,
     rules=(

@@ -1,4 +1,4 @@
-"""Values of tags on objects and columns."""
+"""The TagAssociation kind, which sets a tag value on an object or column."""
 
 from __future__ import annotations
 
@@ -27,22 +27,22 @@ ObjectType = Literal[
     "FUNCTION", "ICEBERG TABLE", "INTEGRATION", "MASKING POLICY", "NETWORK POLICY", "PIPE", "PROCEDURE", "ROLE",
     "ROW ACCESS POLICY", "SCHEMA", "STAGE", "STREAM", "TABLE", "TASK", "USER", "VIEW", "WAREHOUSE",
 ]  # fmt: skip
-"""Types of what can have tags."""
+"""Object types that can be tagged."""
 
 _PARTS: Mapping[str, int] = {
     **dict.fromkeys(("DATABASE", "INTEGRATION", "NETWORK POLICY", "ROLE", "USER", "WAREHOUSE"), 1),
     **dict.fromkeys(("DATABASE ROLE", "SCHEMA"), 2),
 }
-"""How many parts the name of an object has where that isn't three."""
+"""Number of name parts for the object types that do not have three."""
 
 _AS_TABLES = frozenset({"DYNAMIC TABLE", "EVENT TABLE", "EXTERNAL TABLE", "ICEBERG TABLE", "TABLE", "VIEW"})
-"""What TAG_REFERENCES takes for tables."""
+"""Object types that TAG_REFERENCES treats as TABLE."""
 _ALTERED_AS: Mapping[str, str] = {"EVENT TABLE": "TABLE", "EXTERNAL TABLE": "TABLE"}
-"""Types that ALTER ... SET TAG knows by another word."""
+"""Object types that ALTER ... SET TAG addresses with a different keyword."""
 
 
 class TaggedReference(ReferenceWithKind):
-    """A resource whose object can have tags."""
+    """Reference to a resource that manages a taggable object."""
 
     kind: Annotated[str, object_references.kinds_of(get_args(ObjectType), but=("SecondaryDatabase",))]
     """Its kind."""
@@ -88,7 +88,7 @@ def _holder(spec: TagAssociationSpec) -> Phrase:
     if spec.object_type == "COLUMN":
         return slots.column(slots.of("TABLE", *split_in_schema(spec.object_name)), spec.column_name or "")
     if spec.object_type == "ICEBERG TABLE":
-        # Not by `slots.of`: unlike GRANT, ALTER doesn't take it for a table.
+        # `slots.of` would normalize the type to TABLE, which GRANT accepts but ALTER does not.
         table = (spec.object_type, Named(split_in_schema(spec.object_name)))
         return slots.column(table, spec.column_name) if spec.column_name else table
     count = _PARTS.get(spec.object_type, 3)
@@ -116,7 +116,7 @@ def _show(slot: Slot) -> Listing:
 
 
 def _fills(slot: Slot, row: Row) -> bool:
-    """Whether a row is a value that somebody has set here; others are inherited or propagated, and not ours."""
+    """Return whether a row is this tag, set directly on the object. Inherited and propagated values are not managed."""
     shown = tuple(row[each] for each in ("tag_database", "tag_schema", "tag_name"))
     return shown == slots.tag(slot).parts and row["apply_method"] == "MANUAL"
 

@@ -1,4 +1,4 @@
-"""Tasks."""
+"""The Task kind."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from freehold.sql import Sql
 
 
 class _Config(Codec):
-    """A JSON object, compared by its values."""
+    """Codec for a JSON object, which is compared by value."""
 
     def render(self, value: Any) -> Sql:
         return sql.dollar_quoted(str(value))
@@ -49,13 +49,13 @@ def _json_object(text: str) -> None:
     except orjson.JSONDecodeError as error:
         raise ValueError(f"it is no JSON: {error}") from error
     if not isinstance(found, dict):
-        raise ValueError("a JSON object is needed")  # noqa: TRY004 - as every check
+        raise ValueError("a JSON object is needed")  # noqa: TRY004 - field checks raise ValueError
 
 
 _PARAMETERS = {
     name: codec
     for name, codec in SESSION_PARAMETERS.items()
-    # The first two have fields of their own; no task takes the third.
+    # LOG_LEVEL and TRACE_LEVEL have their own fields. Tasks do not support SEARCH_PATH.
     if name not in ("LOG_LEVEL", "TRACE_LEVEL", "SEARCH_PATH")
 }
 
@@ -74,7 +74,7 @@ def _interval(text: str) -> None:
 _OVERLAP = Reset(
     "NO_OVERLAP", of=lambda spec: "ALLOW_CHILD_OVERLAP" if spec.allow_overlapping_execution else "NO_OVERLAP"
 )
-"""Both forms are one property: where the older takes the place of the newer, one statement must not say two things."""
+"""Reset for overlapPolicy. It follows allowOverlappingExecution, because both set the same Snowflake property."""
 
 
 class TaskSpec(InSchemaSpec):
@@ -204,7 +204,7 @@ _SIZES = (
     "user_task_managed_initial_warehouse_size",
     "serverless_task_max_statement_size",
 )
-"""Each at most the next."""
+"""Size fields whose values must be in ascending order."""
 
 
 def _faults(spec: TaskSpec) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""Views."""
+"""The View kind."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 _DOESNT_WORK = frozenset({2037, 2057})
-"""DESCRIBE compiles a view: what it reads is gone, or has other columns than the view was made for."""
+"""Errors from DESCRIBE, which compiles the view, when a source object is missing or its columns have changed."""
 _RECURSIVE = re.compile(r"\s*CREATE\s+(?:\w+\s+){0,4}RECURSIVE\s+VIEW\b")
 
 
@@ -38,7 +38,11 @@ def _recursive(value: bool) -> Sql | None:
 
 
 def _is_recursive(observation: Observation) -> object:
-    """As the CREATE tells that SHOW prints. Further on, the word may be the query's own, or Snowflake's rewriting."""
+    """Observe RECURSIVE in the CREATE statement that SHOW prints.
+
+    The result is UNKNOWN if the keyword appears only later, where it may come from the query or from Snowflake's
+    rewriting.
+    """
     text = str(observation.row.get("text") or "").upper()
     if _RECURSIVE.match(text):
         return True
@@ -104,7 +108,7 @@ class ViewSpec(InSchemaSpec):
         check=bodies.query,
         observe=texts.in_create("text"),
         source="show.text",
-        # What the query can't be changed for is seen there.
+        # DESCRIBE reveals conditions that prevent changing the query.
         details=(DETAIL,),
         change=Change.REDEFINE,
         required=True,
@@ -156,7 +160,7 @@ VIEW = Kind(
         only_when(("dataMetricFunctions",), "has(self.dataMetricSchedule)", "set dataMetricSchedule, too"),
     ),
     privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
-    # The spec has it.
+    # The spec already contains the query.
     volatile=frozenset({"text"}),
     details={DETAIL: Target.describe, policies.DETAIL: policies.references, **data_metrics.DETAILS},
     adoptable=_adoptable,

@@ -1,5 +1,6 @@
-"""A utility: the declaration of a resource type that stands for no object of Snowflake's. CRD, permissions, admission
-and claims derive from it, as those of a kind do; what it does is its own reconciler's.
+"""Declaration of a custom kind, which manages no Snowflake object and has its own reconciler.
+
+As for Snowflake kinds, the CRD, RBAC rules, admission checks and claims are derived from the declaration.
 """
 
 from __future__ import annotations
@@ -17,16 +18,15 @@ from freehold.kube.objects import Key, Object
 from freehold.script import Policy
 
 KUBERNETES = "kubernetes"
-"""Key of the account that identities lie in where the objects are Kubernetes' own."""
+"""Account key for the identities of Kubernetes objects."""
 
 
 @dataclass(frozen=True)
 class AccountReference:
-    """The resource that stands for the account that identities lie in.
+    """Reference to the resource that represents the account of a custom kind's identities.
 
     Attributes:
-        path: its type.
-        of: (spec, namespace) to the reference.
+        get_ref: Maps (spec, namespace) to the reference.
     """
 
     path: GroupResource
@@ -35,21 +35,21 @@ class AccountReference:
 
 @dataclass(frozen=True)
 class Utility:
-    """A resource type with a reconciler of its own.
+    """A kind with its own reconciler.
 
     Attributes:
-        resource: what Kubernetes knows of it.
-        domain: the controller that runs it.
-        account: the resource whose uid tells the account of its identities; None where they are Kubernetes' own.
-        identities: (spec, resource, key of that account) to what a resource claims; sorted. None where that is nothing.
-        faults: what is wrong with a spec beyond what its schema tells, one sentence each, for people.
-        refusals: (spec, policy) to what the installation doesn't let a spec do, likewise.
-        names: what a spec names beside, for the allow-lists of its ProviderConfig.
-        refused_change: (old, new) resource to why the one isn't to become the other, for people.
-        advice: what is legal in a spec but likely wrong, likewise.
-        calls: what an identity is called, for people; by default by kind, name and account.
-        privileged: whether it gives so much that nobody may declare it by the role `edit`.
-        makes: resource types of others that its controller makes, changes and deletes for it.
+        domain: Controller that reconciles the kind.
+        account: Resource whose UID identifies the account. None for identities of Kubernetes objects.
+        identities: Maps (spec, resource key, account key) to the sorted identities to claim. None if the kind claims
+            nothing.
+        validate: Returns the errors in a spec that the schema cannot detect, one sentence each.
+        denials: Maps (spec, policy) to messages for everything that the installation does not allow.
+        names: Returns the names in a spec that are checked against the ProviderConfig's allowlists.
+        validate_update: Maps the (old, new) resource to the reason the update is denied, or None.
+        warnings: Returns messages for settings that are valid but probably wrong.
+        format_identity: Formats an identity for messages. Defaults to kind, name and account.
+        privileged: True if the kind is so powerful that the `edit` role must not grant it.
+        child_types: Resource types that the controller creates, updates and deletes for the kind.
     """
 
     resource: Resource
@@ -67,29 +67,23 @@ class Utility:
 
     @property
     def name(self) -> str:
-        """CamelCase kind."""
+        """Name of the kind, in CamelCase."""
         return self.resource.kind
 
     @property
     def object_class(self) -> str:
-        """The namespace class of its identities."""
+        """Namespace class of the kind's identities."""
         return self.name.upper()
 
     def claims(self, spec: Any, resource: Key, account: str) -> tuple[Identity, ...]:
-        """What a resource claims; sorted.
-
-        Args:
-            spec: its spec.
-            resource: what it is called.
-            account: key of the account that its identities lie in.
-        """
+        """Return the sorted identities that a resource claims in the account with the given key."""
         return self.identities(spec, resource, account) if self.identities else ()
 
     @property
     def uses_provider(self) -> bool:
-        """Whether it works with a ProviderConfig."""
+        """True if the spec refers to a ProviderConfig."""
         return "provider_ref" in self.resource.spec.model_fields
 
 
 Declared = Kind | Utility
-"""What people declare, and is reconciled for them."""
+"""Any kind that users declare and a controller reconciles."""

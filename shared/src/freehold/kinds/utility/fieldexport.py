@@ -1,4 +1,8 @@
-"""FieldExport: one value of a status, kept in a key of a ConfigMap or Secret."""
+"""The FieldExport kind, which copies one status value to a key in a ConfigMap or Secret.
+
+Sensitive values can only be exported to a Secret. They are derived from the kind declarations: SHOW columns that are
+marked sensitive or contain secrets or code, outputs, and hashes of secret values.
+"""
 
 from __future__ import annotations
 
@@ -31,13 +35,13 @@ from freehold.kinds.utility.declaration import Utility
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key
 
 TARGETS: Mapping[str, GroupResource] = {each.kind: each for each in (CONFIG_MAPS, SECRETS)}
-"""What a value may be kept in, by kind."""
+"""Resource types that a value can be exported to, by kind."""
 
 SourceKind = Annotated[str, WithJsonSchema({"type": "string", "enum": list(KINDS)})]
 
 
 class Source(Model):
-    """A resource of Freehold in the namespace of the FieldExport."""
+    """A Freehold resource in the namespace of the FieldExport."""
 
     kind: SourceKind = immutable(required=True)
     """Kind of the resource."""
@@ -46,7 +50,7 @@ class Source(Model):
 
 
 class From(Model):
-    """What is exported."""
+    """The status field to export."""
 
     resource: Source
     """The resource."""
@@ -56,7 +60,7 @@ class From(Model):
 
 
 class To(Model):
-    """Where the value is kept, in the namespace of the FieldExport."""
+    """The key to write, in the namespace of the FieldExport."""
 
     kind: Literal["ConfigMap", "Secret"] = immutable(required=True)
     """ConfigMap or Secret. Sensitive fields go to Secrets alone."""
@@ -89,7 +93,7 @@ class FieldExportStatus(Status):
 
 
 def _identities(spec: FieldExportSpec, resource: Key, account: str) -> tuple[Identity, ...]:
-    """A key has one writer, so the key is what is claimed."""
+    """Return the identity of the target key. Claiming it ensures that the key has a single writer."""
     to = spec.to
     slot = Slot(("KEY", Name((to.key,)), f"OF {to.kind.upper()}", Name((resource.namespace, to.name))))
     return (Identity(account, "KEY", slot),)

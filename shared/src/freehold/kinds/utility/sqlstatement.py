@@ -1,4 +1,4 @@
-"""SQLStatement: SQL that people write, run once; for what no kind stands for."""
+"""The SQLStatement kind, which runs user-written SQL once for objects that no other kind manages."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from freehold.script import Policy
 Text = Annotated[str, StringConstraints(min_length=1, max_length=100_000)]
 
 OUTCOME = "freehold.dev/statement-outcome"
-"""Annotation of a SQLStatement: the answer to what became of the statement that its condition asks about."""
+"""Annotation with which a user confirms the outcome of a statement when a condition reports it as unknown."""
 
 
 class Expectation(Model):
@@ -52,7 +52,7 @@ class Expectation(Model):
 
 
 class Context(Model):
-    """Where names that aren't qualified lie, and what runs the statements."""
+    """Session context that resolves unqualified names and selects the warehouse."""
 
     database: StoredName | None = None
     """Database of the session."""
@@ -129,17 +129,17 @@ class SQLStatementStatus(Status):
 
 
 def limit_of(spec: SQLStatementSpec) -> timedelta | None:
-    """How long each statement may run; None for as long as any."""
+    """Return the timeout of each statement, or None for the default."""
     return timedelta(seconds=spec.timeout_seconds) if spec.timeout_seconds else None
 
 
 def text_hash(spec: SQLStatementSpec) -> str:
-    """Hash of the text that a spec wants run, as the annotation freehold.dev/force-new has to name it."""
+    """Return the hash of spec.execute, which is also the value that freehold.dev/force-new must have."""
     return digest(spec.execute)
 
 
 def objects(spec: SQLStatementSpec) -> tuple[Slot, ...]:
-    """What a spec names beside the statements, for the allow-lists of its ProviderConfig."""
+    """Return the database or schema of the session context, for checks against the ProviderConfig's allow lists."""
     context = spec.context or Context()
     if context.database is None:
         return ()
@@ -149,7 +149,7 @@ def objects(spec: SQLStatementSpec) -> tuple[Slot, ...]:
 
 
 def changed_text(spec: SQLStatementSpec) -> str:
-    """Why another text than the one that has run isn't run, and what to do."""
+    """Return the message for a change to spec.execute after it has run."""
     return (
         "spec.execute isn't the text whose statements have run: change it back, or set the annotation "
         f"{FORCE_NEW_ANNOTATION}: {text_hash(spec)} to have spec.revert run, where it is set, and then this text"
@@ -157,7 +157,10 @@ def changed_text(spec: SQLStatementSpec) -> str:
 
 
 def _refused_change(old: Object, new: Object) -> str | None:
-    """The status is good enough here: the controller goes by the claim."""
+    """Return the denial for an unconfirmed change to spec.execute after it has run, or None.
+
+    The status is accurate enough for admission, because the controller relies on the claim.
+    """
     before, after = old.parsed(SQLStatementSpec), new.parsed(SQLStatementSpec)
     has_run = old.status.get("executeHash") == text_hash(before)
     ordered = new.annotations.get(FORCE_NEW_ANNOTATION) == text_hash(after)
@@ -166,7 +169,7 @@ def _refused_change(old: Object, new: Object) -> str | None:
 
 
 def identity(account: str, namespace: str, name: str) -> Identity:
-    """What a resource claims: that it has run, which nobody else asks for."""
+    """Return the identity of the claim that records execution. It is unique to the resource, so it never conflicts."""
     return Identity(account, "SQLSTATEMENT", Name((namespace, name)))
 
 
@@ -214,7 +217,7 @@ _MODIFIERS = frozenset({"TRANSIENT", "TEMPORARY", "TEMP", "LOCAL", "GLOBAL", "SE
 
 
 def _kind_of(words: tuple[str, ...]) -> str | None:
-    """The kind whose objects a CREATE makes."""
+    """Return the kind that manages the object created by `CREATE <words>`, or None."""
     stripped = [word for word in words[:6] if word not in _MODIFIERS]
     for kind in sorted(KINDS.values(), key=lambda each: -len(each.object_type)):
         words_of_type = kind.object_type.split()

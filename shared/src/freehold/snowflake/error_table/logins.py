@@ -1,5 +1,3 @@
-"""Answers to log-ins, and about the session."""
-
 from __future__ import annotations
 
 from freehold.snowflake.error_table.row import Row, unnumbered

@@ -1,4 +1,9 @@
-"""A row of the table of Snowflake's answers."""
+"""Known Snowflake errors and their classification by number, message or SQLSTATE.
+
+Snowflake publishes no complete list, so this table is based on its documentation and the source code of its clients. It
+omits 333333 and 333334 (statement in progress) and Native App errors that no kind can encounter. Errors raised by
+procedures have their own negative numbers and SQLSTATE P0001.
+"""
 
 from __future__ import annotations
 
@@ -7,14 +12,14 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """Answers that mean the same.
+    """A group of Snowflake errors with the same meaning.
 
     Attributes:
-        numbers: as the server sends them, without leading zeros; none where no number is publicly known.
-        about: what is the matter, for people.
-        advice: what they can do, in sentences, where the message itself doesn't say it.
-        pattern: regular expression for a part of the message, by which it is known in place of a number.
-        reported: whether only third parties tell of it, and neither Snowflake nor a server's answer that was seen.
+        numbers: Error numbers without leading zeros. Empty if no number is publicly known.
+        description: Short description of the problem.
+        remedy: Suggested fix in full sentences. Empty if Snowflake's message is sufficient.
+        pattern: Regular expression that identifies the error by part of its message instead of a number.
+        unconfirmed: True if the error is known only from third parties, not from Snowflake or an observed response.
     """
 
     numbers: tuple[int, ...]
@@ -25,5 +30,5 @@ class Row:
 
 
 def unnumbered(pattern: str, about: str, advice: str = "") -> Row:
-    """A row for an answer whose number isn't publicly known."""
+    """Return an entry that matches by message, for an error whose number is not publicly known."""
     return Row((), about, advice, pattern)

@@ -1,5 +1,3 @@
-"""Answers that only another manifest ends, or another edition of Snowflake."""
-
 from __future__ import annotations
 
 from freehold.snowflake.error_table.row import Row, unnumbered
@@ -136,7 +134,7 @@ TERMINAL = (
     Row((3909,), "replication to the primary's own account can't be disabled"),
     Row((91456, 91457), "there is nothing to retry", reported=True),
     Row((91857,), "only serverless tasks have TARGET_COMPLETION_INTERVAL"),
-    # Numbers that nobody tells
+    # Errors without a publicly known number
     unnumbered(
         r"cannot be activated\. Requestor IP address", "the network policy would lock Freehold out", _OWN_ADDRESS
     ),

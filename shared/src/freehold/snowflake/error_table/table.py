@@ -1,10 +1,3 @@
-"""The table of Snowflake's answers, and what one means: by number, else by text, else by SQLSTATE.
-
-It follows Snowflake's documentation and its own clients' sources; Snowflake publishes no full list. Not in it: 333333
-and 333334, which say that a statement is under way, and those of native applications that no kind can meet. Errors that
-procedures raise have negative numbers of their own, and SQLSTATE P0001.
-"""
-
 from __future__ import annotations
 
 import re
@@ -30,7 +23,7 @@ TABLE: Mapping[ErrorClass, tuple[Row, ...]] = MappingProxyType(
         ErrorClass.TRANSIENT: waits.TRANSIENT,
     }
 )
-"""All rows by class."""
+"""All known errors, by class."""
 
 SQLSTATES: Mapping[ErrorClass, tuple[str, ...]] = MappingProxyType(
     {
@@ -45,7 +38,7 @@ SQLSTATES: Mapping[ErrorClass, tuple[str, ...]] = MappingProxyType(
         ErrorClass.TRANSIENT: ("57014", "XX000", "08"),
     }
 )
-"""What an answer means whose number and text aren't in the table: SQLSTATE, or its first two characters."""
+"""Fallback for errors with an unknown number and message: a full SQLSTATE or its first two characters."""
 
 _BY_NUMBER = {number: (kind, row) for kind, rows in TABLE.items() for row in rows for number in row.numbers}
 _BY_PATTERN = tuple((kind, row) for kind, rows in TABLE.items() for row in rows if row.pattern)
@@ -53,14 +46,14 @@ _BY_SQLSTATE = {state: kind for kind, states in SQLSTATES.items() for state in s
 
 
 def find(number: int | None, message: str = "") -> tuple[ErrorClass, Row] | None:
-    """The row of an answer with its class; None where the table has none."""
+    """Find an error by number, then by message. Return its class and entry, or None if it is unknown."""
     if number in _BY_NUMBER:
         return _BY_NUMBER[number]
     return next((each for each in _BY_PATTERN if re.search(each[1].pattern, message)), None)
 
 
 def classify(number: int | None, sqlstate: str | None = None, message: str = "") -> ErrorClass:
-    """The class of a server's answer: by number, else by known text, else by SQLSTATE."""
+    """Classify a server error by number, then by message, then by SQLSTATE."""
     if found := find(number, message):
         return found[0]
     state = sqlstate or ""

@@ -1,5 +1,3 @@
-"""Answers that something else than the manifest ends: a grant, another object, time."""
-
 from __future__ import annotations
 
 from freehold.snowflake.error_table.row import Row, unnumbered

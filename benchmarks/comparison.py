@@ -22,7 +22,7 @@ from benchmarks.harness.estate import MIX, Estate, Item, Original, require_untou
 from benchmarks.harness.installation import USER, Installation, reconciled, total, wait
 from benchmarks.harness.report import Report
 from benchmarks.harness.results import Record
-from freehold.kinds.account.providerconfig import PER_ACCOUNT
+from freehold.kinds.account.providerconfig import DEFAULT_ACCOUNT_RATE_LIMIT
 from freehold.kinds.registry import KINDS
 from freehold.kinds.resource import SNOWFLAKE_GROUP, VERSION
 from freehold.kinds.schema.table import TABLE
@@ -41,7 +41,7 @@ LABELS = {
 def _statements(original: Original) -> dict[str, str]:
     item = Item(original.item.kind, "@name", "@schema")
     return {
-        "show": item.kind.show(item.target).text,
+        "show": item.kind.build_show(item.target).text,
         "describe": f"DESCRIBE TABLE {item.target.name.text}" if item.kind is TABLE else "",
         "create": original.renamed(original.create, item),
     }
@@ -117,8 +117,10 @@ def run(*, resources: int = 10_000, creates: int = 300, record: Record = False) 
     for (name, label), panel in zip(LABELS.items(), report.panels("", *LABELS.values()), strict=True):
         report.row(label, ours[name], theirs[name])
         panel.bar_label(panel.bar(list(sides), [ours[name], theirs[name]], color=["C0", "grey"]), fmt="{:,.0f}")
-    budgeted = (side["statements_per_resync"] / PER_ACCOUNT.rate for side in sides.values())
-    report.row(f"seconds of an account's budget for a resync (statements / {PER_ACCOUNT.rate})", *budgeted)
+    budgeted = (side["statements_per_resync"] / DEFAULT_ACCOUNT_RATE_LIMIT.rate for side in sides.values())
+    report.row(
+        f"seconds of an account's budget for a resync (statements / {DEFAULT_ACCOUNT_RATE_LIMIT.rate})", *budgeted
+    )
     report.end({f"{name}_{who.lower()}": side[name] for name in LABELS for who, side in sides.items()}, record=record)
 
 

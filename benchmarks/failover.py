@@ -23,10 +23,10 @@ from benchmarks.harness.installation import Installation, settled, total, wait
 from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from freehold.kinds.schema.sequence import SEQUENCE
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.transport import url_of
-from freehold.placement import Assignment
+from freehold.kube.transport import build_url
+from freehold.placement import ShardAssignment
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness import chart
 from tests.harness.controllers import Controller
@@ -37,13 +37,15 @@ MEMBERS = 3
 
 def _held(control_plane: ControlPlane, identity: str) -> dict[int, int]:
     """The partitions of a member, with their epochs."""
-    assignment = Assignment.of(Object(control_plane.api.get(url_of(LEASES, chart.NAMESPACE, "freehold-schema")) or {}))
-    (member,) = (each for each in assignment.members if each.startswith(f"{identity}_"))
+    assignment = ShardAssignment.from_lease(
+        Object(control_plane.api.get(build_url(LEASES, chart.NAMESPACE, "freehold-schema")) or {})
+    )
+    (member,) = (each for each in assignment.replicas if each.startswith(f"{identity}_"))
     return assignment.held_by(member)
 
 
 async def _edit(control_plane: ControlPlane, names: Iterable[str]) -> None:
-    async with Kube.from_kubeconfig(control_plane.kubeconfig) as kube:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as kube:
         for name in names:
             await kube.patch(SEQUENCE.resource.path, name, NAMESPACE, {"spec": {"comment": f"of {time.time()}"}})
 

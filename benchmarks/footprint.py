@@ -21,7 +21,7 @@ from benchmarks.harness.installation import USER, Installation, reconciled
 from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
 from benchmarks.harness.usage import Usage
-from freehold.generate.crd import definition
+from freehold.generate.crd import build_crd
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
@@ -35,7 +35,7 @@ class _WithStubs(Controller):
 
 def _serve_stubs(control_plane: ControlPlane) -> None:
     """Define the stub kinds, without the schemas that no resource needs, and let the controller watch them."""
-    definitions = [definition(kind.resource) for kind in stubs.STUBS]
+    definitions = [build_crd(kind.resource) for kind in stubs.STUBS]
     for each in definitions:
         each["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object"}}
     listed = orjson.dumps({"apiVersion": "v1", "kind": "List", "items": definitions}).decode()

@@ -21,9 +21,9 @@ from benchmarks.harness.estate import NAMESPACE, Estate, Item
 from benchmarks.harness.installation import USER, Installation, reconciled, total, wait
 from benchmarks.harness.report import Goal, Report
 from benchmarks.harness.results import Record
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
-from freehold_controllers.reconciler.status import well
+from freehold_controllers.reconciler.status import is_healthy
 from freehold_devstack.pki import Authority
 from tests.harness.chart import register_webhook
 from tests.harness.controllers import Controller
@@ -70,7 +70,7 @@ class Times:
     waiting: float
 
 
-async def _sample(kube: Kube, item: Item, request: Awaitable[Object]) -> Sample:
+async def _sample(kube: KubeClient, item: Item, request: Awaitable[Object]) -> Sample:
     """Send a request, and wait until the resource is Ready for what that has made of it."""
     await asyncio.sleep(PAUSE)
     sent, applied = time.time(), await request
@@ -78,7 +78,7 @@ async def _sample(kube: Kube, item: Item, request: Awaitable[Object]) -> Sample:
     events = kube.watch(path, NAMESPACE, resource_version=applied.resource_version, field_selector=selector)
     async with aclosing(events):
         async for event in events:
-            if well(event.object) and event.object.status["observedGeneration"] == applied.generation:
+            if is_healthy(event.object) and event.object.status["observedGeneration"] == applied.generation:
                 return Sample(item.name, sent, time.time() - sent)
     raise TimeoutError(f"{item.kind.name} {item.name} did not get Ready")
 
@@ -89,7 +89,7 @@ async def _times(
     await asyncio.sleep(HEAD_START)
     endpoint, new, edits = estate.tenant.endpoint, [], []
     sequence, before = endpoint.sequence, reconciled(member)
-    async with Kube.from_kubeconfig(estate.tenant.control_plane.kubeconfig) as kube:
+    async with KubeClient.from_kubeconfig(estate.tenant.control_plane.kubeconfig) as kube:
         for item in items:
             path, edit = item.kind.resource.path, {"spec": {"comment": "edited"}}
             new.append(await _sample(kube, item, kube.create(path, item.manifest(), NAMESPACE)))

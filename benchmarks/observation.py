@@ -39,14 +39,14 @@ from freehold.kinds.property import Target
 from freehold.kinds.schema.table import TABLE
 from freehold.kube.backoff import jittered
 from freehold.observation import Depth, Row
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.query_tag import QueryTag
-from freehold.snowflake.scopes import PAGE, around
+from freehold.snowflake.scopes import PAGE_SIZE, enclosing_scope
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.snapshots import Snapshots
+from freehold.snowflake.snapshots import ShowCache
 from freehold.sql import Sql
-from freehold_controllers.runtime.queue import LATELY
+from freehold_controllers.runtime.queue import FRESHNESS_FRACTION
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
 from tests.harness.apiserver import WRITES, requests
@@ -90,7 +90,7 @@ Look = Callable[[float], Awaitable[object]]
 class Account:
     """An account with many objects, and a client of it."""
 
-    def __init__(self, endpoint: Endpoint, clock: Clock, snowflake: Snowflake) -> None:
+    def __init__(self, endpoint: Endpoint, clock: Clock, snowflake: SnowflakeClient) -> None:
         self._endpoint = endpoint
         self._clock = clock
         self._snowflake = snowflake
@@ -124,7 +124,7 @@ class Account:
             if due >= (1 + INTERVALS) * RESYNC.total_seconds():
                 break
             self._clock.now = begun + due
-            await looks[number](self._clock.now - LATELY * interval)
+            await looks[number](self._clock.now - FRESHNESS_FRACTION * interval)
             interval = jittered(RESYNC)
             heapq.heappush(waiting, (due + interval, number, interval))
         return len(self._endpoint.statements(since=sequence)) / INTERVALS
@@ -157,10 +157,13 @@ async def _layer(endpoint: Endpoint, progress: Progress) -> dict[str, float]:
     clock = Clock()
     tables = [TABLE.target(("D", f"S{number % 10}", f"T{number // 10}")) for number in range(10_000)]
     one_schema = [target for target in tables if target.parts[1] == "S0"]
-    database, roles = slots.of("DATABASE", "D"), (slots.of("ROLE", f"R{number}") for number in range(1_000))
-    grants = [GRANT.target_of(slots.grant("USAGE", database, role)) for role in roles]
-    details = planning.details(TABLE, TABLE.spec.model_validate(SPEC), ())
-    async with Snowflake("bench", clock=clock) as snowflake:
+    database, roles = (
+        slots.object_part("DATABASE", "D"),
+        (slots.object_part("ROLE", f"R{number}") for number in range(1_000)),
+    )
+    grants = [GRANT.target_for(slots.grant("USAGE", database, role)) for role in roles]
+    details = planning.required_detail_queries(TABLE, TABLE.spec.model_validate(SPEC), ())
+    async with SnowflakeClient("bench", clock=clock) as snowflake:
         account = Account(endpoint, clock, snowflake)
         deep = [account.look(TABLE, each, "deep", details) for each in one_schema]
         return {
@@ -182,15 +185,15 @@ async def _mib_per_10000_rows() -> float:
     numbers = iter(range(10_000))
 
     async def read(_settings: ConnectionSettings, _query: Sql) -> Sequence[Row]:
-        return [_row(number) for number in islice(numbers, PAGE)]
+        return [_row(number) for number in islice(numbers, PAGE_SIZE)]
 
-    snapshots = Snapshots(read, time.monotonic)
+    snapshots = ShowCache(read, time.monotonic)
     settings = ConnectionSettings("n/p", "O-A", "host", 443, "U", "R", None, Password("s", "p"))
-    scope = around(TABLE, TABLE.target(("D", "S", "T")))
+    scope = enclosing_scope(TABLE, TABLE.target(("D", "S", "T")))
     gc.collect()
     tracemalloc.start()
     try:
-        snapshot = await snapshots.rows(settings, scope, 0.0)
+        snapshot = await snapshots.get(settings, scope, 0.0)
         gc.collect()
         used, _ = tracemalloc.get_traced_memory()
     finally:

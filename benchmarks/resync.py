@@ -47,7 +47,7 @@ def run(
         made = requests(installation.control_plane, _COUNTED) - before
 
     passes = (end.reconciles - begin.reconciles) / estate.size
-    scopes = tuple({item.kind.show_all(item.target).text for item in estate.items("any", resources)})
+    scopes = tuple({item.kind.build_show_all(item.target).text for item in estate.items("any", resources)})
     shared = sum(each.text.startswith(scopes) for each in statements)
     figures = {
         "statements_per_resync": len(statements) / passes,

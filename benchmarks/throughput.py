@@ -30,8 +30,8 @@ from rich.table import Table
 from benchmarks.harness import results
 from benchmarks.harness.sender import Sender
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
-from freehold.kube.conditions import conditions_of
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
@@ -136,7 +136,7 @@ class Site:
             self.control_plane.kubectl("create", "namespace", "bench")
             tenant = Tenant(self.control_plane, self.endpoint, "bench")
             self._declare(tenant)
-            async with Kube.from_kubeconfig(self.control_plane.kubeconfig) as kube:
+            async with KubeClient.from_kubeconfig(self.control_plane.kubeconfig) as kube:
                 before = await _change(kube, range(CHANGES))
                 self.endpoint.control.freeze(conftest.SILENT)
                 self._touch(tenant)
@@ -173,7 +173,7 @@ def _warehouse(resource: str, **spec: object) -> dict[str, object]:
     return {"apiVersion": API, "kind": "Warehouse", "metadata": {"name": resource}, "spec": spec}
 
 
-async def _change(kube: Kube, seconds: Sequence[int]) -> float:
+async def _change(kube: KubeClient, seconds: Sequence[int]) -> float:
     """Change the warehouse of the provider that answers again and again; answers with the median time that it takes."""
     took = []
     for each in seconds:
@@ -191,7 +191,7 @@ async def _change(kube: Kube, seconds: Sequence[int]) -> float:
 def _is_ready(found: Object, generation: int) -> bool:
     return any(
         each.type == "Ready" and each.status == "True" and each.observed_generation == generation
-        for each in conditions_of(found)
+        for each in get_conditions(found)
     )
 
 

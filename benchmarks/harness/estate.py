@@ -27,8 +27,8 @@ from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.kinds.registry import KINDS
 from freehold.kinds.schema.schema import SCHEMA
-from freehold.kube.client import Kube
-from freehold.kube.transport import url_of
+from freehold.kube.client import KubeClient
+from freehold.kube.transport import build_url
 from freehold_devstack import progress
 from tests.harness.controllers import Controller
 from tests.harness.etcd import Etcd, key
@@ -163,7 +163,7 @@ class Estate:
 
     async def declaring(self, items: Iterable[Item], namespace: str = NAMESPACE) -> None:
         """The same in a running loop: one after the other, as kubectl does it."""
-        async with Kube.from_kubeconfig(self._control_plane.kubeconfig) as kube:
+        async with KubeClient.from_kubeconfig(self._control_plane.kubeconfig) as kube:
             for item in items:
                 await kube.create(item.kind.resource.path, item.manifest(namespace), namespace)
 
@@ -175,7 +175,7 @@ class Estate:
     def _original(self, item: Item) -> Original:
         self.tenant.ready(item.kind.name, item.name)
         (create,) = self._endpoint.statements(f'^CREATE {item.kind.object_type} \\S*"{item.name}"')
-        claims = self._control_plane.api.get(url_of(CLAIM.path, None)) or {}
+        claims = self._control_plane.api.get(build_url(CLAIM.path, None)) or {}
         (claim,) = (each["metadata"]["name"] for each in claims["items"] if each["spec"]["holder"]["name"] == item.name)
         stored = key(item.kind.resource.path, NAMESPACE, item.name), key(CLAIM.path, claim)
         return Original(item, create.text, *map(self._etcd.get, stored))
@@ -184,7 +184,7 @@ class Estate:
         for item in items:
             original = self.originals[item.kind.name]
             self._endpoint.sql(original.renamed(original.create, item), ROLE)
-        scopes = {item.kind.show_all(item.target).text for item in items}
+        scopes = {item.kind.build_show_all(item.target).text for item in items}
         born = {row["name"].lower(): row["created_on"] for scope in scopes for row in self._endpoint.sql(scope, ROLE)}
         values: dict[str, str] = {}
         for item in items:
@@ -194,7 +194,8 @@ class Estate:
         self.stored_bytes += sum(map(len, values.values()))
         # Version 0 is answered from the API server's cache, which has yet to read all this.
         last = [
-            f"{url_of(each.kind.resource.path, NAMESPACE, each.name)}?resourceVersion=0" for each in items[-len(MIX) :]
+            f"{build_url(each.kind.resource.path, NAMESPACE, each.name)}?resourceVersion=0"
+            for each in items[-len(MIX) :]
         ]
         wait(lambda: all(map(self._control_plane.api.get, last)), "the API server to catch up")
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from freehold.placement import PARTITIONS
+from freehold.placement import SHARD_COUNT
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.chart import install_without_pods
 from tests.harness.controllers import Controller
@@ -116,5 +116,5 @@ def settled(members: Sequence[Controller]) -> list[int]:
     def held() -> list[int]:
         return [int(total(each.metrics, "freehold_partitions")) for each in members]
 
-    wait(lambda: sum(now := held()) == PARTITIONS and max(now) - min(now) <= 1, "the partitions to be divided")
+    wait(lambda: sum(now := held()) == SHARD_COUNT and max(now) - min(now) <= 1, "the partitions to be divided")
     return held()

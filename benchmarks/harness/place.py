@@ -24,7 +24,7 @@ from freehold.claims import CLAIM, Claim, Holder, new_claim
 from freehold.identity import Identity, Name
 from freehold.kinds.account.warehouse import WAREHOUSE
 from freehold.kinds.resources import RESOURCES
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from freehold_devstack.controlplane import ControlPlane
@@ -104,7 +104,9 @@ class Place:
         http: connections to it, and to others with the same certificate.
     """
 
-    def __init__(self, control_plane: ControlPlane, kube: Kube, account: Account, http: aiohttp.ClientSession) -> None:
+    def __init__(
+        self, control_plane: ControlPlane, kube: KubeClient, account: Account, http: aiohttp.ClientSession
+    ) -> None:
         self.control_plane = control_plane
         self.webhook = account.site.replicas[0]
         self.http = http
@@ -132,7 +134,7 @@ class Place:
             stack.callback(site.close)
             site.register(site.replica().url)
             http = await stack.enter_async_context(aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=trust)))
-            kube = await stack.enter_async_context(Kube.from_kubeconfig(control_plane.kubeconfig))
+            kube = await stack.enter_async_context(KubeClient.from_kubeconfig(control_plane.kubeconfig))
             controller = await stack.enter_async_context(site.as_component("account"))
             await eventually(site.replicas[0].ready, "the webhook to be ready")
             account = Account(kube, controller, site, "region.benchmark")

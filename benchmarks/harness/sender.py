@@ -17,25 +17,25 @@ from pydantic import BaseModel
 
 from freehold import sql
 from freehold.health import Endpoints
-from freehold.kinds.account.providerconfig import Bucket
-from freehold.kube.client import Kube
+from freehold.kinds.account.providerconfig import RateLimit
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES
-from freehold.snowflake.budget import Limits
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.budget import RateLimits
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
-from freehold_controllers.runtime.process import Process
-from freehold_controllers.runtime.settings import Settings
+from freehold_controllers.runtime.process import Manager
+from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.watches import Watch
 from freehold_controllers.runtime.work import Forget
-from freehold_controllers.sharing import Sharing
+from freehold_controllers.sharing import RateLimitSharing
 
 IN_FLIGHT = 16
 """Statements at a time of who sends as many as it may."""
 
-_UNLIMITED = Bucket(rate=10_000, burst=10_000)
-_QUERY = sql.words("SHOW WAREHOUSES")
+_UNLIMITED = RateLimit(rate=10_000, burst=10_000)
+_QUERY = sql.keywords("SHOW WAREHOUSES")
 
 
 class Sender(BaseModel, frozen=True):
@@ -126,24 +126,30 @@ async def _nothing(*_: object) -> Forget:
 
 async def main(sender: Sender) -> None:
     """Send until SIGTERM."""
-    sharing, stalls = Sharing(), Stalls()
-    process_settings = Settings(
+    sharing, stalls = RateLimitSharing(), Stalls()
+    process_settings = ManagerSettings(
         name=sender.name,
         namespace=sender.namespace,
         instance=sender.name,
         endpoints=Endpoints(sender.health_port),
     )
-    kube, snowflake = Kube.from_kubeconfig(sender.kubeconfig), Snowflake("bench", budget=sharing.budgets)
+    kube, snowflake = (
+        KubeClient.from_kubeconfig(sender.kubeconfig),
+        SnowflakeClient("bench", rate_limiter=sharing.rate_limiter),
+    )
     async with kube, snowflake:
         facts = await snowflake.verify(sender.settings)
         settings = replace(sender.settings, account_key=facts.key)
-        account = Bucket(rate=sender.budget, burst=sender.budget)
-        sharing.budgets.limit(facts.key, Limits(_UNLIMITED, account))
-        watches = [Watch(LEASES, namespace=sender.namespace, wakes=sharing.note)]
-        process = Process(kube, process_settings, watches, tells=sharing.tell)
+        account = RateLimit(rate=sender.budget, burst=sender.budget)
+        sharing.rate_limiter.set_limits(facts.key, RateLimits(_UNLIMITED, account))
+        watches = [Watch(LEASES, namespace=sender.namespace, map_change=sharing.on_lease_change)]
+        process = Manager(kube, process_settings, watches, lease_annotations=sharing.lease_annotations)
         send = partial(snowflake.execute, settings, _QUERY, sender.tag)
         await process.run(
-            _nothing, partial(_send, send, sender.rate), partial(sharing.hurrying, process.member.stir), stalls.watch
+            _nothing,
+            partial(_send, send, sender.rate),
+            partial(sharing.run_early_renewals, process.replica.trigger_rebalance),
+            stalls.watch,
         )
     print(1000 * stalls.longest)
 

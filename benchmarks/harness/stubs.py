@@ -26,4 +26,4 @@ STUBS = tuple(map(_stub, range(DECLARED - len(registry.KINDS)), cycle(registry.K
 if __name__ == "__main__":
     # Before the controller's modules take their own reference to it.
     registry.KINDS = {**registry.KINDS, **{kind.name: kind for kind in STUBS}}
-    importlib.import_module("freehold_controllers.schema.main").main()
+    importlib.import_module("freehold_controllers.schema.main").schema_main()

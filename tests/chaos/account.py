@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from freehold.kinds.kind import Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.resource import plural
 from tests.chaos.samples import OTHERS, container
 from tests.harness.endpoint import Endpoint
@@ -56,7 +56,7 @@ async def rows(
     types = kind.shown_as or plural(kind.object_type)
     for scope, outer in _scopes(kind, databases):
         for row in await send(endpoint, f"SHOW {types} LIKE '{pattern}'{scope}"):
-            inner = (str(row[kind.database_column]), str(row["schema_name"])) if kind.level is Level.SCHEMA else outer
+            inner = (str(row[kind.database_column]), str(row["schema_name"])) if kind.level is Scope.SCHEMA else outer
             stable = {column: value for column, value in row.items() if column not in kind.volatile}
             found[(*inner, str(row["name"]))] = stable
     return found
@@ -64,7 +64,7 @@ async def rows(
 
 def _scopes(kind: Kind, databases: Collection[str] | None) -> list[tuple[str, Parts]]:
     """Where objects of a kind are looked for, each with what SHOW doesn't print of it."""
-    if kind.level is not Level.DATABASE:
-        return [(" IN ACCOUNT" if kind.level is Level.SCHEMA else "", ())]
+    if kind.level is not Scope.DATABASE:
+        return [(" IN ACCOUNT" if kind.level is Scope.SCHEMA else "", ())]
     wanted = (container(kind)[0], OTHERS) if databases is None else databases
     return [(f' IN DATABASE "{name}"', (name,)) for name in wanted]

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from tests.chaos import account, gate
@@ -139,7 +139,7 @@ class Case:
             "objects": self._comparable(shown),
         }
 
-    def _place(self, resource: str) -> tuple[GroupResource, str, str]:
+    def _place(self, resource: str) -> tuple[ResourceType, str, str]:
         return self.specimen.kind.resource.path, self.name(resource), self.lane.name
 
     def _comparable(self, value: object) -> object:

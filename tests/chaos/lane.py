@@ -9,7 +9,7 @@ from pathlib import Path
 import aiohttp
 
 from freehold.kinds.kind import Domain
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES
 from freehold_devstack.ports import free_ports
 from tests.chaos.gate import Gate
@@ -40,7 +40,7 @@ class Lane:
         self,
         name: str,
         gate: Gate,
-        kube: Kube,
+        kube: KubeClient,
         log: Path,
         kubeconfigs: Mapping[str, Path],
         gate_port: int,

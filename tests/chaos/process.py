@@ -21,9 +21,9 @@ from unittest.mock import patch
 _PR_SET_PDEATHSIG = 1
 
 _TIME_LIMITS = {
-    "freehold.snowflake.driver.BACKSTOP_SECONDS": 600,
-    "freehold_controllers.reconciler.attempts.ARRIVAL": timedelta(0),
-    "freehold_controllers.runtime.queue.PACE": math.inf,
+    "freehold.snowflake.driver.TIMEOUT_GRACE_SECONDS": 600,
+    "freehold_controllers.reconciler.attempts.MAX_TRANSIT_TIME": timedelta(0),
+    "freehold_controllers.runtime.queue.INITIAL_SYNC_KEYS_PER_SECOND": math.inf,
 }
 """The gate decides how long a request takes: one that it holds isn't to be given up before the process is killed, and
 one that is late arrives with the next process's first pass, however soon that is. That pass isn't spread: an empty
@@ -80,5 +80,5 @@ def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None
     for name, value in _TIME_LIMITS.items():
         patch(name, value).start()
     # The tasks of all runs lie in one schema, and in no graph: one that the gate holds must not hold up the others.
-    patch("freehold_controllers.reconciler.standstill.alone", lambda *_: nullcontext()).start()
+    patch("freehold_controllers.reconciler.standstill.graph_lock", lambda *_: nullcontext()).start()
     importlib.import_module(f"freehold_controllers.{domain}.main").main()

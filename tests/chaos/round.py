@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from freehold.claims import CLAIM
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
-from freehold_devstack.snowflake.control_client import RefusedError
+from freehold_devstack.snowflake.control_client import ControlApiError
 from tests.chaos.gate import COMMON
 from tests.chaos.lane import PROVIDERS, Lane
 from tests.chaos.run import Run
@@ -79,7 +79,7 @@ class Round:
     async def _judge(self, since: int) -> None:
         claims = await self._world.kube.list_all(CLAIM.path)
         entries = await asyncio.to_thread(self._world.endpoint.since, since)
-        sent = [each for each in entries if each.kind == "statement" and not each.reads]
+        sent = [each for each in entries if each.kind == "statement" and not each.is_read_only]
 
         async def close(run: Run) -> None:
             token = run.case.token.lower()
@@ -99,5 +99,5 @@ class Round:
 async def _attempt(run: Run, step: Awaitable[None]) -> None:
     try:
         await step
-    except (TimedOut, ApiError, RefusedError) as error:
+    except (TimedOut, ApiError, ControlApiError) as error:
         run.violations.append(f"{error!r}; its resources say {[run.case.ready(each) for each in run.case.standing()]}")

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from freehold.kube.objects import Object
-from freehold_devstack.snowflake.journal import OK, Entry
+from freehold_devstack.snowflake.journal import OK, JournalEntry
 from tests.chaos.account import STRANGERS
 from tests.chaos.case import Case, Rows
 from tests.chaos.course import Course, Death
@@ -92,7 +92,7 @@ class Run:
             await case.delete(each)
         await until(lambda: not case.standing(), "the resources to go")
 
-    async def judge(self, claims: Sequence[Object], sent: Sequence[Entry]) -> None:
+    async def judge(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
         """Look at all there is.
 
         Args:
@@ -117,7 +117,7 @@ class Run:
         found = self.case.get()
         return self.case.blind and found is not None and found.deleting and self.case.ready()[0] == "NotVisible"
 
-    def _strays(self, sent: Sequence[Entry]) -> Iterator[str]:
+    def _strays(self, sent: Sequence[JournalEntry]) -> Iterator[str]:
         """What was done to anything but our object."""
         for parts, rows in self._theirs.items():
             if self.rows.get(parts) != rows:

@@ -13,9 +13,9 @@ from freehold import planning
 from freehold.datatypes import signature
 from freehold.identity import Name
 from freehold.kinds.kind import Kind
-from freehold.kinds.names import Parts
+from freehold.kinds.names import NamePartsResolver
 from freehold.kinds.property import Change, Target
-from freehold.kinds.references import references_of, with_names
+from freehold.kinds.references import find_references, with_resolved_names
 from freehold.kinds.registry import KINDS
 from freehold.kinds.spec_fields import SpecField
 from freehold.kinds.values import Boolean
@@ -57,7 +57,7 @@ def referred_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
     asking = list(kinds)
     while asking:
         kind = asking.pop()
-        for each in references_of(kind.spec.model_validate(sample(kind.name)["spec"]), ""):
+        for each in find_references(kind.spec.model_validate(sample(kind.name)["spec"]), ""):
             if each.kind not in found:
                 found[each.kind] = KINDS[each.kind]
                 asking.append(KINDS[each.kind])
@@ -75,7 +75,7 @@ def _traits(kind: Kind) -> set[tuple[str, object]]:
     return {
         *((name, getattr(kind, name)) for name in flags),
         *((name, bool(getattr(kind, name))) for name in steps),
-        *(("secret", each.facts.secret) for each in kind.fields),
+        *(("secret", each.property.secret) for each in kind.fields),
     }
 
 
@@ -89,7 +89,7 @@ def spec(kind: Kind, name: str, *, bare: bool) -> dict[str, Any]:
     """
     fields = {each.name: each for each in kind.fields}
     taken = {
-        key: {**value, "namespace": PLATFORM} if fields[key].facts.reference else value
+        key: {**value, "namespace": PLATFORM} if fields[key].property.reference else value
         for key, value in sample(kind.name)["spec"].items()
         if not bare or _is_needed(kind, fields[key])
     }
@@ -99,7 +99,7 @@ def spec(kind: Kind, name: str, *, bare: bool) -> dict[str, Any]:
 def _is_needed(kind: Kind, field: SpecField) -> bool:
     # The types of arguments belong to the name, and the source speaks of them.
     named = kind.arguments is not None and field.name == "arguments"
-    return named or field.facts.change is Change.IDENTITY or kind.spec.model_fields[field.attribute].is_required()
+    return named or field.property.change is Change.IDENTITY or kind.spec.model_fields[field.attribute].is_required()
 
 
 def container(kind: Kind) -> tuple[str, ...]:
@@ -110,19 +110,19 @@ def container(kind: Kind) -> tuple[str, ...]:
 def target(kind: Kind, parts: tuple[str, ...]) -> Target:
     """An object like the sample's, which takes arguments like it, by its stored names."""
     model = kind.spec.model_validate({**sample(kind.name)["spec"], "name": parts[-1]})
-    return kind.target_of(Name(parts, signature(kind.arguments(model)) if kind.arguments else None))
+    return kind.target_for(Name(parts, signature(kind.arguments(model)) if kind.arguments else None))
 
 
 def _parts(kind: Kind) -> tuple[str, ...]:
     """Stored names of the sample's object, outermost first."""
-    return _drive(kind.parts(kind.spec.model_validate(sample(kind.name)["spec"]), "", KINDS))
+    return _drive(kind.resolve_name_parts(kind.spec.model_validate(sample(kind.name)["spec"]), "", KINDS))
 
 
 def create(kind: Kind, parts: tuple[str, ...]) -> str:
     """The CREATE of an object like the sample's, which refers to the objects of other samples."""
     model = kind.spec.model_validate({**sample(kind.name)["spec"], "name": parts[-1]})
-    names = {each.field: _parts(KINDS[each.kind]) for each in references_of(model, "")}
-    return planning.create(kind, target(kind, parts), with_names(model, names)).text
+    names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
+    return planning.build_create(kind, target(kind, parts), with_resolved_names(model, names)).text
 
 
 def change(kind: Kind) -> dict[str, Any] | None:
@@ -137,7 +137,7 @@ def recreating_change(kind: Kind) -> dict[str, Any] | None:
 
 def _unreachable(kind: Kind, field: SpecField) -> Iterator[Any]:
     """Values of a field that isn't set which no ALTER leads to: a keyword, a word of a list."""
-    facts = field.facts
+    facts = field.property
     if facts.change is Change.RECREATE and isinstance(facts.codec, Boolean):
         yield True
     if facts.recreate_when is not None:
@@ -146,7 +146,7 @@ def _unreachable(kind: Kind, field: SpecField) -> Iterator[Any]:
         yield from (word for word in words if facts.recreate_when(facts.reset.value, word))
 
 
-def _drive(parts: Parts) -> tuple[str, ...]:
+def _drive(parts: NamePartsResolver) -> tuple[str, ...]:
     try:
         asked = next(parts)
         while True:

@@ -13,11 +13,11 @@ from typing import Any, Self
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES, ROLE_BINDINGS, Object
 from freehold.kube.reflector import Reflector
-from freehold.role_script import Absence, grants
+from freehold.role_script import AbsenceProof, required_grants
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
 from tests.chaos.account import BLIND_ROLE, BLIND_USER, STRANGER, USER
@@ -33,7 +33,7 @@ from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import Tenant
 
 _DOMAINS = frozenset(kind.domain.value for kind in KINDS.values())
-_ROLES = GroupResource("rbac.authorization.k8s.io", "v1", "roles", "Role")
+_ROLES = ResourceType("rbac.authorization.k8s.io", "v1", "roles", "Role")
 _LEASES = "freehold-leases"
 _FURNISHED_SECONDS = 180.0
 
@@ -49,7 +49,7 @@ class World:
     """
 
     endpoint: Endpoint
-    kube: Kube
+    kube: KubeClient
     lanes: list[Lane]
     reflectors: Mapping[str, Reflector]
 
@@ -84,7 +84,7 @@ class World:
         self._kubeconfigs = {each: plane.kubeconfig_for(NAMESPACE, f"freehold-{each}") for each in _DOMAINS}
         self.endpoint = Endpoint(self._folder, SEED)
         self._open.callback(self.endpoint.stop)
-        self.kube = await self._open.enter_async_context(Kube.from_kubeconfig(plane.kubeconfig))
+        self.kube = await self._open.enter_async_context(KubeClient.from_kubeconfig(plane.kubeconfig))
         await self._namespace(PLATFORM)
         Tenant(plane, self.endpoint, PLATFORM).provide(USER, PASSWORD, allowedNamespaces=["*"])
         self.lanes = [await self._lane(f"lane-{number}") for number in range(self._count)]
@@ -159,7 +159,7 @@ class World:
     async def _namespace(self, name: str) -> None:
         await self._make(NAMESPACES, name, None)
 
-    async def _make(self, path: GroupResource, name: str, namespace: str | None, **parts: Any) -> None:
+    async def _make(self, path: ResourceType, name: str, namespace: str | None, **parts: Any) -> None:
         metadata = {"name": name, **({"namespace": namespace} if namespace else {})}
         head = {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata}
         await self.kube.create(path, {**head, **parts}, namespace)
@@ -169,7 +169,7 @@ def _blind_grants(kinds: Sequence[Kind], referred: Sequence[Kind]) -> list[str]:
     """What the role that is not to see everything needs to make the like of the samples, in those that are there."""
     # Slots are on what it owns: the privileges that fill any would show it more.
     makers = [KINDS["AccountRole"], KINDS["User"], *(kind for kind in kinds if kind.slots is None)]
-    on_account = [each.statement.text for each in grants(makers, BLIND_ROLE, Absence.NONE)]
+    on_account = [each.statement.text for each in required_grants(makers, BLIND_ROLE, AbsenceProof.NONE)]
     return [*on_account, *(f"GRANT ALL ON {made(each)} TO ROLE {BLIND_ROLE}" for each in referred)]
 
 

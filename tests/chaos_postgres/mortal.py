@@ -12,29 +12,31 @@ from typing import Any
 from unittest.mock import patch
 from uuid import uuid4
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.sql import Sql
 from freehold_controllers.postgres.main import main
-from freehold_controllers.postgres.sql import Login, Psycopg
+from freehold_controllers.postgres.sql import PsycopgClient, SuperuserLogin
 
 KILLED = "killed after "
 """What a line of the log begins with that tells of a death."""
 
-_CALL, _RUN = Kube._call, Psycopg.run
+_CALL, _RUN = KubeClient._call, PsycopgClient.execute
 
 _FATAL = mmap.mmap(-1, 1024**2)
 """The SQL that controllers have died of, in memory that all of them share."""
 
 
-async def _call(kube: Kube, method: str, path: GroupResource, *names: str | None, **options: Any) -> dict[str, Any]:
+async def _call(
+    kube: KubeClient, method: str, path: ResourceType, *names: str | None, **options: Any
+) -> dict[str, Any]:
     answer = await _CALL(kube, method, path, *names, **options)
     if method != "GET" and path.kind not in ("Lease", "Event"):
         _die(f"{method} {path.kind}")
     return answer
 
 
-async def _run(servers: Psycopg, login: Login, database: str, statements: Sequence[Sql]) -> None:
+async def _run(servers: PsycopgClient, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
     await _RUN(servers, login, database, statements)
     # What leaves no trace, such as ending sessions, is rightly sent again by the next one, who then has to get past it.
     sent = repr((login.host, database, [each.text for each in statements])).encode()
@@ -50,8 +52,8 @@ def _die(write: str) -> None:
 
 
 if __name__ == "__main__":
-    patch.object(Kube, "_call", _call).start()
-    patch.object(Psycopg, "run", _run).start()
+    patch.object(KubeClient, "_call", _call).start()
+    patch.object(PsycopgClient, "execute", _run).start()
     # All go by one name, so that none has to wait for the Lease of the one before to expire.
     patch("freehold_controllers.runtime.member.uuid4", return_value=uuid4()).start()
     while os.fork():

@@ -22,7 +22,7 @@ import urllib3
 import yaml
 
 from freehold.kube.objects import Object
-from freehold.placement import PARTITIONS, Assignment
+from freehold.placement import SHARD_COUNT, ShardAssignment
 from freehold_devstack import images
 from freehold_devstack.api import Manifest
 from freehold_devstack.demo.account import USER
@@ -211,7 +211,7 @@ def each_domain_scales(life: Life) -> None:
     deployments = f"{' '.join(f'deployment/freehold-{each}' for each in DOMAINS)} --namespace {SYSTEM}"
     life.stage.run(f"kubectl scale {deployments} --replicas=2")
     life.stage.run(f"kubectl wait {deployments} --for=jsonpath={{.status.readyReplicas}}=2 {WAIT}")
-    halves = [[PARTITIONS // 2] * 2] * len(DOMAINS)
+    halves = [[SHARD_COUNT // 2] * 2] * len(DOMAINS)
     life.stage.wait_for(lambda: [_shares(life, each) for each in DOMAINS] == halves, SECONDS, "work to be shared")
     life.all_is_as_it_was()
 
@@ -236,7 +236,7 @@ def helm_test_passes(life: Life) -> None:
 def the_doctor_finds_it_healthy(life: Life) -> None:
     # Members that lost their rights with the uninstall hold their partitions until their Leases expire.
     life.stage.wait_for(
-        lambda: _shares(life, "account") == _shares(life, "schema") == [PARTITIONS], SECONDS, "all to be taken over"
+        lambda: _shares(life, "account") == _shares(life, "schema") == [SHARD_COUNT], SECONDS, "all to be taken over"
     )
     cluster = life.stage.cluster
     command = cluster.command(str(BIN / "freehold"), "doctor", "--output=json")
@@ -274,8 +274,8 @@ def _shares(life: Life, domain: str) -> list[int]:
     """How many partitions each member holds."""
     api = life.stage.cluster.api
     path = api.path("coordination.k8s.io/v1", "Lease", SYSTEM, f"freehold-{domain}")
-    assignment = Assignment.of(Object(api.request("GET", path).json()))
-    return [len(assignment.held_by(member)) for member in assignment.members]
+    assignment = ShardAssignment.from_lease(Object(api.request("GET", path).json()))
+    return [len(assignment.held_by(member)) for member in assignment.replicas]
 
 
 def _definitions(life: Life) -> int:

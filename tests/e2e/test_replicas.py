@@ -14,8 +14,8 @@ import yaml
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
-from freehold.placement import PARTITIONS
+from freehold.kube.client import KubeClient
+from freehold.placement import SHARD_COUNT
 from freehold_devstack.demo import account
 from freehold_devstack.demo.base import SYSTEM
 from freehold_devstack.demo.screen import Screen
@@ -93,7 +93,7 @@ class Replicas:
     """
 
     stage: Stage
-    kube: Kube
+    kube: KubeClient
     snowflake: ControlClient
     history: list[placement.Sighted]
     since: int
@@ -144,8 +144,8 @@ class Replicas:
             made = await asyncio.to_thread(self.snowflake.statements, "^CREATE", since=since, outcome=OK)
             now = latest(self.history, CONTROLLER)
             epochs = {epoch for _, _, (_, _, epoch) in placement.sent(made)}
-            makers = {seat.member for seat in now.seats.values() if seat.epoch in epochs}
-            return len(now.seats) == PARTITIONS and len(now.members) == len(makers) == count
+            makers = {seat.replica for seat in now.owners.values() if seat.epoch in epochs}
+            return len(now.owners) == SHARD_COUNT and len(now.replicas) == len(makers) == count
 
         await eventually(all_work, SECONDS, f"{count} members to work", every=0.5)
 
@@ -161,7 +161,7 @@ async def replicas(installed: Stage) -> AsyncIterator[Replicas]:
     cluster = installed.cluster
     with cluster.joined():
         snowflake = installed.account.control
-        async with Kube.from_kubeconfig(cluster.kubeconfig) as kube, recorded(kube, SYSTEM) as history:
+        async with KubeClient.from_kubeconfig(cluster.kubeconfig) as kube, recorded(kube, SYSTEM) as history:
             yield Replicas(installed, kube, snowflake, history, snowflake.latest)
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from freehold.kinds.registry import KINDS
-from freehold.role_script import Absence, grants
+from freehold.role_script import AbsenceProof, required_grants
 from freehold_devstack.demo.account import Account
 from freehold_devstack.demo.stage import Stage
 from freehold_devstack.processes import until
@@ -63,7 +63,7 @@ def scene(stage: Stage) -> Iterator[Scene]:
     account.execute(ADMIN, "CREATE WAREHOUSE FREEHOLD")
     # The script's last line: administrators, who play the strangers here, may do what Freehold may.
     account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE SYSADMIN")
-    for each in grants(KINDS.values(), "FREEHOLD", Absence.MANAGE_GRANTS, warehouse="FREEHOLD"):
+    for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
     stage.run(
         f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait --hide-notes"

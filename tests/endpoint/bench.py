@@ -17,7 +17,7 @@ from typing import Any
 import yaml
 
 from freehold_devstack.snowflake.engine import Engine
-from freehold_devstack.snowflake.results import Result
+from freehold_devstack.snowflake.results import ResultSet
 from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser
 from freehold_devstack.snowflake.sessions import Session
 
@@ -111,7 +111,7 @@ class Bench:
         if "as" in step:
             self.session = session_of(self.engine, step)
 
-    def run(self, step: Step) -> Result:
+    def run(self, step: Step) -> ResultSet:
         """Run the statement.
 
         Raises:

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 from snowflake.connector.errors import DatabaseError
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser
 from freehold_devstack.snowflake.tls import Certificate, issue
 
@@ -90,15 +90,15 @@ def seed(keys: Keys) -> Seed:
 class Start(Protocol):
     """Starts an endpoint that ends with the test."""
 
-    def __call__(self, **options: Any) -> Awaitable[SnowflakeEndpoint]: ...
+    def __call__(self, **options: Any) -> Awaitable[SnowflakeEmulator]: ...
 
 
 @pytest.fixture
 async def start(seed: Seed, certificate: Certificate, clock: Clock) -> AsyncIterator[Start]:
-    started: list[SnowflakeEndpoint] = []
+    started: list[SnowflakeEmulator] = []
 
-    async def start_one(**options: Any) -> SnowflakeEndpoint:
-        endpoint = SnowflakeEndpoint(seed, certificate, **{"clock": clock, "answer_within": 0.05, **options})
+    async def start_one(**options: Any) -> SnowflakeEmulator:
+        endpoint = SnowflakeEmulator(seed, certificate, **{"clock": clock, "answer_within": 0.05, **options})
         started.append(await endpoint.__aenter__())
         return endpoint
 
@@ -108,7 +108,7 @@ async def start(seed: Seed, certificate: Certificate, clock: Clock) -> AsyncIter
 
 
 @pytest.fixture
-async def endpoint(start: Start) -> SnowflakeEndpoint:
+async def endpoint(start: Start) -> SnowflakeEmulator:
     return await start()
 
 
@@ -120,7 +120,7 @@ Connect = Callable[..., Awaitable[Any]]
 async def connect(keys: Keys) -> AsyncIterator[Connect]:
     connections: list[Any] = []
 
-    async def connect_one(endpoint: SnowflakeEndpoint | None, **options: Any) -> Any:
+    async def connect_one(endpoint: SnowflakeEmulator | None, **options: Any) -> Any:
         if "password" not in options and "authenticator" not in options:
             options.setdefault("private_key", der(keys.ec))
         if endpoint is not None:
@@ -159,7 +159,7 @@ async def error_number(connection: Any, sql: str, **options: Any) -> int | None:
     return caught.value.errno
 
 
-async def refused(connect: Connect, endpoint: SnowflakeEndpoint, **options: Any) -> int | None:
+async def refused(connect: Connect, endpoint: SnowflakeEmulator, **options: Any) -> int | None:
     """The number that a log-in is refused with."""
     with pytest.raises(DatabaseError) as caught:
         await connect(endpoint, **options)
@@ -167,7 +167,7 @@ async def refused(connect: Connect, endpoint: SnowflakeEndpoint, **options: Any)
 
 
 @asynccontextmanager
-async def http_client(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.ClientSession]:
+async def http_client(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     """What to speak the protocol with where the driver hides what the server answers."""
     connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=endpoint.certificate.ca))
     async with aiohttp.ClientSession(f"https://127.0.0.1:{endpoint.port}", connector=connector) as http:

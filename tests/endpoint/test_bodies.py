@@ -2,14 +2,14 @@
 
 import pytest
 
-from freehold_devstack.snowflake.bodies import Output, Place, Relations, parse_expression, parse_query
+from freehold_devstack.snowflake.bodies import BodyOrigin, OutputColumn, Relations, parse_expression, parse_query
 from freehold_devstack.snowflake.datatypes import data_type
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.parser import Name
 
 
-def outputs(**types: str) -> list[Output]:
-    return [Output(name, data_type(written)) for name, written in types.items()]
+def outputs(**types: str) -> list[OutputColumn]:
+    return [OutputColumn(name, data_type(written)) for name, written in types.items()]
 
 
 RELATIONS: Relations = {
@@ -146,13 +146,13 @@ def test_what_is_no_query_is_not_taken_for_a_command(caplog: pytest.LogCaptureFi
 
 def test_errors_tell_the_place_in_the_statement() -> None:
     with pytest.raises(SqlError, match=r"error line 4 at position 1\n'T.B' in select clause is neither"):
-        parse_query('SELECT\n "B" FROM t GROUP BY a', Place(3, 20)).outputs(RELATIONS, ("D", "S"))
+        parse_query('SELECT\n "B" FROM t GROUP BY a', BodyOrigin(3, 20)).outputs(RELATIONS, ("D", "S"))
     with pytest.raises(SqlError, match="line 4 at position 4 unexpected 'THEN'"):
-        parse_query("SELECT a FROM\n t, THEN", Place(3, 20))
+        parse_query("SELECT a FROM\n t, THEN", BodyOrigin(3, 20))
     with pytest.raises(SqlError, match="syntax error line 4 at position 8 unexpected 'x'"):
-        parse_query("SELECT\n 1 AS a x frm t", Place(3, 20))
+        parse_query("SELECT\n 1 AS a x frm t", BodyOrigin(3, 20))
     with pytest.raises(SqlError, match="error line 3 at position 27\ninvalid identifier 'NOPE'"):
-        parse_query("SELECT nope FROM t", Place(3, 20)).outputs(RELATIONS, ("D", "S"))
+        parse_query("SELECT nope FROM t", BodyOrigin(3, 20)).outputs(RELATIONS, ("D", "S"))
 
 
 def test_quoted_names_fold_when_the_session_says_so() -> None:
@@ -199,5 +199,5 @@ def test_a_column_that_several_tables_have_is_ambiguous() -> None:
 
 @pytest.mark.parametrize("text", ["RANDOM()", "CURRENT_DATE", "UUID_STRING()", "a > CURRENT_TIMESTAMP()"])
 def test_what_depends_on_more_than_its_arguments_is_told(text: str) -> None:
-    assert parse_expression(text).unstable
-    assert not parse_expression("UPPER(a)").unstable
+    assert parse_expression(text).nondeterministic_function
+    assert not parse_expression("UPPER(a)").nondeterministic_function

@@ -17,7 +17,7 @@ import freehold_devstack
 from freehold_devstack import cli
 from freehold_devstack.errors import DevstackError
 from freehold_devstack.snowflake.__main__ import app
-from freehold_devstack.snowflake.control_client import ControlClient, RefusedError
+from freehold_devstack.snowflake.control_client import ControlApiError, ControlClient
 from freehold_devstack.snowflake.tls import issue
 from tests.endpoint.conftest import Connect, rows
 
@@ -157,18 +157,18 @@ async def test_the_admin_side_has_a_client(tmp_path: Path) -> None:
 
 def use(control: ControlClient) -> None:
     assert control.sql("CREATE ROLE r", role="USERADMIN") == [{"status": "Role R successfully created."}]
-    with pytest.raises(RefusedError, match="002002"):
+    with pytest.raises(ControlApiError, match="002002"):
         control.sql("CREATE ROLE r", role="USERADMIN")
     [created, _] = control.statements("CREATE ROLE")
     assert control.effects(created) == ["create ROLE R {owner: 'USERADMIN'}"]
-    control.each_once("CREATE")
+    control.assert_each_once("CREATE")
     with pytest.raises(AssertionError, match="CREATE ROLE r"):
-        control.only_reads()
+        control.assert_only_reads()
     control.freeze("DEVSTACK")
     control.thaw("FREEHOLD-DEVSTACK")
-    with pytest.raises(RefusedError, match="no account ELSEWHERE"):
+    with pytest.raises(ControlApiError, match="no account ELSEWHERE"):
         control.freeze("ELSEWHERE")
-    with pytest.raises(RefusedError, match="no account ELSEWHERE"):
+    with pytest.raises(ControlApiError, match="no account ELSEWHERE"):
         control.fault("SELECT", "hang", account="ELSEWHERE")
     control.skew(60)
     control.fault("SELECT", "error", number=603)

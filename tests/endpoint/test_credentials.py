@@ -9,8 +9,8 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
 from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
-from freehold_devstack.snowflake.issuer import PATH, Issuer
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
+from freehold_devstack.snowflake.issuer import ISSUER_PATH, Issuer
 from freehold_devstack.snowflake.seed import Seed, SeedAccount
 from tests.endpoint.conftest import Clock, Connect, Start, error_number, http_client, refused, rows
 
@@ -65,7 +65,7 @@ def seed() -> Seed:
 
 
 @pytest.fixture
-def issuer(endpoint: SnowflakeEndpoint) -> Issuer:
+def issuer(endpoint: SnowflakeEmulator) -> Issuer:
     assert endpoint.issuer is not None
     return endpoint.issuer
 
@@ -86,7 +86,7 @@ def access(issuer: Issuer, **claims: object) -> str:
 # --- programmatic access tokens --------------------------------------------------------------------------------------
 
 
-async def test_a_token_logs_in_as_its_user(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_token_logs_in_as_its_user(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, **pat("pat-good"))
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("ROBOT", "OPERATOR")]
 
@@ -101,13 +101,13 @@ async def test_a_token_logs_in_as_its_user(endpoint: SnowflakeEndpoint, connect:
     ],
 )
 async def test_a_token_that_is_no_good_is_refused_without_a_reason(
-    endpoint: SnowflakeEndpoint, connect: Connect, secret: str, user: str, cause: str
+    endpoint: SnowflakeEmulator, connect: Connect, secret: str, user: str, cause: str
 ) -> None:
     assert await refused(connect, endpoint, **pat(secret, user=user)) == 394400
     assert endpoint.journal.since()[-1].detail == cause
 
 
-async def test_a_token_of_a_disabled_user_is_refused(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_token_of_a_disabled_user_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, **pat("pat-of-off", user="OFF")) == 390101
 
 
@@ -120,7 +120,7 @@ async def test_a_token_expires(seed: Seed, start: Start, connect: Connect, clock
     assert await refused(connect, endpoint, **pat("pat-good")) == 394400
 
 
-async def test_a_token_for_one_role_opens_no_other(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_token_for_one_role_opens_no_other(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, **pat("pat-limited"))
     assert await rows(connection, "SELECT CURRENT_ROLE()") == [("OTHER",)]
     assert await refused(connect, endpoint, **pat("pat-limited", role="OPERATOR")) == 390186
@@ -144,7 +144,7 @@ async def test_a_token_needs_a_network_policy_unless_the_account_says_otherwise(
 
 
 async def test_an_access_token_logs_in_with_a_role_that_it_names(
-    endpoint: SnowflakeEndpoint, connect: Connect, issuer: Issuer
+    endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer
 ) -> None:
     connection = await connect(endpoint, **oauth(access(issuer)))
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("ROBOT", "OPERATOR")]
@@ -167,7 +167,7 @@ async def test_an_access_token_logs_in_with_a_role_that_it_names(
     ],
 )
 async def test_a_token_says_who_and_what_for(
-    endpoint: SnowflakeEndpoint, connect: Connect, issuer: Issuer, claims: Mapping[str, Any], number: int | None
+    endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer, claims: Mapping[str, Any], number: int | None
 ) -> None:
     if number is None:
         await connect(endpoint, **oauth(access(issuer, **claims)))
@@ -175,13 +175,13 @@ async def test_a_token_says_who_and_what_for(
         assert await refused(connect, endpoint, **oauth(access(issuer, **claims))) == number
 
 
-async def test_what_the_issuer_has_not_signed_is_refused(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_what_the_issuer_has_not_signed_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, **oauth(access(Issuer(ISSUER)))) == 390303
     assert await refused(connect, endpoint, **oauth("garbage")) == 390303
 
 
 async def test_no_token_opens_a_role_that_the_integration_blocks(
-    endpoint: SnowflakeEndpoint, connect: Connect, issuer: Issuer
+    endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer
 ) -> None:
     token = access(issuer, scp=["session:role:ACCOUNTADMIN"])
     assert await refused(connect, endpoint, **oauth(token, role="ACCOUNTADMIN")) == 390317
@@ -195,13 +195,13 @@ async def test_any_role_is_open_where_the_integration_lets_it(seed: Seed, start:
     await rows(connection, "USE ROLE OPERATOR")
 
 
-async def test_the_driver_fetches_a_token_by_client_credentials(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_the_driver_fetches_a_token_by_client_credentials(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     credentials = {
         "user": "ROBOT",
         "authenticator": "OAUTH_CLIENT_CREDENTIALS",
         "oauth_client_id": "freehold",
         "oauth_client_secret": "shh",
-        "oauth_token_request_url": f"https://127.0.0.1:{endpoint.port}{PATH}/token",
+        "oauth_token_request_url": f"https://127.0.0.1:{endpoint.port}{ISSUER_PATH}/token",
         "role": "OPERATOR",
     }
     connection = await connect(endpoint, **credentials)
@@ -225,7 +225,7 @@ Workload = Callable[[str], dict[str, str]]
 
 
 async def test_an_identity_token_logs_in_as_the_user_of_its_subject(
-    endpoint: SnowflakeEndpoint, connect: Connect, issuer: Issuer, workload: Workload
+    endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer, workload: Workload
 ) -> None:
     token = issuer.token(sub=SUBJECT, aud=["snowflakecomputing.com"])
     connection = await connect(endpoint, user="", **workload(token))
@@ -242,7 +242,7 @@ async def test_an_identity_token_logs_in_as_the_user_of_its_subject(
     ],
 )
 async def test_an_identity_token_that_is_no_good_is_refused(
-    endpoint: SnowflakeEndpoint,
+    endpoint: SnowflakeEmulator,
     connect: Connect,
     issuer: Issuer,
     workload: Workload,
@@ -288,21 +288,21 @@ def basic(given: str) -> str:
     ],
 )
 async def test_the_issuer_gives_nothing_to_strangers(
-    endpoint: SnowflakeEndpoint, authorization: str, grant: str, scope: str, error: str
+    endpoint: SnowflakeEmulator, authorization: str, grant: str, scope: str, error: str
 ) -> None:
     form, headers = {"grant_type": grant, "scope": scope}, {"Authorization": authorization}
-    async with http_client(endpoint) as http, http.post(f"{PATH}/token", data=form, headers=headers) as response:
+    async with http_client(endpoint) as http, http.post(f"{ISSUER_PATH}/token", data=form, headers=headers) as response:
         assert (await response.json())["error"] == error
 
 
-async def test_the_issuer_tells_where_its_keys_are(endpoint: SnowflakeEndpoint, issuer: Issuer) -> None:
+async def test_the_issuer_tells_where_its_keys_are(endpoint: SnowflakeEmulator, issuer: Issuer) -> None:
     async with http_client(endpoint) as http:
-        async with http.get(f"{PATH}/.well-known/openid-configuration") as response:
+        async with http.get(f"{ISSUER_PATH}/.well-known/openid-configuration") as response:
             told = await response.json()
         async with http.get(told["jwks_uri"]) as response:
             [key] = (await response.json())["keys"]
     assert told["issuer"] == ISSUER
-    jws.Token.parse(issuer.token()).verify(jws.read_jwk(key))
+    jws.Jwt.parse(issuer.token()).verify(jws.read_jwk(key))
 
 
 @pytest.mark.parametrize("entry", [{}, {"kty": "oct"}, {"kty": "EC", "crv": "secp256k1"}, {"kty": "RSA", "n": "AQ"}])
@@ -335,7 +335,7 @@ def test_a_network_must_be_one() -> None:
         SeedAccount(allowed_ip_list=["home"])
 
 
-async def test_a_way_that_there_is_not_is_refused(endpoint: SnowflakeEndpoint) -> None:
+async def test_a_way_that_there_is_not_is_refused(endpoint: SnowflakeEmulator) -> None:
     async with http_client(endpoint) as http:
         data = {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK", "LOGIN_NAME": "ROBOT", "AUTHENTICATOR": "EXTERNALBROWSER"}
         async with http.post("/session/v1/login-request", json={"data": data}) as response:

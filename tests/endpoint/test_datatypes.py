@@ -2,7 +2,7 @@
 
 import pytest
 
-from freehold_devstack.snowflake.datatypes import check_change, data_type
+from freehold_devstack.snowflake.datatypes import check_type_change, data_type
 from freehold_devstack.snowflake.errors import SqlError
 
 PRINTED = {
@@ -142,16 +142,16 @@ def test_what_is_no_type_is_refused(written: str) -> None:
 def test_a_column_changes_its_type_only_where_no_value_has_to_change(old: str, new: str) -> None:
     expected = CHANGES[old, new]
     if expected is None:
-        check_change("C", data_type(old), data_type(new))
+        check_type_change("C", data_type(old), data_type(new))
         return
     with pytest.raises(SqlError) as caught:
-        check_change("C", data_type(old), data_type(new))
+        check_type_change("C", data_type(old), data_type(new))
     assert caught.value.number == expected
 
 
 def test_a_default_length_is_told_from_a_written_one() -> None:
-    assert not data_type("VARCHAR").written
-    assert data_type("VARCHAR(16777216)").written
+    assert not data_type("VARCHAR").explicit
+    assert data_type("VARCHAR(16777216)").explicit
     assert data_type("VARCHAR") == data_type("VARCHAR(16777216)")
 
 

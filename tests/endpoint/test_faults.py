@@ -10,14 +10,14 @@ import aiohttp
 import pytest
 from snowflake.connector.errors import DatabaseError, Error
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.seed import Seed
 from tests.endpoint.conftest import Connect, Start, error_number, http_client, refused, rows
 
 
 async def test_an_injected_error_stops_the_statement_that_matches_and_no_other(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="create database", action="error", number=603, sqlstate="XX000", message="boom"))
@@ -30,7 +30,7 @@ async def test_an_injected_error_stops_the_statement_that_matches_and_no_other(
 
 
 async def test_a_fault_spares_what_it_is_told_to_skip_and_hits_as_often_as_told(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="SELECT", action="error", skip=1, times=2, number=604))
@@ -45,7 +45,7 @@ async def test_a_fault_spares_what_it_is_told_to_skip_and_hits_as_often_as_told(
 
 
 async def test_a_connection_cut_before_execution_leaves_no_effect(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-before", times=20))
@@ -55,7 +55,7 @@ async def test_a_connection_cut_before_execution_leaves_no_effect(
 
 
 async def test_a_connection_cut_after_execution_leaves_the_effect(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-after", times=20))
@@ -65,7 +65,7 @@ async def test_a_connection_cut_after_execution_leaves_the_effect(
 
 
 async def test_a_repeated_request_is_answered_with_the_first_ones_result(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint, retry_max_attempts=6)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-after"))
@@ -74,7 +74,7 @@ async def test_a_repeated_request_is_answered_with_the_first_ones_result(
 
 
 async def test_the_journal_finds_statements_by_text_time_and_outcome(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     await rows(connection, "CREATE DATABASE d")
@@ -90,7 +90,7 @@ async def test_the_journal_finds_statements_by_text_time_and_outcome(
     assert entry.request_id
 
 
-async def test_waiting_for_the_journal_ends_at_its_deadline(endpoint: SnowflakeEndpoint) -> None:
+async def test_waiting_for_the_journal_ends_at_its_deadline(endpoint: SnowflakeEmulator) -> None:
     with pytest.raises(TimeoutError):
         await endpoint.journal.wait_for(lambda _: False, seconds=0.01)
 
@@ -99,14 +99,14 @@ async def test_waiting_for_the_journal_ends_at_its_deadline(endpoint: SnowflakeE
 
 
 @asynccontextmanager
-async def admin_of(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.ClientSession]:
+async def admin_of(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     async with http_client(endpoint) as session:
         session.headers["Authorization"] = f"Bearer {endpoint.control_token}"
         yield session
 
 
 @pytest.fixture
-async def admin(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.ClientSession]:
+async def admin(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     async with admin_of(endpoint) as session:
         yield session
 
@@ -148,7 +148,7 @@ async def test_what_is_no_number_of_the_journal_is_refused(admin: aiohttp.Client
 
 
 @pytest.mark.parametrize("authorization", ["", "Bearer guess", "Bearer gu\xe9ss"])
-async def test_the_admin_side_wants_its_token(endpoint: SnowflakeEndpoint, authorization: str) -> None:
+async def test_the_admin_side_wants_its_token(endpoint: SnowflakeEmulator, authorization: str) -> None:
     async with (
         http_client(endpoint) as http,
         http.get("/devstack/journal", headers={"Authorization": authorization}) as response,
@@ -157,7 +157,7 @@ async def test_the_admin_side_wants_its_token(endpoint: SnowflakeEndpoint, autho
 
 
 async def test_faults_are_added_and_cleared_over_http(
-    admin: aiohttp.ClientSession, endpoint: SnowflakeEndpoint, connect: Connect
+    admin: aiohttp.ClientSession, endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     async with admin.post("/devstack/faults", json={"action": "error", "times": 5}) as response:
@@ -170,7 +170,7 @@ async def test_faults_are_added_and_cleared_over_http(
     assert await rows(connection, "SELECT 1") == [(1,)]
 
 
-async def test_statements_that_hang_end_with_the_endpoint(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_statements_that_hang_end_with_the_endpoint(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(action="hang"))
     statement = asyncio.create_task(rows(connection, "SELECT 1"))
@@ -185,7 +185,7 @@ async def test_statements_that_hang_end_with_the_endpoint(endpoint: SnowflakeEnd
 # --- what happens to a connection -----------------------------------------------------------------------------------
 
 
-async def test_a_statement_can_run_on_after_its_client_is_gone(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_statement_can_run_on_after_its_client_is_gone(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-during", seconds=0.1))
     with pytest.raises(Error):
@@ -196,7 +196,7 @@ async def test_a_statement_can_run_on_after_its_client_is_gone(endpoint: Snowfla
 
 @pytest.mark.parametrize("status", [429, 503])
 async def test_an_http_status_stands_for_an_answer_as_often_as_told(
-    endpoint: SnowflakeEndpoint, connect: Connect, status: int
+    endpoint: SnowflakeEmulator, connect: Connect, status: int
 ) -> None:
     connection = await connect(endpoint, retry_max_attempts=6)
     endpoint.faults.add(
@@ -206,7 +206,7 @@ async def test_an_http_status_stands_for_an_answer_as_often_as_told(
     assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_an_http_status_says_when_to_come_back(endpoint: SnowflakeEndpoint) -> None:
+async def test_an_http_status_says_when_to_come_back(endpoint: SnowflakeEmulator) -> None:
     endpoint.faults.add(Fault(match="^LOGIN", action="http", status=429, retry_after=7))
     async with (
         http_client(endpoint) as http,
@@ -216,7 +216,7 @@ async def test_an_http_status_says_when_to_come_back(endpoint: SnowflakeEndpoint
 
 
 async def test_a_token_expires_when_told_to_and_the_driver_renews_it(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="expire-token"))
@@ -224,7 +224,7 @@ async def test_a_token_expires_when_told_to_and_the_driver_renews_it(
     assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_a_session_is_lost_when_told_to(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_session_is_lost_when_told_to(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="SELECT", action="lose-session"))
     assert await error_number(connection, "SELECT 1") == 390111
@@ -246,7 +246,7 @@ async def test_a_session_is_lost_when_told_to(endpoint: SnowflakeEndpoint, conne
     ],
 )
 async def test_a_fault_can_be_limited_to_an_account_a_user_or_a_role(
-    endpoint: SnowflakeEndpoint, connect: Connect, limits: dict[str, str], number: int | None
+    endpoint: SnowflakeEmulator, connect: Connect, limits: dict[str, str], number: int | None
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault.model_validate({"match": "SELECT", "action": "error", "number": 603, **limits}))
@@ -256,7 +256,7 @@ async def test_a_fault_can_be_limited_to_an_account_a_user_or_a_role(
         assert await error_number(connection, "SELECT 1") == number
 
 
-async def test_a_fault_without_end_hits_until_it_is_cleared(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_fault_without_end_hits_until_it_is_cleared(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="^SHOW", action="error", times=None, number=603))
     for _ in range(3):
@@ -267,7 +267,7 @@ async def test_a_fault_without_end_hits_until_it_is_cleared(endpoint: SnowflakeE
 
 def latencies(**facts: Any) -> list[float]:
     fault = Fault.model_validate({"action": "delay", **facts})
-    return [fault.latency() for _ in range(2000)]
+    return [fault.next_delay() for _ in range(2000)]
 
 
 @pytest.mark.parametrize(
@@ -318,14 +318,14 @@ async def test_a_frozen_account_answers_nothing_until_it_is_thawed(start: Start,
     assert await statement == [(1,)]
 
 
-async def test_an_account_is_added_once(endpoint: SnowflakeEndpoint, seed: Seed) -> None:
+async def test_an_account_is_added_once(endpoint: SnowflakeEmulator, seed: Seed) -> None:
     with pytest.raises(ValueError, match="DEVSTACK"):
         endpoint.add_account(seed.accounts[0])
 
 
 @pytest.mark.parametrize(("skew", "cause"), [(-90, "future"), (3700, "expired")])
 async def test_a_clock_that_is_wrong_refuses_good_tokens(
-    endpoint: SnowflakeEndpoint, connect: Connect, admin: aiohttp.ClientSession, skew: float, cause: str
+    endpoint: SnowflakeEmulator, connect: Connect, admin: aiohttp.ClientSession, skew: float, cause: str
 ) -> None:
     async with admin.put("/devstack/clock", json={"skew": skew}) as response:
         assert response.status == 200

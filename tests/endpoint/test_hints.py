@@ -2,7 +2,7 @@
 
 import pytest
 
-from freehold_devstack.snowflake.hints import Hints
+from freehold_devstack.snowflake.hints import PrivilegeHints
 
 OF_DATABASES = "USAGE or any other privilege granted on DATABASE N"
 OF_TABLES = "at least one privilege granted on TABLE N"
@@ -42,12 +42,22 @@ OF_STAGES = "at least one privilege granted on STAGE N"
     ],
 )
 def test_what_it_takes_to_see_an_object(kind: str, needs: str | None) -> None:
-    assert Hints("R", "FH1").seen(kind, "N") == (f" Your primary role R must have {needs}." if needs else "")
+    assert PrivilegeHints("R", "FH1").for_visibility(kind, "N") == (
+        f" Your primary role R must have {needs}." if needs else ""
+    )
 
 
 def test_a_missing_privilege_on_a_view_is_one_on_a_table() -> None:
-    assert Hints("R", "FH1").granted("SELECT", "VIEW", "D.S.V").endswith("must have SELECT granted on TABLE D.S.V.")
+    assert (
+        PrivilegeHints("R", "FH1")
+        .for_privilege("SELECT", "VIEW", "D.S.V")
+        .endswith("must have SELECT granted on TABLE D.S.V.")
+    )
 
 
 def test_older_servers_give_no_hint() -> None:
-    assert Hints(None, "FH1").granted("USAGE", "DATABASE", "D") == Hints(None, "FH1").seen("USER", "U") == ""
+    assert (
+        PrivilegeHints(None, "FH1").for_privilege("USAGE", "DATABASE", "D")
+        == PrivilegeHints(None, "FH1").for_visibility("USER", "U")
+        == ""
+    )

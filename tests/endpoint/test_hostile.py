@@ -9,14 +9,14 @@ import aiohttp
 import pytest
 
 from freehold_devstack.snowflake import queries
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.faults import Fault
-from freehold_devstack.snowflake.queries import Request
+from freehold_devstack.snowflake.queries import QueryRequest
 from freehold_devstack.snowflake.seed import Seed
 from freehold_devstack.snowflake.sessions import Session, SessionStore
-from freehold_devstack.snowflake.statements import MAX_TEXT
+from freehold_devstack.snowflake.statements import MAX_REQUEST_LENGTH
 from tests.endpoint.conftest import Clock, http_client, log_in
 
 MASTER_VALIDITY = 14400
@@ -27,7 +27,7 @@ PYTHON = "CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.1
 
 
 @pytest.fixture
-async def http(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.ClientSession]:
+async def http(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     """A client with a session and without a driver."""
     async with http_client(endpoint) as client:
         client.headers["Authorization"] = f'Snowflake Token="{(await log_in(client))["token"]}"'
@@ -128,8 +128,8 @@ def test_a_statement_that_is_nested_too_deeply_is_refused_and_leaves_nothing(
 
 def test_a_text_of_more_than_a_megabyte_is_refused(engine: Engine, session: Session) -> None:
     longest = "CREATE SCHEMA s COMMENT = ''"
-    assert refusal(engine, session, longest.replace("''", f"'{'x' * MAX_TEXT}'")) == "999999"
-    engine.run(session, longest.replace("''", f"'{'x' * (MAX_TEXT - len(longest))}'"))
+    assert refusal(engine, session, longest.replace("''", f"'{'x' * MAX_REQUEST_LENGTH}'")) == "999999"
+    engine.run(session, longest.replace("''", f"'{'x' * (MAX_REQUEST_LENGTH - len(longest))}'"))
 
 
 def test_a_number_that_no_record_can_hold_is_refused(engine: Engine, session: Session) -> None:
@@ -178,7 +178,7 @@ def test_a_defect_of_the_endpoint_ends_the_query_and_is_logged(
     def break_down(*_args: object) -> None:
         raise ZeroDivisionError
 
-    monkeypatch.setattr("freehold_devstack.snowflake.engine.parse_in", break_down)
+    monkeypatch.setattr("freehold_devstack.snowflake.engine.parse_in_session", break_down)
     assert refusal(engine, session, "SELECT 1") == "000603"
     assert engine.journal.since()[-1].outcome == "000603"
     assert "ZeroDivisionError" in caplog.text
@@ -222,12 +222,12 @@ def test_roles_that_granted_a_privilege_to_each_other_lose_it_together(engine: E
 def test_answers_with_many_rows_make_room_for_new_ones(
     engine: Engine, session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(queries, "_REMEMBERED_ROWS", 1)
-    first, second = (engine.submit(session, Request("SHOW SCHEMAS", id=each)) for each in ("one", "two"))
+    monkeypatch.setattr(queries, "_MAX_ROWS", 1)
+    first, second = (engine.submit(session, QueryRequest("SHOW SCHEMAS", id=each)) for each in ("one", "two"))
     assert engine.queries.get(session, second.id) is second
     with pytest.raises(SqlError, match=first.id):
         engine.queries.get(session, first.id)
-    assert engine.queries.of_request(session, "one") is None
+    assert engine.queries.find_by_request(session, "one") is None
 
 
 def opened(store: SessionStore) -> Iterator[tuple[Session, str]]:
@@ -257,7 +257,7 @@ def test_a_session_without_a_client_is_forgotten_in_the_end(clock: Clock) -> Non
 
 
 async def test_a_session_that_ends_while_its_account_is_frozen_runs_nothing_more(
-    endpoint: SnowflakeEndpoint, http: aiohttp.ClientSession
+    endpoint: SnowflakeEmulator, http: aiohttp.ClientSession
 ) -> None:
     async def close() -> Any:
         async with http.post("/session", params={"delete": "true"}) as response:
@@ -274,7 +274,7 @@ async def test_a_session_that_ends_while_its_account_is_frozen_runs_nothing_more
 
 
 async def test_faults_that_meet_do_not_keep_a_session_alive(
-    endpoint: SnowflakeEndpoint, http: aiohttp.ClientSession
+    endpoint: SnowflakeEmulator, http: aiohttp.ClientSession
 ) -> None:
     endpoint.faults.add(Fault(match="SELECT", action="lose-session"))
     endpoint.faults.add(Fault(match="SELECT", action="expire-token"))

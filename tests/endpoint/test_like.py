@@ -2,7 +2,7 @@
 
 import pytest
 
-from freehold_devstack.snowflake.listing import like
+from freehold_devstack.snowflake.listing import compile_like
 
 
 @pytest.mark.parametrize(
@@ -17,11 +17,11 @@ from freehold_devstack.snowflake.listing import like
     ],
 )
 def test_a_pattern_fits_whole_names_in_any_case(pattern: str, fits: tuple[str, ...], fits_not: tuple[str, ...]) -> None:
-    matcher = like(pattern)
+    matcher = compile_like(pattern)
     assert [each for each in (*fits, *fits_not) if matcher.fullmatch(each)] == list(fits)
 
 
 def test_many_wildcards_are_answered_at_once() -> None:
-    matcher = like("%_" * 100 + "x")
+    matcher = compile_like("%_" * 100 + "x")
     assert not matcher.fullmatch("%_" * 100)
     assert matcher.fullmatch("%_" * 100 + "x")

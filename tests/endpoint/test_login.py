@@ -9,28 +9,28 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.auth.key_pair import KeyPairs
-from freehold_devstack.snowflake.auth.login import Login
-from freehold_devstack.snowflake.auth.password import LOCK_AFTER, LOCK_SECONDS
+from freehold_devstack.snowflake.auth.key_pair import KeyPairAuthenticator
+from freehold_devstack.snowflake.auth.login import LoginAttempt
+from freehold_devstack.snowflake.auth.password import LOCK_SECONDS, MAX_FAILED_ATTEMPTS
 from freehold_devstack.snowflake.catalog import Catalog
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.errors import LoginError
 from freehold_devstack.snowflake.faults import Fault
-from freehold_devstack.snowflake.payloads import Credentials
-from freehold_devstack.snowflake.seed import Seed, plant
+from freehold_devstack.snowflake.payloads import LoginData
+from freehold_devstack.snowflake.seed import Seed, populate_catalog
 from tests.endpoint.conftest import Clock, Connect, Keys, der, http_client, log_in, refused, rows
 
 
 @pytest.mark.parametrize("kind", ["rsa", "ec"])
 async def test_either_registered_key_logs_in(
-    endpoint: SnowflakeEndpoint, connect: Connect, keys: Keys, kind: str
+    endpoint: SnowflakeEmulator, connect: Connect, keys: Keys, kind: str
 ) -> None:
     connection = await connect(endpoint, private_key=der(getattr(keys, kind)))
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("OPERATOR", "OPERATOR")]
 
 
 async def test_a_key_that_is_not_registered_is_refused_and_the_journal_knows_why(
-    endpoint: SnowflakeEndpoint, connect: Connect, keys: Keys
+    endpoint: SnowflakeEmulator, connect: Connect, keys: Keys
 ) -> None:
     assert await refused(connect, endpoint, private_key=der(keys.stranger)) == 390144
     [attempt] = [entry for entry in endpoint.journal.since() if entry.kind == "login"]
@@ -38,31 +38,31 @@ async def test_a_key_that_is_not_registered_is_refused_and_the_journal_knows_why
     assert "fingerprint" in attempt.detail
 
 
-async def test_a_token_that_has_expired_is_refused(endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock) -> None:
+async def test_a_token_that_has_expired_is_refused(endpoint: SnowflakeEmulator, connect: Connect, clock: Clock) -> None:
     clock.now += 600
     assert await refused(connect, endpoint) == 390144
 
 
 async def test_an_unknown_user_gets_the_answer_of_a_wrong_password(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     assert await refused(connect, endpoint, user="NOBODY", password="x") == 390100
     assert await refused(connect, endpoint, password="wrong") == 390100
 
 
-async def test_the_password_logs_in(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_the_password_logs_in(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, password="correct horse")
     assert await rows(connection, "SELECT CURRENT_USER()") == [("OPERATOR",)]
 
 
-async def test_a_disabled_user_is_refused(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_disabled_user_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, user="DISABLED", password="pw") == 390101
 
 
 async def test_too_many_wrong_passwords_lock_the_user_for_a_while(
-    endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock
+    endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
-    for _ in range(LOCK_AFTER):
+    for _ in range(MAX_FAILED_ATTEMPTS):
         assert await refused(connect, endpoint, password="wrong") == 390100
     assert await refused(connect, endpoint, password="correct horse") == 390102
     assert shown(endpoint, "mins_to_unlock") == "15"
@@ -71,13 +71,13 @@ async def test_too_many_wrong_passwords_lock_the_user_for_a_while(
     assert shown(endpoint, "mins_to_unlock") is None
 
 
-def shown(endpoint: SnowflakeEndpoint, column: str) -> object:
+def shown(endpoint: SnowflakeEmulator, column: str) -> object:
     [user] = endpoint.sql("SHOW USERS LIKE 'OPERATOR'", role="ACCOUNTADMIN").records()
     return user[column]
 
 
 async def test_users_are_shown_with_their_last_log_in(
-    endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock
+    endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     assert shown(endpoint, "last_success_login") is None
     await refused(connect, endpoint, password="wrong")
@@ -87,7 +87,7 @@ async def test_users_are_shown_with_their_last_log_in(
 
 
 async def test_a_role_of_the_connection_must_exist_and_be_granted(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     assert await refused(connect, endpoint, role="NOSUCH") == 390189
     assert await refused(connect, endpoint, role="OTHER") == 390186
@@ -95,13 +95,13 @@ async def test_a_role_of_the_connection_must_exist_and_be_granted(
     assert await rows(connection, "SELECT CURRENT_ROLE()") == [("PUBLIC",)]
 
 
-async def test_an_account_of_another_name_does_not_answer(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_an_account_of_another_name_does_not_answer(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, account="FREEHOLD-OTHER", password="correct horse") == 250001
 
 
 @pytest.mark.parametrize(("owner", "name"), [("OPERATOR", "D"), ("SYSADMIN", None)])
 async def test_what_the_connection_names_becomes_current_if_the_role_sees_it(
-    endpoint: SnowflakeEndpoint, connect: Connect, owner: str, name: str | None
+    endpoint: SnowflakeEmulator, connect: Connect, owner: str, name: str | None
 ) -> None:
     endpoint.sql("CREATE DATABASE d", role=owner)
     endpoint.sql("CREATE WAREHOUSE d", role=owner)
@@ -115,12 +115,12 @@ async def test_what_the_connection_names_becomes_current_if_the_role_sees_it(
     assert answer["sessionInfo"] == info
 
 
-async def test_an_unknown_session_parameter_is_refused(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_an_unknown_session_parameter_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, session_parameters={"NO_SUCH": "1"}) == 1420
 
 
 async def test_the_session_starts_with_the_connections_parameters(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint, session_parameters={"TIMEZONE": "UTC", "QUERY_TAG": "t"})
     [(key, value, _, level, *_)] = await rows(connection, "SHOW PARAMETERS LIKE 'TIMEZONE'")
@@ -128,7 +128,7 @@ async def test_the_session_starts_with_the_connections_parameters(
     assert endpoint.journal.statements("SHOW PARAMETERS")[-1].query_tag == "t"
 
 
-async def test_a_log_in_can_be_made_to_fail(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_log_in_can_be_made_to_fail(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     endpoint.faults.add(Fault(match="^LOGIN OPERATOR$", action="error", number=390100, message="no"))
     assert await refused(connect, endpoint) == 390100
     await connect(endpoint)
@@ -156,12 +156,12 @@ Check = Callable[[str, float], str]
 @pytest.fixture
 def check(seed: Seed) -> Check:
     catalog = Catalog()
-    plant(catalog, seed.accounts[0], 0)
-    key_pairs = KeyPairs(seed.accounts[0].identity(), catalog)
+    populate_catalog(catalog, seed.accounts[0], 0)
+    key_pairs = KeyPairAuthenticator(seed.accounts[0].identity(), catalog)
 
     def check_one(token: str, now: float) -> str:
         credentials = {"LOGIN_NAME": "operator", "AUTHENTICATOR": "SNOWFLAKE_JWT", "TOKEN": token}
-        login = Login.parse(Credentials.model_validate(credentials), {})
+        login = LoginAttempt.parse(LoginData.model_validate(credentials), {})
         return key_pairs.authenticate(login, now).user.name
 
     return check_one

@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from freehold_devstack.snowflake.catalog import Change
-from freehold_devstack.snowflake.effects import effects
+from freehold_devstack.snowflake.catalog import RecordChange
+from freehold_devstack.snowflake.effects import format_effects
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.statements import execute
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
@@ -79,23 +79,23 @@ def _plain(sql: str) -> str:
 def _observed(bench: Bench, *statements: str) -> list[object]:
     """What statements would do now, one after the other: refusal, or effects, result and what the session becomes."""
     session = vars(copied(bench.session))
-    with bench.engine.context(bench.session).catalog.rehearsal() as changes, ExitStack() as undo:
+    with bench.engine.context(bench.session).catalog.dry_run() as changes, ExitStack() as undo:
         outcomes = [_outcome(bench, sql, changes, undo) for sql in statements]
     vars(bench.session).update(session)
     return outcomes
 
 
-def _outcome(bench: Bench, sql: str, changes: list[Change], undo: ExitStack) -> object:
+def _outcome(bench: Bench, sql: str, changes: list[RecordChange], undo: ExitStack) -> object:
     context, done = bench.engine.context(bench.session), len(changes)
     try:
         result = execute(sql, context)
     except SqlError as error:
         return (error.code, error.message)
     # A failover changes other accounts, too, which the rehearsal of this one doesn't set back.
-    for account, made in context.elsewhere.items():
+    for account, made in context.peer_changes.items():
         for change in made:
-            undo.callback(context.peers[account].apply, Change(change.after, change.before))
-    shown = [column.name for column in result.columns], result.rows, effects(changes[done:], context.catalog)
+            undo.callback(context.peers[account].apply, RecordChange(change.after, change.before))
+    shown = [column.name for column in result.columns], result.rows, format_effects(changes[done:], context.catalog)
     return _GENERATED.sub("", repr((shown, bench.session)))
 
 

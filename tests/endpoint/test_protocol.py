@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from snowflake.connector.errors import DatabaseError, ProgrammingError
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.journal import Journal
 from freehold_devstack.snowflake.seed import Seed, SeedUser
@@ -22,7 +22,7 @@ def running(pattern: str) -> Any:
     return condition
 
 
-async def test_cells_arrive_as_python_values(endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock) -> None:
+async def test_cells_arrive_as_python_values(endpoint: SnowflakeEmulator, connect: Connect, clock: Clock) -> None:
     connection = await connect(endpoint, session_parameters={"TIMEZONE": "UTC"})
     [(one, text, nothing, now)] = await rows(connection, "SELECT 1, 'it''s', NULL, CURRENT_TIMESTAMP()")
     assert (one, text, nothing) == (1, "it's", None)
@@ -30,7 +30,7 @@ async def test_cells_arrive_as_python_values(endpoint: SnowflakeEndpoint, connec
 
 
 async def test_an_error_carries_number_sqlstate_query_id_and_text(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     with pytest.raises(ProgrammingError) as caught:
@@ -42,7 +42,7 @@ async def test_an_error_carries_number_sqlstate_query_id_and_text(
 
 
 async def test_an_expired_session_token_is_renewed_without_the_client_noticing(
-    endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock
+    endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     connection = await connect(endpoint)
     [(session,)] = await rows(connection, "SELECT CURRENT_SESSION()")
@@ -51,7 +51,7 @@ async def test_an_expired_session_token_is_renewed_without_the_client_noticing(
 
 
 async def test_a_session_can_not_be_renewed_after_its_master_token_expired(
-    endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock
+    endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     connection = await connect(endpoint)
     clock.now += 14401
@@ -67,7 +67,7 @@ async def test_a_session_does_not_outlive_the_process(start: Start, connect: Con
 
 
 async def test_a_slow_statement_is_answered_as_in_progress_and_polled(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="delay", seconds=0.3))
@@ -75,7 +75,7 @@ async def test_a_slow_statement_is_answered_as_in_progress_and_polled(
     assert len(endpoint.journal.statements("CREATE")) == 1
 
 
-async def test_an_asynchronous_query_is_fetched_by_its_id(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_an_asynchronous_query_is_fetched_by_its_id(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     cursor = connection.cursor()
     await cursor.execute_async("SELECT 7")
@@ -115,7 +115,7 @@ async def test_a_query_is_there_for_all_sessions_of_its_user_and_for_nobody_else
 
 
 async def test_a_cancelled_statement_is_aborted_before_it_takes_effect(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="hang"))
@@ -126,14 +126,14 @@ async def test_a_cancelled_statement_is_aborted_before_it_takes_effect(
     assert await rows(connection, "SHOW DATABASES") == []
 
 
-async def test_a_statement_that_takes_too_long_is_cancelled(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_statement_that_takes_too_long_is_cancelled(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, session_parameters={"STATEMENT_TIMEOUT_IN_SECONDS": 1})
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="hang"))
     assert await error_number(connection, "CREATE DATABASE d") == 630
 
 
 async def test_the_query_tag_of_a_statement_is_journalled_for_it_alone(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     await rows(connection, "SELECT 1", _statement_params={"QUERY_TAG": "mine"})
@@ -141,7 +141,7 @@ async def test_the_query_tag_of_a_statement_is_journalled_for_it_alone(
     assert [entry.query_tag for entry in endpoint.journal.statements("SELECT")] == ["mine", ""]
 
 
-async def test_a_request_holds_as_many_statements_as_it_says(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_a_request_holds_as_many_statements_as_it_says(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     assert await error_number(connection, "SELECT 1; DROP DATABASE d") == 8
     assert await error_number(connection, "SELECT 1; SELECT 2; SELECT 3", num_statements=2) == 8
@@ -149,12 +149,12 @@ async def test_a_request_holds_as_many_statements_as_it_says(endpoint: Snowflake
     assert await rows(connection, "SELECT 1;") == [(1,)]
 
 
-async def test_bind_variables_are_refused(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_bind_variables_are_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, paramstyle="qmark")
     assert await error_number(connection, "SELECT ?", parameters=(1,)) == 2
 
 
-async def test_closing_ends_the_session(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_closing_ends_the_session(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     await connection.close()
     with pytest.raises(DatabaseError):
@@ -162,7 +162,7 @@ async def test_closing_ends_the_session(endpoint: SnowflakeEndpoint, connect: Co
 
 
 async def test_use_role_changes_the_session_and_the_driver_is_told(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     await rows(connection, "USE ROLE PUBLIC")

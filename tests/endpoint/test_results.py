@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from snowflake.connector.errors import DatabaseError
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
-from freehold_devstack.snowflake.results import Column
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
+from freehold_devstack.snowflake.results import ResultColumn
 from tests.endpoint.conftest import Connect, http_client, log_in, rows
 
 EAST = timezone(timedelta(hours=5, minutes=30))
@@ -44,7 +44,7 @@ EAST = timezone(timedelta(hours=5, minutes=30))
     ],
 )
 async def test_a_cell_arrives_as_a_python_value(
-    endpoint: SnowflakeEndpoint, connect: Connect, expression: str, value: object
+    endpoint: SnowflakeEmulator, connect: Connect, expression: str, value: object
 ) -> None:
     connection = await connect(endpoint, session_parameters={"TIMEZONE": "UTC"})
     [(cell,)] = await rows(connection, f"SELECT {expression}")
@@ -62,7 +62,7 @@ async def test_a_cell_arrives_as_a_python_value(
     ],
 )
 async def test_a_semi_structured_cell_arrives_as_json(
-    endpoint: SnowflakeEndpoint, connect: Connect, expression: str, value: object
+    endpoint: SnowflakeEmulator, connect: Connect, expression: str, value: object
 ) -> None:
     [(cell,)] = await rows(await connect(endpoint), f"SELECT {expression}")
     assert json.loads(cell) == value
@@ -109,7 +109,7 @@ async def test_a_semi_structured_cell_arrives_as_json(
     ],
 )
 async def test_a_value_that_does_not_fit_is_refused(
-    endpoint: SnowflakeEndpoint, connect: Connect, expression: str, number: int
+    endpoint: SnowflakeEmulator, connect: Connect, expression: str, number: int
 ) -> None:
     connection = await connect(endpoint)
     with pytest.raises(DatabaseError) as caught:
@@ -117,7 +117,7 @@ async def test_a_value_that_does_not_fit_is_refused(
     assert caught.value.errno == number
 
 
-async def test_a_description_has_the_columns_and_no_rows(endpoint: SnowflakeEndpoint) -> None:
+async def test_a_description_has_the_columns_and_no_rows(endpoint: SnowflakeEmulator) -> None:
     async with http_client(endpoint) as http:
         headers = {"Authorization": f'Snowflake Token="{(await log_in(http))["token"]}"'}
 
@@ -151,7 +151,7 @@ async def test_a_description_has_the_columns_and_no_rows(endpoint: SnowflakeEndp
     ],
 )
 async def test_drivers_are_told_what_kind_of_statement_they_sent(
-    endpoint: SnowflakeEndpoint, sql: str, number: int
+    endpoint: SnowflakeEmulator, sql: str, number: int
 ) -> None:
     async with http_client(endpoint) as http:
         headers = {"Authorization": f'Snowflake Token="{(await log_in(http))["token"]}"'}
@@ -162,4 +162,4 @@ async def test_drivers_are_told_what_kind_of_statement_they_sent(
 
 @pytest.mark.parametrize(("units", "spelled"), [(1500, "1.500"), (-1500, "-1.500"), (-1, "-0.001"), (0, "0.000")])
 def test_times_before_1970_keep_their_sign(units: int, spelled: str) -> None:
-    assert Column("T", "timestamp_ntz", scale=3).cell(units) == spelled
+    assert ResultColumn("T", "timestamp_ntz", scale=3).encode(units) == spelled

@@ -2,7 +2,7 @@
 
 import pytest
 
-from freehold_devstack.snowflake.statements import divide
+from freehold_devstack.snowflake.statements import split_request
 
 TASK = "CREATE TASK t AS "
 BLOCKS = [
@@ -20,9 +20,9 @@ BLOCKS = [
 @pytest.mark.parametrize("block", BLOCKS)
 def test_a_block_is_one_statement(block: str) -> None:
     request = f"{TASK}{block}; SELECT 1;"
-    assert [piece.text for piece in divide(request, 0)] == [TASK + block, "SELECT 1"]
+    assert [piece.text for piece in split_request(request, 0)] == [TASK + block, "SELECT 1"]
 
 
 @pytest.mark.parametrize("statement", ["SELECT a AS begin FROM t", "BEGIN", "SELECT CASE WHEN TRUE THEN 1 END"])
 def test_what_is_no_block_ends_at_its_semicolon(statement: str) -> None:
-    assert [piece.text for piece in divide(f"{statement}; SELECT 1", 0)] == [statement, "SELECT 1"]
+    assert [piece.text for piece in split_request(f"{statement}; SELECT 1", 0)] == [statement, "SELECT 1"]

@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 import aiohttp
 import pytest
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.errors import LoginError
 from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.journal import Journal
@@ -43,7 +43,7 @@ async def becomes(condition: Callable[[], T | None]) -> T:
 
 
 @asynccontextmanager
-async def logged_in(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.ClientSession]:
+async def logged_in(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     """A client without a driver."""
     async with http_client(endpoint) as http:
         http.headers["Authorization"] = f'Snowflake Token="{(await log_in(http))["token"]}"'
@@ -51,7 +51,7 @@ async def logged_in(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.Client
 
 
 @pytest.fixture
-async def raw(endpoint: SnowflakeEndpoint) -> AsyncIterator[aiohttp.ClientSession]:
+async def raw(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
     async with logged_in(endpoint) as http:
         yield http
 
@@ -95,7 +95,7 @@ def test_a_master_token_is_of_use_once(store: SessionStore) -> None:
     assert store.session(renewed.token) is pair.session
 
 
-async def test_a_heartbeat_keeps_a_session_alive(endpoint: SnowflakeEndpoint, clock: Clock) -> None:
+async def test_a_heartbeat_keeps_a_session_alive(endpoint: SnowflakeEmulator, clock: Clock) -> None:
     async with http_client(endpoint) as http:
         tokens = await log_in(http)
         for _ in range(2):
@@ -114,13 +114,13 @@ def token(value: str) -> dict[str, str]:
     return {"Authorization": f'Snowflake Token="{value}"'}
 
 
-async def test_the_driver_keeps_a_session_alive_when_told_to(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_the_driver_keeps_a_session_alive_when_told_to(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, client_session_keep_alive=True)
     [(key, value, *_)] = await rows(connection, "SHOW PARAMETERS LIKE 'CLIENT_SESSION_KEEP_ALIVE'")
     assert (key, value) == ("CLIENT_SESSION_KEEP_ALIVE", "true")
 
 
-async def test_the_server_side_of_a_connection_is_at_hand(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_the_server_side_of_a_connection_is_at_hand(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     session = endpoint.session(connection.session_id)
     session.role = next(role.id for role in endpoint._engine.accounts["DEVSTACK"].catalog.members("ROLE"))
@@ -132,7 +132,7 @@ async def test_the_server_side_of_a_connection_is_at_hand(endpoint: SnowflakeEnd
 
 
 async def test_closing_aborts_what_runs_but_for_asynchronous_queries(
-    endpoint: SnowflakeEndpoint, raw: aiohttp.ClientSession
+    endpoint: SnowflakeEmulator, raw: aiohttp.ClientSession
 ) -> None:
     endpoint.faults.add(Fault(match="CREATE", action="hang", times=2))
     running = asyncio.create_task(send(raw, "CREATE DATABASE d").__aenter__())
@@ -160,15 +160,15 @@ async def test_a_query_that_lost_its_client_is_aborted_after_five_minutes_if_the
         endpoint.faults.add(Fault(match="CREATE DATABASE", action="delay", seconds=1))
         asking = asyncio.create_task(send(http, "CREATE DATABASE d").__aenter__())
         query = await becomes(lambda: next(iter(endpoint._engine.queries.running), None))
-        await becomes(lambda: query.listeners)
+        await becomes(lambda: query.waiters)
         asking.cancel()
-        await becomes(lambda: not query.listeners)
+        await becomes(lambda: not query.waiters)
     clock.now += waited
     await endpoint.journal.wait_for(ended(outcome))
 
 
 async def test_asking_for_a_query_keeps_it_from_being_aborted(
-    endpoint: SnowflakeEndpoint, raw: aiohttp.ClientSession, clock: Clock
+    endpoint: SnowflakeEmulator, raw: aiohttp.ClientSession, clock: Clock
 ) -> None:
     async with send(raw, "ALTER SESSION SET ABORT_DETACHED_QUERY = TRUE") as response:
         assert (await response.json())["success"]
@@ -185,7 +185,7 @@ async def test_asking_for_a_query_keeps_it_from_being_aborted(
 # --- several statements ----------------------------------------------------------------------------------------------
 
 
-async def test_several_statements_each_have_their_result(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_several_statements_each_have_their_result(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     cursor = (await connect(endpoint)).cursor()
     await cursor.execute("SELECT 1; CREATE DATABASE d; SELECT 'x', ';'", num_statements=3)
     found = [await cursor.fetchall()]
@@ -195,7 +195,7 @@ async def test_several_statements_each_have_their_result(endpoint: SnowflakeEndp
 
 
 async def test_any_number_of_statements_is_taken_when_none_is_said(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     cursor = (await connect(endpoint)).cursor()
     await cursor.execute("SELECT 1; SELECT 2;", num_statements=0)
@@ -207,7 +207,7 @@ async def test_any_number_of_statements_is_taken_when_none_is_said(
 
 
 async def test_the_first_of_several_statements_that_fails_is_the_last_that_runs(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     sql = "CREATE DATABASE d;\n DROP DATABASE a_database_that_there_is_not; CREATE DATABASE e"
@@ -232,7 +232,7 @@ async def test_the_error_of_several_statements_says_which_one_failed(raw: aiohtt
 
 
 async def test_quoted_identifiers_ignore_case_in_a_session_or_in_one_statement(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
     ignore = {"QUOTED_IDENTIFIERS_IGNORE_CASE": True}

@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.seed import Seed, SeedAccount
 from tests.endpoint.conftest import Start
 
 
-def names(endpoint: SnowflakeEndpoint, sql: str = "SHOW DATABASES") -> list[object]:
+def names(endpoint: SnowflakeEmulator, sql: str = "SHOW DATABASES") -> list[object]:
     return [record["name"] for record in endpoint.sql(sql, role="ACCOUNTADMIN").records()]
 
 
@@ -104,7 +104,7 @@ async def test_records_are_the_same_ones_after_a_restart(start: Start, state_fil
     assert effects(second) == said
 
 
-def effects(endpoint: SnowflakeEndpoint) -> list[list[str]]:
+def effects(endpoint: SnowflakeEmulator) -> list[list[str]]:
     return [endpoint.effects(entry) for entry in endpoint.journal.since()]
 
 

@@ -12,7 +12,7 @@ import snowflake.connector.aio
 from snowflake.connector.errors import Error
 
 from freehold_devstack.snowflake import show
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.objects import load as load_types
 from freehold_devstack.snowflake.seed import SeedAccount
@@ -26,7 +26,7 @@ CENTURY = 100 * 365 * 86_400
 class Client:
     """The driver, logged in to the account of a case."""
 
-    def __init__(self, endpoint: SnowflakeEndpoint, connection: Any, clock: Clock) -> None:
+    def __init__(self, endpoint: SnowflakeEmulator, connection: Any, clock: Clock) -> None:
         self._endpoint = endpoint
         self._connection = connection
         self._clock = clock
@@ -69,7 +69,7 @@ def _plain(value: object) -> object:
 async def driver(case: Case, certificate: Certificate) -> AsyncIterator[Client]:
     """The driver at an endpoint of its own."""
     clock = Clock()
-    endpoint = SnowflakeEndpoint(
+    endpoint = SnowflakeEmulator(
         case.seed, certificate, clock=clock, session_validity=CENTURY, master_validity=CENTURY, answer_within=60
     )
     async with endpoint:

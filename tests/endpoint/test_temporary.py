@@ -5,11 +5,11 @@ from typing import Any
 import pytest
 from snowflake.connector.errors import ProgrammingError
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from tests.endpoint.conftest import Connect, rows
 
 
-async def _sessions(endpoint: SnowflakeEndpoint, connect: Connect) -> tuple[Any, Any]:
+async def _sessions(endpoint: SnowflakeEmulator, connect: Connect) -> tuple[Any, Any]:
     one, other = await connect(endpoint), await connect(endpoint)
     await rows(one, "CREATE DATABASE d")
     await rows(one, "CREATE TABLE d.public.t (a INT)")
@@ -17,7 +17,7 @@ async def _sessions(endpoint: SnowflakeEndpoint, connect: Connect) -> tuple[Any,
 
 
 async def test_a_temporary_table_hides_another_in_its_own_session_alone(
-    endpoint: SnowflakeEndpoint, connect: Connect
+    endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     one, other = await _sessions(endpoint, connect)
     await rows(one, "CREATE TEMPORARY TABLE d.public.t (b DATE)")
@@ -26,7 +26,7 @@ async def test_a_temporary_table_hides_another_in_its_own_session_alone(
     assert len(await rows(other, "SHOW TABLES IN SCHEMA d.public")) == 1
 
 
-async def test_no_other_session_finds_a_temporary_table(endpoint: SnowflakeEndpoint, connect: Connect) -> None:
+async def test_no_other_session_finds_a_temporary_table(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     one, other = await _sessions(endpoint, connect)
     await rows(one, "CREATE TEMPORARY TABLE d.public.mine (b DATE)")
     with pytest.raises(ProgrammingError, match="does not exist or not authorized"):

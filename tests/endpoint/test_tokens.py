@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.parser import Parser, print_identifier
-from freehold_devstack.snowflake.statements import split
+from freehold_devstack.snowflake.parser import Parser, format_identifier
+from freehold_devstack.snowflake.statements import split_tokens
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 
 TEXT = st.text(alphabet=st.characters(exclude_categories=["Cs"]))
@@ -36,11 +36,11 @@ def test_a_quoted_string_means_the_text_that_was_quoted(text: str) -> None:
 
 @given(TEXT.filter(bool))
 def test_printing_and_reading_an_identifier_are_inverse(name: str) -> None:
-    parser = Parser(tokenize(print_identifier(name)))
+    parser = Parser(tokenize(format_identifier(name)))
     if len(name) > 255 or "\0" in name:
         with pytest.raises(SqlError):
             parser.identifier()
-    elif print_identifier(name).startswith('"'):
+    elif format_identifier(name).startswith('"'):
         assert parser.identifier() == name
 
 
@@ -91,7 +91,7 @@ def test_a_character_that_starts_nothing_is_a_syntax_error_where_it_is() -> None
     [("", 0), (" ; -- nothing\n;", 0), ("SELECT 1", 1), ("SELECT 1;", 1), ("SELECT ';'; SELECT 2", 2)],
 )
 def test_semicolons_separate_statements_outside_of_strings(sql: str, count: int) -> None:
-    assert len(split(sql)) == count
+    assert len(split_tokens(sql)) == count
 
 
 @pytest.mark.parametrize("name", ["select", "TABLE", "database"])

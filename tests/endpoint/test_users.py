@@ -9,7 +9,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.faults import Fault
 from tests.endpoint.conftest import Clock, Connect, Keys, PrivateKey, der, error_number, refused, rows
@@ -19,7 +19,7 @@ Run = Callable[[str], list[tuple[object, ...]]]
 
 
 @pytest.fixture
-def run(endpoint: SnowflakeEndpoint) -> Run:
+def run(endpoint: SnowflakeEmulator) -> Run:
     def run_one(sql: str) -> list[tuple[object, ...]]:
         return [tuple(row) for row in endpoint.sql(sql, role="ACCOUNTADMIN").rows]
 
@@ -27,7 +27,7 @@ def run(endpoint: SnowflakeEndpoint) -> Run:
     return run_one
 
 
-async def test_a_password_logs_in_by_the_login_name(endpoint: SnowflakeEndpoint, connect: Connect, run: Run) -> None:
+async def test_a_password_logs_in_by_the_login_name(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
     connection = await connect(endpoint, user="made", password="the first one")
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("MADE", "PUBLIC")]
     run("ALTER USER made RENAME TO named_anew")
@@ -40,7 +40,7 @@ async def test_a_password_logs_in_by_the_login_name(endpoint: SnowflakeEndpoint,
 
 
 async def test_a_key_logs_in_until_it_is_unset(
-    endpoint: SnowflakeEndpoint, connect: Connect, keys: Keys, run: Run
+    endpoint: SnowflakeEmulator, connect: Connect, keys: Keys, run: Run
 ) -> None:
     run(f"ALTER USER made SET RSA_PUBLIC_KEY_2 = '{body(keys.rsa)}'")
     await connect(endpoint, user="MADE", private_key=der(keys.rsa))
@@ -49,7 +49,7 @@ async def test_a_key_logs_in_until_it_is_unset(
 
 
 async def test_a_key_is_described_as_it_was_written(
-    endpoint: SnowflakeEndpoint, connect: Connect, keys: Keys, run: Run
+    endpoint: SnowflakeEmulator, connect: Connect, keys: Keys, run: Run
 ) -> None:
     written = "\n".join(textwrap.wrap(body(keys.rsa), 64))
     run(f"ALTER USER made SET RSA_PUBLIC_KEY = '{written}' RSA_PUBLIC_KEY_2 = ''")
@@ -70,7 +70,7 @@ def body(key: PrivateKey) -> str:
 # https://docs.snowflake.com/en/user-guide/key-pair-auth: the algorithms
 @pytest.mark.parametrize("curve", [ec.SECP256R1, ec.SECP384R1, ec.SECP521R1])
 async def test_a_key_on_a_known_curve_logs_in(
-    endpoint: SnowflakeEndpoint, connect: Connect, run: Run, curve: type[ec.EllipticCurve]
+    endpoint: SnowflakeEmulator, connect: Connect, run: Run, curve: type[ec.EllipticCurve]
 ) -> None:
     key = ec.generate_private_key(curve())
     run(f"ALTER USER made SET RSA_PUBLIC_KEY = '{body(key)}'")
@@ -83,7 +83,7 @@ def test_a_key_on_another_curve_is_refused(run: Run) -> None:
 
 
 async def test_an_access_token_logs_in_until_it_is_removed(
-    endpoint: SnowflakeEndpoint, connect: Connect, run: Run
+    endpoint: SnowflakeEmulator, connect: Connect, run: Run
 ) -> None:
     run("CREATE NETWORK POLICY here ALLOWED_IP_LIST = ('127.0.0.1')")
     run("ALTER USER made SET NETWORK_POLICY = here")
@@ -105,13 +105,13 @@ async def test_an_access_token_logs_in_until_it_is_removed(
     ],
 )
 async def test_what_a_user_is_set_to_keeps_it_out(
-    endpoint: SnowflakeEndpoint, connect: Connect, run: Run, change: str, number: int
+    endpoint: SnowflakeEmulator, connect: Connect, run: Run, change: str, number: int
 ) -> None:
     run(f"ALTER USER made SET {change}")
     assert await refused(connect, endpoint, user="MADE", password="the first one") == number
 
 
-async def test_periods_end_by_themselves(endpoint: SnowflakeEndpoint, connect: Connect, clock: Clock, run: Run) -> None:
+async def test_periods_end_by_themselves(endpoint: SnowflakeEmulator, connect: Connect, clock: Clock, run: Run) -> None:
     run("ALTER USER made SET MINS_TO_UNLOCK = 5 DAYS_TO_EXPIRY = 2")
     clock.now += 301
     await connect(endpoint, user="MADE", password="the first one")
@@ -120,7 +120,7 @@ async def test_periods_end_by_themselves(endpoint: SnowflakeEndpoint, connect: C
 
 
 async def test_the_network_policy_of_the_user_or_else_of_the_account_governs(
-    endpoint: SnowflakeEndpoint, connect: Connect, run: Run
+    endpoint: SnowflakeEmulator, connect: Connect, run: Run
 ) -> None:
     run("CREATE NETWORK POLICY away ALLOWED_IP_LIST = ('203.0.113.0/24')")
     run("CREATE NETWORK POLICY here ALLOWED_IP_LIST = ('127.0.0.1')")
@@ -132,7 +132,7 @@ async def test_the_network_policy_of_the_user_or_else_of_the_account_governs(
     await connect(endpoint, user="MADE", password="the first one")
 
 
-async def test_the_defaults_of_the_user_become_current(endpoint: SnowflakeEndpoint, connect: Connect, run: Run) -> None:
+async def test_the_defaults_of_the_user_become_current(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
     for sql in (
         "CREATE DATABASE d",
         "CREATE SCHEMA d.s",
@@ -167,7 +167,7 @@ async def test_the_defaults_of_the_user_become_current(endpoint: SnowflakeEndpoi
     ],
 )
 async def test_who_may_log_in_no_more_may_ask_no_more(
-    endpoint: SnowflakeEndpoint, connect: Connect, run: Run, statements: tuple[str, ...], number: int
+    endpoint: SnowflakeEmulator, connect: Connect, run: Run, statements: tuple[str, ...], number: int
 ) -> None:
     connection = await connect(endpoint, user="made", password="the first one")
     await rows(connection, "SELECT 1")
@@ -181,7 +181,7 @@ async def test_who_may_log_in_no_more_may_ask_no_more(
     ["ALTER USER made ABORT ALL QUERIES", "ALTER USER made SET DISABLED = TRUE", "ALTER WAREHOUSE w ABORT ALL QUERIES"],
 )
 async def test_the_running_queries_of_a_user_or_a_warehouse_can_be_aborted(
-    endpoint: SnowflakeEndpoint, connect: Connect, run: Run, statement: str
+    endpoint: SnowflakeEmulator, connect: Connect, run: Run, statement: str
 ) -> None:
     run("CREATE WAREHOUSE w")
     run("GRANT USAGE ON WAREHOUSE w TO ROLE PUBLIC")

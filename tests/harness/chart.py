@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from freehold.kinds.resources import RESOURCES
-from freehold.kinds.switches import SWITCHABLE
+from freehold.kinds.switches import OPTIONAL_KINDS
 from freehold_devstack.controlplane import ControlPlane
 
 CHART = Path(__file__).parents[2] / "charts/freehold"
@@ -37,7 +37,7 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
 
 def only(*kinds: str) -> tuple[set[str], str]:
     """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables others."""
-    unused = set(SWITCHABLE) - set(kinds)
+    unused = set(OPTIONAL_KINDS) - set(kinds)
     return {each.kind for each in RESOURCES} - unused, f"--disabled-kinds={','.join(sorted(unused))}"
 
 

@@ -11,13 +11,13 @@ from pydantic import Field
 
 from freehold import bodies, datatypes, privileges, schedules, slots
 from freehold.identifiers import InvalidName, split
-from freehold.identity import Slot
+from freehold.identity import Binding
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
 from freehold.kinds.fields import checked, prop, ref
 from freehold.kinds.in_schema import InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Level, Requested, Slots, parts_of
+from freehold.kinds.names import BindingsResolver, ResourceRef, Scope, resolve_reference
 from freehold.kinds.registry import KINDS
 
 
@@ -28,13 +28,15 @@ class TableSpec(InSchemaSpec):
 class ViewSpec(InSchemaSpec):
     """A view."""
 
-    statement: str = checked(bodies.query, default="SELECT 1")
+    statement: str = checked(bodies.check_query, default="SELECT 1")
 
 
 class MaskingPolicySpec(InSchemaSpec):
     """A masking policy."""
 
-    body: str = checked(partial(bodies.expression, clauses=("COMMENT", "EXEMPT_OTHER_POLICIES")), max_length=65_536)
+    body: str = checked(
+        partial(bodies.check_expression, clauses=("COMMENT", "EXEMPT_OTHER_POLICIES")), max_length=65_536
+    )
 
 
 class Argument(Model):
@@ -53,9 +55,9 @@ class FunctionSpec(InSchemaSpec):
 class TaskSpec(InSchemaSpec):
     """A task."""
 
-    schedule: str | None = prop("SCHEDULE", check=schedules.parse)
+    schedule: str | None = prop("SCHEDULE", check=schedules.parse_schedule)
     after: list[str] | None = prop("AFTER", check=split)
-    sql_statement: str = checked(bodies.statement, default="SELECT 1")
+    sql_statement: str = checked(bodies.check_statement, default="SELECT 1")
 
 
 class GrantSpec(SnowflakeSpec):
@@ -63,7 +65,7 @@ class GrantSpec(SnowflakeSpec):
 
     privileges: list[str]
     schema_name: Name | None = None
-    schema_ref: Reference | None = ref("Schema", instead_of="schema_name", parent=True)
+    schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True)
     table_name: Name | None = None
     every: str | None = None
     """`ALL` or `FUTURE`, for tables of the schema."""
@@ -91,18 +93,18 @@ class PolicyAttachmentSpec(SnowflakeSpec):
     user_name: Name | None = None
 
 
-def _grants(spec: GrantSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
+def _grants(spec: GrantSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     if spec.schema_ref is None:
         raise InvalidName("a grant is on a schema, or in one")
-    schema = yield from parts_of(
-        Requested("Schema", spec.schema_ref.namespace or namespace, spec.schema_ref.name, "schemaRef"), kinds
+    schema = yield from resolve_reference(
+        ResourceRef("Schema", spec.schema_ref.namespace or namespace, spec.schema_ref.name, "schemaRef"), kinds
     )
-    securable = slots.of("SCHEMA", *schema)
+    securable = slots.object_part("SCHEMA", *schema)
     if spec.every:
         securable = (slots.all_in if spec.every == "ALL" else slots.future_in)("TABLES", securable)
     elif spec.table_name:
-        securable = slots.of("TABLE", *schema, spec.table_name)
-    return tuple(slots.grant(each, securable, slots.of("ROLE", spec.role_name)) for each in spec.privileges)
+        securable = slots.object_part("TABLE", *schema, spec.table_name)
+    return tuple(slots.grant(each, securable, slots.object_part("ROLE", spec.role_name)) for each in spec.privileges)
 
 
 def _securable(spec: GrantSpec) -> str:
@@ -112,19 +114,19 @@ def _securable(spec: GrantSpec) -> str:
 def _ungrantable(spec: GrantSpec) -> Iterator[str]:
     for index, each in enumerate(spec.privileges):
         try:
-            privileges.check(each, _securable(spec))
+            privileges.check_privilege(each, _securable(spec))
         except privileges.InvalidPrivilege as error:
             yield f"spec.privileges[{index}]: {error}"
 
 
 def _unknown(spec: GrantSpec) -> tuple[str, ...]:
-    return tuple(text for each in spec.privileges for text in privileges.advice(each, _securable(spec)))
+    return tuple(text for each in spec.privileges for text in privileges.privilege_warnings(each, _securable(spec)))
 
 
-def _fills(slot: Callable[[Any], Slot]) -> Callable[[Any, str, Mapping[str, Kind]], Slots]:
+def _fills(slot: Callable[[Any], Binding]) -> Callable[[Any, str, Mapping[str, Kind]], BindingsResolver]:
     """One slot, which follows from the spec alone."""
 
-    def compute(spec: Any, _namespace: str, _kinds: Mapping[str, Kind]) -> Slots:
+    def compute(spec: Any, _namespace: str, _kinds: Mapping[str, Kind]) -> BindingsResolver:
         yield from ()
         return (slot(spec),)
 
@@ -132,15 +134,19 @@ def _fills(slot: Callable[[Any], Slot]) -> Callable[[Any, str, Mapping[str, Kind
 
 
 def _in_schema(spec: type[SnowflakeSpec], object_type: str, **facts: Any) -> Kind:
-    return Kind(spec, Domain.SCHEMA, object_type, Level.SCHEMA, holds_data=True, **facts)
+    return Kind(spec, Domain.SCHEMA, object_type, Scope.SCHEMA, holds_data=True, **facts)
 
 
-def _slots(spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., Slots], **facts: Any) -> Kind:
-    return Kind(spec, Domain.ACCOUNT, namespace_class, Level.ACCOUNT, holds_data=False, slots=compute, **facts)
+def _slots(
+    spec: type[SnowflakeSpec], namespace_class: str, compute: Callable[..., BindingsResolver], **facts: Any
+) -> Kind:
+    return Kind(spec, Domain.ACCOUNT, namespace_class, Scope.ACCOUNT, holds_data=False, slots=compute, **facts)
 
 
-def _attachment(spec: PolicyAttachmentSpec) -> Slot:
-    return slots.attachment("NETWORK POLICY", slots.of("USER", spec.user_name) if spec.user_name else slots.ACCOUNT)
+def _attachment(spec: PolicyAttachmentSpec) -> Binding:
+    return slots.attachment(
+        "NETWORK POLICY", slots.object_part("USER", spec.user_name) if spec.user_name else slots.ACCOUNT
+    )
 
 
 TABLE = _in_schema(TableSpec, "TABLE")
@@ -152,12 +158,16 @@ GRANT = _slots(GrantSpec, "GRANT", _grants, faults=lambda spec: tuple(_ungrantab
 ROLE_ASSIGNMENT = _slots(
     RoleAssignmentSpec,
     "ROLE ASSIGNMENT",
-    _fills(lambda spec: slots.assignment(slots.of("ROLE", spec.role_name), slots.of("USER", spec.user_name))),
+    _fills(
+        lambda spec: slots.assignment(
+            slots.object_part("ROLE", spec.role_name), slots.object_part("USER", spec.user_name)
+        )
+    ),
 )
 OWNERSHIP = _slots(
     OwnershipSpec,
     "OWNERSHIP",
-    _fills(lambda spec: slots.ownership(slots.of("TABLE", *split(spec.table_name)))),
+    _fills(lambda spec: slots.ownership(slots.object_part("TABLE", *split(spec.table_name)))),
     recipients=lambda spec: (spec.role_name,),
 )
 POLICY_ATTACHMENT = _slots(PolicyAttachmentSpec, "POLICY ATTACHMENT", _fills(_attachment))

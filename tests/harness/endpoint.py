@@ -12,12 +12,12 @@ import yaml
 
 from freehold_devstack.processes import WITH_PARENT, until
 from freehold_devstack.snowflake.control_client import ControlClient
-from freehold_devstack.snowflake.journal import Entry, Records
+from freehold_devstack.snowflake.journal import JournalEntry, JournalReader
 
 START_SECONDS = 60.0
 
 
-class Endpoint(Records):
+class Endpoint(JournalReader):
     """A running endpoint."""
 
     def __init__(self, folder: Path, seed: Mapping[str, Any], host: str = "127.0.0.1") -> None:
@@ -58,7 +58,7 @@ class Endpoint(Records):
         """Number of the latest entry of the journal: what comes after it is news."""
         return self.control.latest
 
-    def since(self, sequence: int = 0) -> list[Entry]:
+    def since(self, sequence: int = 0) -> list[JournalEntry]:
         return self.control.since(sequence)
 
     def logins(self, user: str) -> list[str | None]:

@@ -12,14 +12,14 @@ from typing import Any
 
 import urllib3
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold_devstack.controlplane import ControlPlane
 
 _BATCH = 100
 """Writes of one transaction; etcd takes 128."""
 
 
-def key(path: GroupResource, *names: str) -> str:
+def key(path: ResourceType, *names: str) -> str:
     """Where the API server keeps a custom resource, by its namespace, if it has one, and its name."""
     return "/".join(("/registry", path.group, path.plural, *names))
 

@@ -7,20 +7,23 @@ import time
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES, Object
 from freehold.kube.reflector import Reflector
-from freehold.placement import Assignment
+from freehold.placement import ShardAssignment
 from tests.harness.placement import Sighted
 
 
-def latest(history: Sequence[Sighted], controller: str) -> Assignment:
+def latest(history: Sequence[Sighted], controller: str) -> ShardAssignment:
     """The assignment of a controller as it was seen last; all is free before the first."""
-    return next((Assignment.of(lease) for _, lease in reversed(history) if lease.name == controller), Assignment())
+    return next(
+        (ShardAssignment.from_lease(lease) for _, lease in reversed(history) if lease.name == controller),
+        ShardAssignment(),
+    )
 
 
 @asynccontextmanager
-async def recorded(kube: Kube, namespace: str) -> AsyncIterator[list[Sighted]]:
+async def recorded(kube: KubeClient, namespace: str) -> AsyncIterator[list[Sighted]]:
     """Every version of the Leases in a namespace, as it comes."""
     history: list[Sighted] = []
 

@@ -8,8 +8,8 @@ from collections.abc import AsyncGenerator, Callable, Mapping
 from datetime import UTC, datetime, timedelta
 from typing import Any, Self, TypeVar
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
 from freehold.kube.objects import Object, Page
 
@@ -33,7 +33,7 @@ def _selects(selector: str | None, labels: Mapping[str, str]) -> bool:
     return label[1:] not in labels if label.startswith("!") else labels.get(label) == value
 
 
-class MemoryKube(Kube):
+class MemoryKube(KubeClient):
     """The verbs of `Kube` over a dictionary.
 
     Attributes:
@@ -63,21 +63,21 @@ class MemoryKube(Kube):
     def advance(self, time: timedelta) -> None:
         self.clock += time
 
-    def put(self, path: GroupResource, name: str, namespace: str = "", **parts: Any) -> Object:
+    def put(self, path: ResourceType, name: str, namespace: str = "", **parts: Any) -> Object:
         """Store an object as somebody else would."""
         metadata = {"name": name, **({"namespace": namespace} if namespace else {}), **parts.pop("metadata", {})}
         body = {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata, **parts}
         return self._store(path, body)
 
-    def remove(self, path: GroupResource, name: str, namespace: str = "") -> None:
+    def remove(self, path: ResourceType, name: str, namespace: str = "") -> None:
         del self.objects[path.plural, namespace, name]
 
-    async def get(self, path: GroupResource, name: str, namespace: str | None = None) -> Object:
+    async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
         self.before("get", path.plural, name)
         return Object(copied(self._find(path, namespace, name)))
 
     async def list(
-        self, path: GroupResource, namespace: str | None = None, *, label_selector: str | None = None, **_: Any
+        self, path: ResourceType, namespace: str | None = None, *, label_selector: str | None = None, **_: Any
     ) -> AsyncGenerator[Page, None]:
         self.before("list", path.plural, "")
         found = [
@@ -90,7 +90,7 @@ class MemoryKube(Kube):
         yield Page(tuple(found), "1")
 
     async def create(
-        self, path: GroupResource, body: Mapping[str, Any], namespace: str | None = None, **_: Any
+        self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any
     ) -> Object:
         name = body["metadata"]["name"]
         self.before("create", path.plural, name)
@@ -100,7 +100,7 @@ class MemoryKube(Kube):
         metadata = {**body["metadata"], "namespace": namespace} if namespace else body["metadata"]
         return self._store(path, copied({**body, "metadata": metadata}))
 
-    async def replace(self, path: GroupResource, body: Mapping[str, Any], **_: Any) -> Object:
+    async def replace(self, path: ResourceType, body: Mapping[str, Any], **_: Any) -> Object:
         metadata = body["metadata"]
         self.before("replace", path.plural, metadata["name"])
         stored = self._find_as_read(path, metadata.get("namespace"), metadata["name"], body)
@@ -110,7 +110,7 @@ class MemoryKube(Kube):
 
     async def delete(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         namespace: str | None = None,
         *,
@@ -124,14 +124,14 @@ class MemoryKube(Kube):
         self.writes.append(("delete", path.plural, name))
         del self.objects[path.plural, namespace or "", name]
 
-    def _find(self, path: GroupResource, namespace: str | None, name: str) -> dict[str, Any]:
+    def _find(self, path: ResourceType, namespace: str | None, name: str) -> dict[str, Any]:
         try:
             return self.objects[path.plural, namespace or "", name]
         except KeyError:
             raise NotFound(404, "NotFound", f"{path.plural} {name!r} not found") from None
 
     def _find_as_read(
-        self, path: GroupResource, namespace: str | None, name: str, written: Mapping[str, Any]
+        self, path: ResourceType, namespace: str | None, name: str, written: Mapping[str, Any]
     ) -> dict[str, Any]:
         """What is there, of which a write says the version that it is meant for."""
         stored = self._find(path, namespace, name)
@@ -139,7 +139,7 @@ class MemoryKube(Kube):
             raise Conflict(409, "Conflict", f"{name} has been modified")
         return stored
 
-    def _store(self, path: GroupResource, body: dict[str, Any]) -> Object:
+    def _store(self, path: ResourceType, body: dict[str, Any]) -> Object:
         version = str(next(self._versions))
         now = self.clock.isoformat(timespec="seconds").replace("+00:00", "Z")
         metadata = {"uid": f"uid-{version}", "creationTimestamp": now, **body["metadata"], "resourceVersion": version}

@@ -10,11 +10,11 @@ import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from freehold.kinds.resources import DECLARED
-from freehold.kube.lease import seconds_of
+from freehold.kinds.resources import DECLARED_KINDS
+from freehold.kube.lease import lease_duration_seconds
 from freehold.kube.objects import Object
-from freehold.placement import CONTROLLER_LABEL, Assignment, holder_of
-from freehold_devstack.snowflake.journal import Entry
+from freehold.placement import CONTROLLER_LABEL, ShardAssignment, lease_holder
+from freehold_devstack.snowflake.journal import JournalEntry
 
 Sighted = tuple[float, Object]
 """A version of a Lease, and the `time.time()` at which a watch has shown it."""
@@ -43,25 +43,34 @@ def terms(history: Iterable[Sighted]) -> dict[Held, Term]:
     found: dict[Held, Term] = {}
     for time, lease in history:
         if lease.name != lease.labels.get(CONTROLLER_LABEL):
-            lease_ends[holder_of(lease)] = time + seconds_of(lease)
+            lease_ends[lease_holder(lease)] = time + lease_duration_seconds(lease)
             continue
-        seats = {(lease.name, each, seat.epoch): seat.member for each, seat in Assignment.of(lease).seats.items()}
+        seats = {
+            (lease.name, each, seat.epoch): seat.replica
+            for each, seat in ShardAssignment.from_lease(lease).owners.items()
+        }
         for held in present.get(lease.name, set()) - seats.keys():
             found[held] = Term(found[held].member, min(found[held].end, time))
         present[lease.name] = set(seats)
-        found |= {held: Term(who, lease_ends.get(who, time + seconds_of(lease))) for held, who in seats.items()}
+        found |= {
+            held: Term(who, lease_ends.get(who, time + lease_duration_seconds(lease))) for held, who in seats.items()
+        }
     return found
 
 
-def sent(journal: Iterable[Entry]) -> Iterator[tuple[Entry, str, Held]]:
+def sent(journal: Iterable[JournalEntry]) -> Iterator[tuple[JournalEntry, str, Held]]:
     """The statements that serve a resource, each with the uid of that, and the hold by which it was sent."""
     for entry in journal:
         if entry.kind == "statement" and '"epoch":' in entry.query_tag:
             tag = json.loads(entry.query_tag)
-            yield entry, tag["uid"], (f"freehold-{DECLARED[tag['kind']].domain.value}", tag["partition"], tag["epoch"])
+            yield (
+                entry,
+                tag["uid"],
+                (f"freehold-{DECLARED_KINDS[tag['kind']].domain.value}", tag["partition"], tag["epoch"]),
+            )
 
 
-def violations(journal: Iterable[Entry], history: Iterable[Sighted], *, window: float = 0.0) -> dict[int, str]:
+def violations(journal: Iterable[JournalEntry], history: Iterable[Sighted], *, window: float = 0.0) -> dict[int, str]:
     """What is wrong with statements, by their number in the journal.
 
     Args:

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from freehold.postgres.connection import PORT
+from freehold.postgres.connection import POSTGRES_PORT
 from freehold.sql import Sql
 from freehold_devstack import conda
 from freehold_devstack.pki import Pair
@@ -51,7 +51,7 @@ class Server:
     folder: Path
     port: int
 
-    def run(self, *statements: Sql | str, database: str = "postgres", role: str = "postgres") -> None:
+    def execute(self, *statements: Sql | str, database: str = "postgres", role: str = "postgres") -> None:
         """Run statements in one transaction.
 
         Raises:
@@ -59,7 +59,7 @@ class Server:
         """
         self._psql("BEGIN;" + "".join(f"{_text(each)};\n" for each in statements) + "COMMIT;", database, role)
 
-    def rows(self, query: Sql | str, database: str = "postgres", role: str = "postgres") -> list[list[Any]]:
+    def query(self, query: Sql | str, database: str = "postgres", role: str = "postgres") -> list[list[Any]]:
         """What a query answers with.
 
         Raises:
@@ -120,7 +120,7 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
             options += f" -p {port} -c listen_addresses=127.0.0.1 -c ssl=on"
         _as(user, programs / "pg_ctl", "-D", data, "-o", options, "-l", folder / "log", "-w", "-s", "start")
         try:
-            yield Server(programs, folder, tls[0] if tls else PORT)
+            yield Server(programs, folder, tls[0] if tls else POSTGRES_PORT)
         finally:
             _as(user, programs / "pg_ctl", "-D", data, "-m", "immediate", "-s", "stop")
 

@@ -14,11 +14,11 @@ from freehold.claims import CLAIM
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.driver import STATEMENT_TIMEOUT, Result
+from freehold.snowflake.driver import STATEMENT_TIMEOUT, StatementResult
 from freehold.sql import Sql
-from freehold_controllers.reconciler.attempts import Attempts
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.attempts import InFlightStatements
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.runtime.work import RetryableError
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.seed import SeedAccount
 from tests.model.account import OURS, Direct, Wire
@@ -55,7 +55,7 @@ class Rig:
         self.seconds = 0.0
         self.events: list[tuple[str, str]] = []
         self.watched: tuple[str, ...] = ()
-        self._attempts = Attempts(STATEMENT_TIMEOUT, lambda: self.seconds)
+        self._attempts = InFlightStatements(STATEMENT_TIMEOUT, lambda: self.seconds)
         self.provide()
 
     def provide(self, **spec: Any) -> None:
@@ -100,11 +100,13 @@ class Rig:
             for copy in copies.values():
                 copy.synced.set()
             for each in self.claims:
-                found.inventory.note(None, each)
-            reconcile = Reconciler(replace(found, attempts=self._attempts, reflectors={**found.reflectors, **copies}))
+                found.claim_index.on_change(None, each)
+            reconcile = ManagedReconciler(
+                replace(found, in_flight=self._attempts, reflectors={**found.reflectors, **copies})
+            )
 
             async def one_pass(key: Key) -> None:
-                with suppress(Unfinished):
+                with suppress(RetryableError):
                     await reconcile(key)
 
             for some in [keys] if together else zip(keys):
@@ -120,7 +122,7 @@ class Rig:
     def claims(self) -> list[Object]:
         return [Object(body) for body in self.kube.objects.values() if body["kind"] == CLAIM.kind]
 
-    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> Result:
+    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
         if statement.text.startswith((*READS, "LIST")):
             return await wire.execute(statement, query_tag)
         await asyncio.sleep(0)  # others go on while a statement is on its way

@@ -7,15 +7,15 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.session import AccountFacts
+from freehold.snowflake.session import SessionInfo
 from freehold.sql import Sql
 from freehold_devstack.snowflake.accounts import UnknownNameError
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.queries import Request
-from freehold_devstack.snowflake.results import Cell, Column
+from freehold_devstack.snowflake.queries import QueryRequest
+from freehold_devstack.snowflake.results import Cell, ResultColumn
 from freehold_devstack.snowflake.seed import SeedAccount, SeedRole
 
 OURS, THEIRS = "R", "S"
@@ -29,13 +29,13 @@ STATEMENTS = [
 
 SEED = SeedAccount(roles={name: SeedRole.model_validate(facts) for name, facts in ROLES.items()}, statements=STATEMENTS)
 
-FACTS = AccountFacts("R", "A", "O", "A", "U", OURS, "", "10")
+FACTS = SessionInfo("R", "A", "O", "A", "U", OURS, "", "10")
 
 
 class Wire(Protocol):
     """An open connection."""
 
-    async def execute(self, statement: Sql, query_tag: str | None = None) -> Result: ...
+    async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult: ...
 
     async def close(self) -> None: ...
 
@@ -57,16 +57,16 @@ class Direct:
         self._engine = engine
         self._session = engine.session_as(role=role)
 
-    async def execute(self, statement: Sql, query_tag: str | None = None) -> Result:
+    async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
         parameters = {} if query_tag is None else {"QUERY_TAG": query_tag}
-        query = self._engine.submit(self._session, Request(statement.text, parameters=parameters))
+        query = self._engine.submit(self._session, QueryRequest(statement.text, parameters=parameters))
         if query.result is None:
             error = query.error
             assert error is not None
             raise SnowflakeError(error.message, number=error.number, sqlstate=error.sqlstate, query_id=query.id)
         columns = query.result.columns
         rows = [{c.name.lower(): _read(c, v) for c, v in zip(columns, row, strict=True)} for row in query.result.rows]
-        return Result(tuple(rows), query.id)
+        return StatementResult(tuple(rows), query.id)
 
     async def close(self) -> None:
         """There is nothing to close."""
@@ -92,7 +92,7 @@ class InProcess:
         return Direct(self._engine)
 
 
-def _read(column: Column, value: Cell) -> object:
+def _read(column: ResultColumn, value: Cell) -> object:
     """A cell as the driver's users get it."""
     return time_of(value) if column.type == "timestamp_ltz" and isinstance(value, int) else value
 

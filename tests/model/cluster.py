@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Object
 from tests.harness.memory import copied
 from tests.model.trouble import Trouble
@@ -19,14 +19,14 @@ class Cluster(Api):
         super().__init__(Trouble())
         self.changed: Callable[[Object | None, Object | None], None] = lambda _before, _after: None
 
-    def _store(self, path: GroupResource, body: dict[str, Any]) -> Object:
+    def _store(self, path: ResourceType, body: dict[str, Any]) -> Object:
         metadata = body["metadata"]
         before = self.objects.get((path.plural, metadata.get("namespace", ""), metadata["name"]))
         after = super()._store(path, body)
         self.changed(Object(copied(before)) if before else None, after)
         return after
 
-    async def delete(self, path: GroupResource, name: str, namespace: str | None = None, **preconditions: Any) -> None:
+    async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
         place = (path.plural, namespace or "", name)
         before = self.objects.get(place)
         try:
@@ -39,7 +39,7 @@ class Cluster(Api):
 class Present(Copies):
     """Live copies that are never behind."""
 
-    def __init__(self, kube: Cluster, path: GroupResource) -> None:
+    def __init__(self, kube: Cluster, path: ResourceType) -> None:
         super().__init__(kube, path)
         self._live = kube.objects
         self._plural = path.plural

@@ -8,7 +8,7 @@ from typing import Any
 
 from freehold.claims import ClaimSpec
 from freehold.kinds.common import Condition
-from freehold.kube.conditions import conditions_of
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from freehold.lifecycle.reasons import Reason
 from tests.model.account import OURS
@@ -212,7 +212,7 @@ def _scene(world: World, rules: Rules, resource: Object) -> Scene:
 def _meant(world: World, resource: Object) -> Thing | None:
     """What the conditions speak of: while a resource goes, or something that it refers to isn't ready, what it owns so
     far, whatever its names come to by now."""
-    told = {each.type: each.reason for each in conditions_of(resource)}
+    told = {each.type: each.reason for each in get_conditions(resource)}
     claims = (ClaimSpec.model_validate(each.spec) for each in world.users.claims)
     owned = next((claimed_by(each) for each in claims if holder_of(each) == resource.key), None)
     if owned and (resource.deleting or told.get("Synced") == Reason.DEPENDENCY_NOT_READY):
@@ -221,7 +221,7 @@ def _meant(world: World, resource: Object) -> Thing | None:
 
 
 def _ready(resource: Object) -> Condition | None:
-    return next((each for each in conditions_of(resource) if each.type == "Ready"), None)
+    return next((each for each in get_conditions(resource) if each.type == "Ready"), None)
 
 
 def _is_ready(resource: Object) -> bool:
@@ -238,9 +238,9 @@ def _untrue(scene: Scene) -> Iterator[str]:
         return
     if not scene.proved:
         yield "nothing proves that its object is its own"
-    if scene.claim and scene.claim.unsettled:
+    if scene.claim and scene.claim.in_flight:
         yield "something is under way"
-    drifted = any(each.type == "DriftDetected" and each.status == "True" for each in conditions_of(scene.resource))
+    drifted = any(each.type == "DriftDetected" and each.status == "True" for each in get_conditions(scene.resource))
     if scene.differing and not drifted:
         yield f"{scene.differing} differ"
     found = scene.object_

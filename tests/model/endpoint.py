@@ -10,7 +10,7 @@ from freehold.snowflake.credentials import Password
 from freehold.snowflake.driver import Connection
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
-from freehold_devstack.snowflake.control_client import RefusedError
+from freehold_devstack.snowflake.control_client import ControlApiError
 from tests.harness.endpoint import Endpoint
 from tests.model.account import OURS, ROLES, STATEMENTS, Wire
 
@@ -44,7 +44,7 @@ class Remote:
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
         try:
             return list(self._endpoint.sql(statement, role))
-        except RefusedError:
+        except ControlApiError:
             return []
 
     async def connect(self) -> Wire:

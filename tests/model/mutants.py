@@ -11,19 +11,19 @@ from unittest.mock import patch
 import hypothesis
 import typer
 
-from freehold.claims import Claim, Mark
+from freehold.claims import Claim, CreateAttempt
 from freehold.identity import Identity
 from freehold.kinds import evolution
 from freehold.lifecycle import upkeep
-from freehold.lifecycle.decision import Absence, Subject, View, attempt_unknown
+from freehold.lifecycle.decision import Absence, ObservedState, ReconcileInput, has_pending_create
 from freehold.lifecycle.removal import decide_deletion
-from freehold.lifecycle.surplus import Surplus, surplus_of
+from freehold.lifecycle.surplus import StaleClaims, find_stale_claims
 from freehold.snowflake import teardown
 from freehold_controllers.reconciler import deletion, ownership
-from freehold_controllers.reconciler.attempts import Attempts
-from freehold_controllers.reconciler.holding import Holding
-from freehold_controllers.reconciler.remote import Remote
-from freehold_controllers.reconciler.report import Report
+from freehold_controllers.reconciler.attempts import InFlightStatements
+from freehold_controllers.reconciler.holding import ClaimHandle
+from freehold_controllers.reconciler.remote import ExternalClient
+from freehold_controllers.reconciler.report import StatusWriter
 from tests.model.machine import Machine
 from tests.model.test_model import run
 
@@ -39,46 +39,48 @@ def _no(*_: object, **__: object) -> None:
     """In place of what is in the way."""
 
 
-async def _tell_nobody(self: Holding, *_: object) -> None:
+async def _tell_nobody(self: ClaimHandle, *_: object) -> None:
     """In place of the mark that an attempt is about to be made."""
-    await self._write(mark=Mark(attempt=1, outcome="refused"))
+    await self._write(mark=CreateAttempt(attempt=1, outcome="refused"))
 
 
-def _at_any_time(subject: Subject, _view: View) -> bool:
+def _at_any_time(subject: ReconcileInput, _view: ObservedState) -> bool:
     """Whether an attempt may have made an object, whenever that was made."""
-    return subject.claim is not None and attempt_unknown(subject.claim)
+    return subject.claim is not None and has_pending_create(subject.claim)
 
 
-def _believing(subject: Subject, view: View | None) -> object:
+def _believing(subject: ReconcileInput, view: ObservedState | None) -> object:
     """What to do about the object of a resource that goes, if what isn't seen isn't there."""
     return decide_deletion(subject, Absence.PROVED if view is Absence.UNPROVED else view)
 
 
-def _unpinned(held: Sequence[Claim], identities: Sequence[Identity]) -> Surplus:
+def _unpinned(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
     """What a resource has claimed beside what it stands for, if that kept it from nothing."""
-    return replace(surplus_of(held, identities), pinned=())
+    return replace(find_stale_claims(held, identities), pinned=())
 
 
 def _all_given_up(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) -> object:
     """What becomes of the columns that a spec doesn't ask for, if that were to give them up."""
     others = [name for name in live if name not in (spec.dropped_columns or ())]
-    return evolution.dropped(spec.model_copy(update={"dropped_columns": others}), list(live.values()), tracked)
+    return evolution.diff_dropped_columns(
+        spec.model_copy(update={"dropped_columns": others}), list(live.values()), tracked
+    )
 
 
 MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
-    "a refused CREATE stays unknown": lambda: patch.object(Holding, "refuse_attempt", _nothing),
-    "no look right before an ALTER": lambda: patch.object(Remote, "_require_same", _nothing),
-    "no look right before a DROP": lambda: patch.object(Remote, "is_same", lambda *_: True),
-    "no mark before a CREATE": lambda: patch.object(Holding, "begin_attempt", _tell_nobody),
-    "no intent before a DROP": lambda: patch.object(Holding, "intend", _nothing),
-    "no wait for what may be under way": lambda: patch.object(Attempts, "under_way", lambda *_: False),
-    "whatever has the name is a lost CREATE's": lambda: patch.object(upkeep, "made_by_unknown_attempt", _at_any_time),
+    "a refused CREATE stays unknown": lambda: patch.object(ClaimHandle, "record_failed_attempt", _nothing),
+    "no look right before an ALTER": lambda: patch.object(ExternalClient, "_check_same_instance", _nothing),
+    "no look right before a DROP": lambda: patch.object(ExternalClient, "is_same_instance", lambda *_: True),
+    "no mark before a CREATE": lambda: patch.object(ClaimHandle, "begin_attempt", _tell_nobody),
+    "no intent before a DROP": lambda: patch.object(ClaimHandle, "record_intent", _nothing),
+    "no wait for what may be under way": lambda: patch.object(InFlightStatements, "is_in_flight", lambda *_: False),
+    "whatever has the name is a lost CREATE's": lambda: patch.object(upkeep, "matches_pending_create", _at_any_time),
     "what isn't seen is gone": lambda: patch.object(deletion, "decide_deletion", _believing),
-    "no wait for what is declared inside": lambda: patch.object(deletion, "waits_for", _no),
-    "no look for what else is inside": lambda: patch.object(teardown, "hindrance_inside", _nothing),
-    "another identity is as good": lambda: patch.object(ownership, "surplus_of", _unpinned),
-    "columns that nobody gave up are dropped": lambda: patch.object(evolution, "_surplus", _all_given_up),
-    "what was sent isn't remembered": lambda: patch.object(Report, "track", _nothing),
+    "no wait for what is declared inside": lambda: patch.object(deletion, "check_children", _no),
+    "no look for what else is inside": lambda: patch.object(teardown, "check_contents", _nothing),
+    "another identity is as good": lambda: patch.object(ownership, "find_stale_claims", _unpinned),
+    "columns that nobody gave up are dropped": lambda: patch.object(evolution, "_diff_undeclared", _all_given_up),
+    "what was sent isn't remembered": lambda: patch.object(StatusWriter, "track_fields", _nothing),
 }
 """What is broken, and by what."""
 

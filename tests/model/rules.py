@@ -191,10 +191,12 @@ class Rules(Witness):
 
     def _changes_hands(self, was: ClaimSpec, now: ClaimSpec) -> None:
         holder = self._world.users.get(holder_of(was))
-        if holder is None or not was.telling:
-            assert not now.telling, f"{now.holder} has taken what is known of {was.holder}'s object"
+        if holder is None or not was.may_own_object:
+            assert not now.may_own_object, f"{now.holder} has taken what is known of {was.holder}'s object"
             return
-        assert annotated(holder, "hand-over-to") == now.holder.owner, f"{was.holder} has lost its claim to {now.holder}"
+        assert annotated(holder, "hand-over-to") == now.holder.namespaced_name, (
+            f"{was.holder} has lost its claim to {now.holder}"
+        )
         assert now.evidence == was.evidence, f"{now.holder} isn't told how its object came to be ours"
 
     def _proved(self, was: ClaimSpec | None, now: ClaimSpec) -> None:
@@ -238,7 +240,9 @@ class Rules(Witness):
             return
         for each in self._world.users.claims:
             claim = ClaimSpec.model_validate(each.spec)
-            assert holder_of(claim) != resource.key or not claim.telling, f"{resource.key} went before {each.spec}"
+            assert holder_of(claim) != resource.key or not claim.may_own_object, (
+                f"{resource.key} went before {each.spec}"
+            )
 
     def _under_way(self, verb: str, thing: Thing) -> bool:
         return any((each.deed.verb, each.deed.thing) == (verb, thing) for each in self._world.late)
@@ -246,7 +250,7 @@ class Rules(Witness):
     def _owned(self, key: Key) -> set[Thing]:
         """What may be a resource's by its claims."""
         claims = [ClaimSpec.model_validate(each.spec) for each in self._world.users.claims]
-        return {claimed_by(each) for each in claims if holder_of(each) == key and each.telling}
+        return {claimed_by(each) for each in claims if holder_of(each) == key and each.may_own_object}
 
     def _claim(self, thing: Thing) -> ClaimSpec | None:
         found = self._world.users.claim_of(thing)

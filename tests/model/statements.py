@@ -10,8 +10,8 @@ from datetime import timedelta
 from typing import Any
 
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.driver import Result
+from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
@@ -62,7 +62,7 @@ class Late:
     """
 
     deed: Deed
-    carry_out: Callable[[], Coroutine[Any, Any, Result]]
+    carry_out: Callable[[], Coroutine[Any, Any, StatementResult]]
     until: float
     meant: Incarnation | None
 
@@ -89,7 +89,7 @@ class Witness:
         """Our finalizer is gone."""
 
 
-Execute = Callable[[Wire, Sql, str], Coroutine[Any, Any, Result]]
+Execute = Callable[[Wire, Sql, str], Coroutine[Any, Any, StatementResult]]
 """Has a statement with its query tag go over a connection, whatever happens to it."""
 
 
@@ -101,20 +101,22 @@ class Watched:
     def __init__(self, wire: Wire, execute: Execute) -> None:
         self._wire, self._execute = wire, execute
 
-    async def execute(self, statement: Sql, query_tag: str | None = None, _limit: timedelta | None = None) -> Result:
+    async def execute(
+        self, statement: Sql, query_tag: str | None = None, _limit: timedelta | None = None
+    ) -> StatementResult:
         return await self._execute(self._wire, statement, query_tag or "")
 
     async def close(self) -> None:
         await self._wire.close()
 
 
-class Client(Snowflake):
+class Client(SnowflakeClient):
     """The client layer over such connections."""
 
     def __init__(self, account: Account, execute: Execute, clock: Callable[[], float]) -> None:
         super().__init__("model", clock=clock)
         self._account, self._execute = account, execute
 
-    async def _open(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # the parent's own word
+    async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # the parent's own word
         wire = await self._account.connect()
         return Session(Watched(wire, self._execute), FACTS)  # type: ignore[arg-type]  # all that is asked of one

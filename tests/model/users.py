@@ -11,11 +11,11 @@ from freehold.claims import CLAIM
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.common import Reference
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
-from freehold.kube.objects import DEFINITIONS, Key, Object
-from freehold.resolve import live
-from freehold_webhook.admission import Admission
-from freehold_webhook.review import Outcome, Request, Verdict
+from freehold.kinds.resource import ResourceType
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.resolve import live_getter
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, AdmissionResult, Outcome
 from tests.harness.memory import Place, copied
 from tests.model.account import FACTS
 from tests.model.cluster import Cluster
@@ -37,7 +37,7 @@ class Users:
         wait: runs what is to be awaited.
     """
 
-    def __init__(self, kube: Cluster, wait: Callable[[Coroutine[Any, Any, Verdict]], Verdict]) -> None:
+    def __init__(self, kube: Cluster, wait: Callable[[Coroutine[Any, Any, AdmissionResult]], AdmissionResult]) -> None:
         self._kube, self._wait = kube, wait
         config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
         status = {"account": {"key": FACTS.key, "name": FACTS.name}}
@@ -99,12 +99,12 @@ class Users:
     def define(self, kind: str, *, deleting: bool = False) -> None:
         """Apply the definition of a kind, or have it deleted."""
         metadata = {"deletionTimestamp": "2026-11-30T13:00:00Z"} if deleting else {}
-        self._kube.put(DEFINITIONS, KINDS[kind].resource.path.definition, metadata=metadata)
+        self._kube.put(CUSTOM_RESOURCE_DEFINITIONS, KINDS[kind].resource.path.crd_name, metadata=metadata)
 
-    def _denied(self, path: GroupResource, new: Object, old: Object | None) -> bool:
+    def _denied(self, path: ResourceType, new: Object, old: Object | None) -> bool:
         operation = "UPDATE" if old else "CREATE"
-        request = Request("", operation, path.group, path.kind, new.namespace, "", "", False, new, old)  # type: ignore[arg-type]
-        admission = Admission(ClaimStore(self._kube), live(self._kube), allowed_hosts=())
+        request = AdmissionRequest("", operation, path.group, path.kind, new.namespace, "", "", False, new, old)  # type: ignore[arg-type]
+        admission = AdmissionValidator(ClaimStore(self._kube), live_getter(self._kube), allowed_hosts=())
         return self._wait(admission.review(request)).outcome is Outcome.DENIED
 
     # --- what there is
@@ -125,7 +125,9 @@ class Users:
         return Object(self._kube.objects[PROVIDER_CONFIG.path.plural, key.namespace, "default"])
 
     def terminates(self, kind: str) -> bool:
-        return Object(self._kube.objects[DEFINITIONS.plural, "", KINDS[kind].resource.path.definition]).deleting
+        return Object(
+            self._kube.objects[CUSTOM_RESOURCE_DEFINITIONS.plural, "", KINDS[kind].resource.path.crd_name]
+        ).deleting
 
     def claim_of(self, thing: Thing) -> Object | None:
         body = self._kube.objects.get((CLAIM.path.plural, "", thing.identity.hash))

@@ -12,19 +12,19 @@ from functools import partial
 from typing import Any, TypeVar
 
 from freehold import urgency
-from freehold.claim_liveness import sweep
+from freehold.claim_liveness import garbage_collect
 from freehold.claim_store import ClaimStore
 from freehold.claims import CLAIM
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.sql import Sql
 from freehold_controllers.reconciler.finalizer import FINALIZER
-from freehold_controllers.reconciler.reconcile import Reconciler
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.model.account import Account, Wire
 from tests.model.cluster import Cluster, Present
 from tests.model.objects import Thing, there
@@ -72,8 +72,8 @@ class World:
             copy.synced.set()
         self._services = replace(found, reflectors={**found.reflectors, **copies})
         for each in self.users.claims:
-            self._services.inventory.note(None, each)
-        self._reconcile = Reconciler(self._services)
+            self._services.claim_index.on_change(None, each)
+        self._reconcile = ManagedReconciler(self._services)
 
     def reconcile(self, key: Key, trouble: Trouble | None = None, *, resync: bool = False) -> None:
         """Have the process work on a resource once.
@@ -85,14 +85,17 @@ class World:
         """
         self.kube.fuse = trouble or self._quiet
         try:
-            with suppress(Unfinished, ApiError), urgency.ranked(Priority.RESYNC if resync else Priority.CHANGE):
+            with (
+                suppress(RetryableError, ApiError),
+                urgency.use_priority(Priority.RESYNC if resync else Priority.CHANGE),
+            ):
                 self.wait(self._reconcile(key, -math.inf if resync else math.inf))
         except Died:
             self.restart()
         finally:
             self.kube.fuse = self._quiet
 
-    async def execute(self, wire: Wire, statement: Sql, query_tag: str) -> Result:
+    async def execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
         deed, trouble = Deed.read(statement.text, query_tag), self.kube.fuse
         assert isinstance(trouble, Trouble)
         self.witness.asked(statement.text)
@@ -110,7 +113,7 @@ class World:
         trouble.after_statement(writes=deed is not None)
         return result
 
-    async def _carry_out(self, wire: Wire, statement: Sql, query_tag: str, deed: Deed) -> Result:
+    async def _carry_out(self, wire: Wire, statement: Sql, query_tag: str, deed: Deed) -> StatementResult:
         result = await wire.execute(statement, query_tag)
         if deed.verb == "CREATE":
             self.witness.created(deed)
@@ -119,7 +122,7 @@ class World:
     def sweep(self) -> None:
         """Remove the claims that bind nobody and tell of nothing."""
         for each in [claim.name for claim in self.users.claims]:
-            self.wait(sweep(ClaimStore(self.kube), each))
+            self.wait(garbage_collect(ClaimStore(self.kube), each))
 
     def wait(self, work: Coroutine[Any, Any, T]) -> T:
         return self._loop.run_until_complete(work)
@@ -128,7 +131,7 @@ class World:
         changed = after or before
         assert changed is not None
         if changed.kind == CLAIM.kind:
-            self._services.inventory.note(before, after)
+            self._services.claim_index.on_change(before, after)
             self.witness.claim(before, after)
         elif before and after and FINALIZER in set(before.finalizers) - set(after.finalizers):
             self.witness.released(after)

@@ -80,6 +80,6 @@ def _statements(
     old, new = resources.resolved(old, hostile=hostile), resources.resolved(new, hostile=hostile)
     # A hundred privileges have the same names in their statements as two.
     for target in resources.targets(kind, old, hostile=hostile)[:2]:
-        yield planning.create(kind, target, old)
+        yield planning.build_create(kind, target, old)
         yield from changes.around(kind, target)
         yield from changes.update(kind, target, old, new)

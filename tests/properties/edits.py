@@ -10,7 +10,7 @@ from pydantic import ValidationError
 
 from freehold import planning
 from freehold.identifiers import InvalidName, qualified
-from freehold.validation import faults
+from freehold.validation import validate_spec
 from tests.properties import surroundings
 from tests.properties.schemas import Node
 from tests.properties.specs import NAME, Maker, NoSuch, mutable
@@ -117,7 +117,7 @@ class Editor(Maker):
         kind = self._kind
         try:
             spec = kind.spec.model_validate(tree)
-            if faults(kind, spec):
+            if validate_spec(kind, spec):
                 return False
             names = surroundings.names(kind, spec)
             if len(names) > _MOST_SLOTS:
@@ -130,7 +130,7 @@ class Editor(Maker):
             old, spec = surroundings.resolved(kind, old), surroundings.resolved(kind, spec)
         except (ValidationError, InvalidName):
             return False
-        return not planning.recreated(kind, old, spec) and not planning.ineffective(kind, old, spec)
+        return not planning.changes_requiring_recreate(kind, old, spec) and not planning.no_op_changes(kind, old, spec)
 
     def _object(self, node: Node) -> dict[str, Any]:
         return self._aimed(node, super()._object(node))

@@ -84,7 +84,7 @@ class Life:
     def __init__(self, world: World, kind: Kind) -> None:
         self.story: list[str] = []
         self._world, self._kind, self._key = world, kind, Key(kind.name, NAMESPACE, "living")
-        self._observed = [each for each in kind.fields if each.facts.managed and each.facts.observe]
+        self._observed = [each for each in kind.fields if each.property.managed and each.property.observe]
         self._looks = 0
 
     async def run(self, first: Tree, second: Tree, last: Tree) -> set[tuple[str, str]]:
@@ -136,7 +136,7 @@ class Life:
         self._require_same(kept, seen, before, "before its removal")
         # A property that several fields make up stays managed with any of them: to set another again would be drift.
         spec = self._kind.spec.model_validate(tree)
-        joint = [each.name for each in self._observed if each.facts.derived and each.value(spec) is not None]
+        joint = [each.name for each in self._observed if each.property.derived and each.value(spec) is not None]
         if any(seen[target][name] != before[target][name] for target, name in product(seen, joint)):
             return seen
         reduced = accounts.saved()
@@ -156,9 +156,9 @@ class Life:
         for target in dict.fromkeys(targets):
             if seen := await world.look(self._kind, target):
                 assert filling, "the object stays"
-                assert target.slot
-                assert filling.empty(filling.named(target.slot, seen.row), False) is None, f"{target} stays"
-                if self._kind.takes_back(self._kind.spec.model_validate(tree)):
+                assert target.binding
+                assert filling.empty(filling.named(target.binding, seen.row), False) is None, f"{target} stays"
+                if self._kind.reverts_on_delete(self._kind.spec.model_validate(tree)):
                     assert filling.free(seen.row, OURS), f"{target} hasn't returned"
 
     async def _compare_with_new(self, tree: Tree, seen: Seen) -> None:
@@ -172,7 +172,7 @@ class Life:
         )
 
     def _is_kept(self, each: SpecField, tree: Tree) -> bool:
-        return each.facts.reset.keep and each.name not in tree
+        return each.property.reset.keep and each.name not in tree
 
     async def _apply(self, tree: Tree, **metadata: Any) -> None:
         trouble, _ = await self._pass(tree, **metadata)
@@ -202,10 +202,10 @@ class Life:
         found, claimed = {}, self._world.claimed(self._kind)
         assert claimed, "nothing is claimed"
         # A grant on all objects of a type is seen in those on each of them.
-        for target in (each for each in claimed if not (each.slot and bulk.of(each.slot))):
+        for target in (each for each in claimed if not (each.binding and bulk.parse_bulk_grant(each.binding))):
             seen = await self._world.look(self._kind, target)
             assert seen, f"{target} isn't there"
-            found[target] = {each.name: each.facts.read(seen) for each in self._observed}
+            found[target] = {each.name: each.property.read(seen) for each in self._observed}
         return found
 
     def _require_same(self, fields: list[SpecField], seen: Seen, other: Seen, where: str) -> None:

@@ -11,11 +11,11 @@ from typing import TypeVar
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Requested, parts_of
+from freehold.kinds.names import ResourceRef, resolve_reference
 from freehold.kinds.property import Target
-from freehold.kinds.references import references_of, with_names
+from freehold.kinds.references import find_references, with_resolved_names
 from freehold.kinds.registry import KINDS
-from freehold.kinds.secret_inputs import SecretKeyReference, secret_input
+from freehold.kinds.secret_inputs import SecretKeyReference, build_secret_input
 from tests.properties.specs import MARK, Draft, Maker
 
 T = TypeVar("T")
@@ -39,7 +39,7 @@ class Resources:
     def __init__(self) -> None:
         self.texts: dict[str, str] = {}
 
-    def draft(self, asked: Requested) -> Draft:
+    def draft(self, asked: ResourceRef) -> Draft:
         """A resource."""
         found = _made_up(asked.kind, f"{asked.kind}/{asked.namespace}/{asked.name}")
         self.texts |= found.texts
@@ -51,8 +51,10 @@ class Resources:
         Raises:
             InvalidName: two references contradict one another.
         """
-        asked = references_of(spec, NAMESPACE)
-        named = with_names(spec, {each.field: self._answer(parts_of(each, KINDS), hostile) for each in asked})
+        asked = find_references(spec, NAMESPACE)
+        named = with_resolved_names(
+            spec, {each.field: self._answer(resolve_reference(each, KINDS), hostile) for each in asked}
+        )
         return _with_values(named)
 
     def targets(self, kind: Kind, spec: SnowflakeSpec, *, hostile: bool) -> tuple[Target, ...]:
@@ -61,13 +63,17 @@ class Resources:
         Raises:
             InvalidName: two references contradict one another.
         """
-        return tuple(kind.target_of(each) for each in self._answer(kind.names(spec, NAMESPACE, KINDS), hostile))
+        return tuple(
+            kind.target_for(each) for each in self._answer(kind.resolve_names(spec, NAMESPACE, KINDS), hostile)
+        )
 
-    def _answer(self, computation: Generator[Requested, SnowflakeSpec, T], hostile: bool) -> T:
+    def _answer(self, computation: Generator[ResourceRef, SnowflakeSpec, T], hostile: bool) -> T:
         return answered(computation, lambda asked: self.draft(asked).hostile if hostile else self.draft(asked).tame)
 
 
-def answered(computation: Generator[Requested, SnowflakeSpec, T], spec_of: Callable[[Requested], SnowflakeSpec]) -> T:
+def answered(
+    computation: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], SnowflakeSpec]
+) -> T:
     """What comes of a computation that asks for the specs of other resources."""
     try:
         asked = next(computation)
@@ -83,7 +89,7 @@ def _with_values(model: M) -> M:
     found: dict[str, Model] = {}
     for name, each in model:
         if isinstance(each, SecretKeyReference):
-            found[name] = secret_input(each, each.name, uid=name)
+            found[name] = build_secret_input(each, each.name, uid=name)
         elif isinstance(each, Model):
             found[name] = _with_values(each)
     return model.model_copy(update=found)

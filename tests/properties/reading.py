@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
 
 from freehold.identifiers import InvalidName, split
-from freehold.kinds.file_formats import characters
+from freehold.kinds.file_formats import decode_escapes
 from freehold.sql import Sql
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.objects import load
@@ -50,7 +50,7 @@ _FORMS: tuple[Callable[[str], str], ...] = (
     lambda text: text.replace("\\", "_"),  # a pattern of SHOW ... LIKE
     _named,  # a name as people write it in SQL
     lambda text: _named(text).replace('"', '""'),  # such a name in such a text
-    characters,  # an option of a file format, which may be an escape sequence
+    decode_escapes,  # an option of a file format, which may be an escape sequence
 )
 """What a text may stand as in a string or a quoted name. What is compared without case is written in lower case."""
 

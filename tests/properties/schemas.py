@@ -10,12 +10,12 @@ from typing import Any
 
 from cel_expr_python import cel
 
-from freehold.generate.crd import definition
+from freehold.generate.crd import build_crd
 from freehold.kinds.common import Reference, SnowflakeSpec
-from freehold.kinds.model import Model, model_in
+from freehold.kinds.model import Model, nested_model
 from freehold.kinds.property import Property
 from freehold.kinds.registry import KINDS
-from freehold.kinds.spec_fields import properties
+from freehold.kinds.spec_fields import spec_fields
 
 _ENVIRONMENT = cel.NewEnv(variables={"self": cel.Type.DYN, "oldSelf": cel.Type.DYN})
 _FIELD = re.compile(r"\bself\.(\w+)")
@@ -91,7 +91,7 @@ class Node:
 def spec_node(name: str) -> Node:
     """The spec of a kind, but for what it has in common with all."""
     kind = KINDS[name]
-    (version,) = definition(kind.resource)["spec"]["versions"]
+    (version,) = build_crd(kind.resource)["spec"]["versions"]
     return _node("", version["schema"]["openAPIV3Schema"]["properties"]["spec"], kind.spec, None)
 
 
@@ -104,16 +104,16 @@ def _node(
         return Node(path, schema, check, plain=_is_reference(model))
     texts = [each["rule"] for each in schema.get("x-kubernetes-validations", ())]
     refused = {match[1] for text in texts if (match := _REFUSAL.fullmatch(text))}
-    checks = {each.attribute: each.facts.check for each in properties(model)}
-    references = (each for each in properties(model) if each.facts.reference in KINDS)
-    referring = {name: each.facts for each in references for name in (each.attribute, each.facts.instead_of)}
+    checks = {each.attribute: each.property.check for each in spec_fields(model)}
+    references = (each for each in spec_fields(model) if each.property.reference in KINDS)
+    referring = {name: each.property for each in references for name in (each.attribute, each.property.resolves_to)}
     fields = {}
     for attribute, info in model.model_fields.items():
         name = info.alias or attribute
         if name in refused or (not path and name in COMMON):
             continue
         place = f"{path}.{name}".lstrip(".")
-        inner = model_in(info.annotation) or (model if _is_reference(model) else None)
+        inner = nested_model(info.annotation) or (model if _is_reference(model) else None)
         found = _node(place, schema["properties"][name], inner, checks.get(attribute))
         single = replace(found.item or found, referring=referring.get(attribute))
         fields[name] = replace(found, item=single) if found.item else single

@@ -20,8 +20,8 @@ from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Change
 from freehold.kinds.registry import KINDS
-from freehold.kinds.spec_fields import properties
-from freehold.validation import faults
+from freehold.kinds.spec_fields import spec_fields
+from freehold.validation import validate_spec
 from tests.properties.corpus import Corpus
 from tests.properties.schemas import Law, Node, spec_node
 from tests.properties.texts import LONGEST_NAME, hostile
@@ -81,7 +81,7 @@ _corpus = cache(Corpus)
 @cache
 def mutable(kind: str) -> tuple[str, ...]:
     """Fields that may change while the object stays what it is."""
-    fixed = {each.name for each in properties(KINDS[kind].spec) if each.facts.change is Change.IDENTITY}
+    fixed = {each.name for each in spec_fields(KINDS[kind].spec) if each.property.change is Change.IDENTITY}
     return tuple(name for name in spec_node(kind).fields if name not in fixed)
 
 
@@ -143,7 +143,7 @@ class Maker:
             texts[tame] = self._unlike(tame, texts.values())
         found = tuple(Draft(self._kind, each.tree, texts) for each in drafts)
         with suppress(ValidationError):
-            if texts and not any(faults(self._kind, each.hostile) for each in found):
+            if texts and not any(validate_spec(self._kind, each.hostile) for each in found):
                 return found
         raise NoSuch(self._kind.name)
 
@@ -153,7 +153,7 @@ class Maker:
         for _ in range(_ATTEMPTS):
             draft = Draft(self._kind, tree, dict(self._texts))
             try:
-                found = [*faults(self._kind, draft.tame), *faults(self._kind, draft.hostile)]
+                found = [*validate_spec(self._kind, draft.tame), *validate_spec(self._kind, draft.hostile)]
             except ValidationError:
                 return None
             if not found:

@@ -12,7 +12,7 @@ import yaml
 
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
-from freehold.kinds.references import references_of, with_names
+from freehold.kinds.references import find_references, with_resolved_names
 from freehold.kinds.registry import KINDS
 from freehold_devstack.snowflake.seed import SeedAccount
 from tests.chaos import samples
@@ -64,7 +64,7 @@ def names(kind: Kind, spec: SnowflakeSpec) -> Sequence[object]:
     Raises:
         InvalidName: there can't be such a thing.
     """
-    return answered(kind.names(spec, "", KINDS), lambda asked: _spec(asked.kind, asked.name))
+    return answered(kind.resolve_names(spec, "", KINDS), lambda asked: _spec(asked.kind, asked.name))
 
 
 @cache
@@ -74,8 +74,8 @@ def _spec(kind: str, name: str) -> SnowflakeSpec:
 
 def resolved(kind: Kind, spec: SnowflakeSpec) -> SnowflakeSpec:
     """A spec with names in place of its references."""
-    named = with_names(spec, {each.field: parts(each.kind, each.name) for each in references_of(spec, "")})
-    return named.model_copy(update={each.attribute: None for each in kind.fields if each.facts.reference})
+    named = with_resolved_names(spec, {each.field: parts(each.kind, each.name) for each in find_references(spec, "")})
+    return named.model_copy(update={each.attribute: None for each in kind.fields if each.property.reference})
 
 
 @cache

@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, TARGETS
 from freehold.kube.objects import Key, Object
-from freehold_controllers.schema.fieldexport import FieldExports
+from freehold_controllers.schema.fieldexport import FieldExportReconciler
 from tests.properties import texts
 from tests.unit.reconciler.world import BEGIN, Api, Fuse, MemorySnowflake, services
 
@@ -30,7 +30,7 @@ class Applying(Api):
     """Server-side apply of `data`. It refuses no conflict, so that the reconciler alone spares the keys of others."""
 
     async def apply(
-        self, path: GroupResource, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
+        self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
     ) -> Object:
         if path.kind not in TARGETS:
             return await super().apply(path, name, namespace, body)
@@ -61,7 +61,9 @@ async def test_the_target_holds_exactly_what_is_exported_and_what_others_set(
 ) -> None:
     rng = random.Random(f"{kind}{foreign}")  # noqa: S311  # to be repeated, not a secret
     kube = Applying(Fuse(0, done=False))
-    reconcile = FieldExports(replace(services(kube, MemorySnowflake(kube.fuse), lambda: 0.0, []), field_exports=True))
+    reconcile = FieldExportReconciler(
+        replace(services(kube, MemorySnowflake(kube.fuse), lambda: 0.0, []), field_exports=True)
+    )
     if foreign:
         kube.put(TARGETS[kind], "target", "n", data=dict(foreign))
     exported: dict[str, str] = {}

@@ -6,7 +6,7 @@ import pytest
 
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
-from freehold.lifecycle.foresight import creation
+from freehold.lifecycle.foresight import plan_create
 from tests.properties import surroundings
 from tests.properties.lives import Life
 from tests.properties.surroundings import Tree
@@ -145,7 +145,7 @@ async def test_the_plan_of_a_new_object_is_what_is_sent(world: World, name: str,
     world.accounts.run("ALTER TASK SALES.RAW.NIGHTLY_LOAD SUSPEND")
     await world.apply(Key(name, NAMESPACE, "x"), tree)
     (target,) = world.claimed(kind)
-    plan = creation(kind, target, surroundings.resolved(kind, kind.spec.model_validate(tree)))
+    plan = plan_create(kind, target, surroundings.resolved(kind, kind.spec.model_validate(tree)))
     assert [each.text for each in plan] == world.written
     assert len(plan) == count
 

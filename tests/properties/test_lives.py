@@ -27,9 +27,11 @@ def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
     """What must happen to which field."""
     root = spec_node(kind.name)
     altered = {
-        each.name: each.facts
+        each.name: each.property
         for each in kind.fields
-        if each.facts.managed and each.facts.change in (Change.ALTER, Change.REDEFINE) and not each.facts.recreate_when
+        if each.property.managed
+        and each.property.change in (Change.ALTER, Change.CREATE_OR_ALTER)
+        and not each.property.recreate_when
     }
     for name in root.fields:
         yield "set", name
@@ -70,7 +72,7 @@ async def test_a_mistake_in_a_declaration_is_found(
 ) -> None:
     kind, record = KINDS["Warehouse"], Record()
     fields = (
-        replace(each, facts=replace(each.facts, **mistake)) if each.name == "autoSuspend" else each
+        replace(each, property=replace(each.property, **mistake)) if each.name == "autoSuspend" else each
         for each in kind.fields
     )
     monkeypatch.setitem(vars(kind), "fields", tuple(fields))

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.securables import SECURABLES, Inside, SecurableType
+from freehold.securables import SECURABLES, SecurableScope, SecurableType
 from freehold_devstack.snowflake.statements import parse
 from tests.properties.reading import TYPES
 
-TO_COME = [each for each in SECURABLES.values() if each.inside is not Inside.ACCOUNT and each.words != "DATABASE ROLE"]
+TO_COME = [
+    each for each in SECURABLES.values() if each.scope is not SecurableScope.ACCOUNT and each.keyword != "DATABASE ROLE"
+]
 
 
 @pytest.mark.parametrize("object_type", TO_COME, ids=lambda each: each.words)
 def test_what_may_be_granted_on_objects_to_come_is_read_by_the_endpoint(object_type: SecurableType) -> None:
     for privilege in object_type.privileges or ("USAGE",):
         parse(f'GRANT {privilege} ON FUTURE {object_type.plural} IN DATABASE "D" TO ROLE "R"', TYPES)
-    parse(f'GRANT CREATE {object_type.words} ON SCHEMA "D"."S" TO ROLE "R"', TYPES)
+    parse(f'GRANT CREATE {object_type.keyword} ON SCHEMA "D"."S" TO ROLE "R"', TYPES)

@@ -12,8 +12,8 @@ from pydantic import ValidationError
 
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from freehold.sql import identifier, join, literal, words
-from freehold.validation import faults
+from freehold.sql import identifier, join, keywords, literal
+from freehold.validation import validate_spec
 from tests.properties import cases, reading
 from tests.properties.schemas import spec_node
 from tests.properties.specs import Draft, Maker, NoSuch
@@ -54,23 +54,23 @@ def test_a_nul_is_refused_in_every_name_and_text(kind: Kind) -> None:
     for draft in _drafts(kind.name):
         for tame in (each for each in draft.texts if each in repr(draft.tree)):
             with suppress(ValidationError):
-                assert faults(kind, Draft(kind, draft.tree, {tame: "a\0b"}).hostile), f"{tame} of {draft.tree}"
+                assert validate_spec(kind, Draft(kind, draft.tree, {tame: "a\0b"}).hostile), f"{tame} of {draft.tree}"
 
 
 def test_a_text_that_ends_its_quotes_is_found() -> None:
-    tame = join((words("DROP ROLE"), identifier("QXA0000Z")))
-    broken = words('DROP ROLE "x" CASCADE')
+    tame = join((keywords("DROP ROLE"), identifier("QXA0000Z")))
+    broken = keywords('DROP ROLE "x" CASCADE')
     with pytest.raises(reading.Misread):
         reading.compare(tame, broken, {"QXA0000Z": 'x" CASCADE'})
 
 
 def test_a_name_that_people_have_quoted_is_found_without_its_quotes() -> None:
-    tame, hostile = (join((words("DROP WAREHOUSE"), identifier(name))) for name in ("QXA0000Z", 'a"b'))
+    tame, hostile = (join((keywords("DROP WAREHOUSE"), identifier(name))) for name in ("QXA0000Z", 'a"b'))
     reading.compare(tame, hostile, {"QXA0000Z": '"a""b"'})
 
 
 def test_a_text_that_loses_a_character_is_found() -> None:
-    tame = join((words('COMMENT ON ROLE "R" IS'), literal("QXA0000Z")))
-    lost = words(r"""COMMENT ON ROLE "R" IS 'a\'""" + "'")
+    tame = join((keywords('COMMENT ON ROLE "R" IS'), literal("QXA0000Z")))
+    lost = keywords(r"""COMMENT ON ROLE "R" IS 'a\'""" + "'")
     with pytest.raises(reading.Misread):
         reading.compare(tame, lost, {"QXA0000Z": "a\\"})

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 
 from freehold import bodies, datatypes, returned
-from freehold.kinds.columns import column_type
+from freehold.kinds.columns import parse_column_type
 
 LONGEST_NAME = 255
 
@@ -58,11 +58,11 @@ OTHERS = (
 )  # fmt: skip
 
 _OF_SQL: Mapping[Callable[..., object], tuple[str, ...]] = {
-    bodies.expression: EXPRESSIONS,
-    bodies.query: QUERIES,
-    bodies.statement: STATEMENTS,
-    datatypes.bare: DATA_TYPES,
-    column_type: DATA_TYPES,
+    bodies.check_expression: EXPRESSIONS,
+    bodies.check_query: QUERIES,
+    bodies.check_statement: STATEMENTS,
+    datatypes.parse_without_collation: DATA_TYPES,
+    parse_column_type: DATA_TYPES,
     returned.parse: DATA_TYPES,
 }
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.sql import Sql
 from tests.model.account import Wire
 from tests.properties.lives import Record
@@ -22,7 +22,7 @@ _TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[\d.]*|\w{8}-\w{4}-\w{4}-\
 
 
 class _Printing(World):
-    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> Result:
+    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
         print("SQL", json.dumps(statement.text))  # noqa: T201
         return await super()._execute(wire, statement, query_tag)
 

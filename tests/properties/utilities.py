@@ -10,7 +10,7 @@ from freehold import exports, sql
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, FieldExportSpec
-from freehold.kinds.utility.sqlstatement import SQLStatementSpec, text_hash
+from freehold.kinds.utility.sqlstatement import SQLStatementSpec, execute_hash
 from freehold.kube.objects import Key, Object
 from freehold.recreation import FORCE_NEW_ANNOTATION
 from tests.properties import surroundings, texts
@@ -65,7 +65,7 @@ async def live_statements(world: World, seed: str) -> None:
     new = {**old, "execute": script(second)}
     await sends([], new, "ImmutableField")
     await sends(
-        [*revert, *second], new, annotations={FORCE_NEW_ANNOTATION: text_hash(SQLStatementSpec.model_validate(new))}
+        [*revert, *second], new, annotations={FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(new))}
     )
     await sends([], new)
     await sends(revert, new, deletionTimestamp="2026-11-30T13:00:00Z")
@@ -79,24 +79,24 @@ def check_exports(kind: Kind, resource: Object) -> None:
     Raises:
         AssertionError: one does.
     """
-    given = [resource.spec.get(each.name) for each in kind.fields if each.facts.secret]
+    given = [resource.spec.get(each.name) for each in kind.fields if each.property.secret]
     given += [value for data in surroundings.SECRETS.values() for value in data.values()]
     secrets = [each.strip() for each in given if isinstance(each, str) and len(each.strip()) >= _TELLING]
     for path in (each for each in _paths(resource.status) if _is_admitted(kind.name, each)):
-        shown = exports.text_of(exports.value_at(resource.status, path))
+        shown = exports.serialize_value(exports.value_at(resource.status, path))
         for each in secrets:
-            in_json = exports.text_of([each])[2:-2]
+            in_json = exports.serialize_value([each])[2:-2]
             assert all(it not in shown for it in (each, in_json)), f"{'.'.join(path)} shows a secret"
 
 
-def _paths(node: object) -> Iterator[exports.Path]:
+def _paths(node: object) -> Iterator[exports.StatusPath]:
     for name, value in node.items() if isinstance(node, Mapping) else ():
         if not {".", "["} & set(name):
             yield from ((name, *rest) for rest in ((), *_paths(value)))
 
 
 @cache
-def _is_admitted(kind: str, path: exports.Path) -> bool:
-    source = {"resource": {"kind": kind, "name": "x"}, "path": exports.ROOT + ".".join(path)}
+def _is_admitted(kind: str, path: exports.StatusPath) -> bool:
+    source = {"resource": {"kind": kind, "name": "x"}, "path": exports.STATUS_PREFIX + ".".join(path)}
     spec = FieldExportSpec.model_validate({"from": source, "to": {"kind": "ConfigMap", "name": "x", "key": "x"}})
-    return not FIELD_EXPORT.faults(spec)
+    return not FIELD_EXPORT.validate(spec)

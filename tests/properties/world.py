@@ -12,23 +12,23 @@ from freehold.claims import CLAIM, ClaimSpec
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
-from freehold.kinds.references import references_of
+from freehold.kinds.references import find_references
 from freehold.kinds.registry import KINDS
 from freehold.kinds.utility.sqlstatement import SQL_STATEMENT
-from freehold.kube.objects import DEFINITIONS, Key, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.observation import Observation
-from freehold.script import Policy
-from freehold.snowflake.driver import Result
+from freehold.script import ScriptPolicy
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.query_tag import QueryTag
-from freehold.sql import Sql, words
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.runtime.work import Unfinished
-from freehold_controllers.schema.sqlstatement import SQLStatements
+from freehold.sql import Sql, keywords
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.runtime.work import RetryableError
+from freehold_controllers.schema.sqlstatement import SQLStatementReconciler
 from freehold_devstack.snowflake.catalog import Catalog
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.journal import Journal
-from freehold_devstack.snowflake.queries import Queries
-from freehold_devstack.snowflake.state import Line
+from freehold_devstack.snowflake.queries import QueryHistory
+from freehold_devstack.snowflake.state import StateLine
 from tests.model.account import OURS, Direct, InProcess, Wire
 from tests.model.statements import Client
 from tests.properties import surroundings
@@ -51,25 +51,25 @@ class Accounts(InProcess):
 
     async def connect(self) -> Wire:
         wire = Direct(self._engine)
-        await wire.execute(words("USE WAREHOUSE READING"))
+        await wire.execute(keywords("USE WAREHOUSE READING"))
         return wire
 
     def run(self, statement: str) -> None:
         """Run a statement as somebody else, who has our role."""
         self._engine.run_as(statement, role=OURS)
 
-    def saved(self) -> list[Line]:
+    def saved(self) -> list[StateLine]:
         """All that they hold now."""
         found = []
         for name, account in self._engine.accounts.items():
             catalog, ids = account.catalog, range(account.catalog.next_id)
             grants = [grant for each in ids for grant in (*catalog.grants_to(each), *catalog.future_grants_to(each))]
-            found.append(Line(name, None, [catalog[each] for each in ids], grants))
+            found.append(StateLine(name, None, [catalog[each] for each in ids], grants))
         return found
 
-    def restore(self, saved: list[Line]) -> None:
+    def restore(self, saved: list[StateLine]) -> None:
         """Have them hold that again."""
-        self._engine.journal, self._engine.queries = Journal(), Queries()
+        self._engine.journal, self._engine.queries = Journal(), QueryHistory()
         for line in saved:
             catalog = self._engine.accounts[line.account].catalog = Catalog()
             line.apply(catalog)
@@ -89,7 +89,7 @@ class World:
         self._kube = kube = Api(Fuse(0, done=False))
         self._configure({})
         for path in _PATHS.values():
-            kube.put(DEFINITIONS, path.definition)
+            kube.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
         self._save()
         self.reset()
 
@@ -110,7 +110,7 @@ class World:
         if self.get(key):
             return
         tree = surroundings.declared(key.kind)[key.name]
-        for each in references_of(KINDS[key.kind].spec.model_validate(tree), NAMESPACE):
+        for each in find_references(KINDS[key.kind].spec.model_validate(tree), NAMESPACE):
             await self._provide(Key(each.kind, NAMESPACE, each.name))
         trouble = await self.apply(key, tree)
         assert not trouble, f"{key}: {trouble}"
@@ -133,10 +133,10 @@ class World:
         secrets = {name: (name, data) for name, data in surroundings.SECRETS.items()}
         found = services(self._kube, Client(self.accounts, self._execute, clock), clock, [], secrets=secrets)
         self._services = replace(found, reflectors={**found.reflectors, **self._copies})
-        self._reconciler = Reconciler(self._services)
-        self._statements = SQLStatements(replace(self._services, statements=Policy(enabled=True)))
+        self._reconciler = ManagedReconciler(self._services)
+        self._statements = SQLStatementReconciler(replace(self._services, sql_policy=ScriptPolicy(enabled=True)))
 
-    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> Result:
+    async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
         if not statement.text.startswith(_READS):
             self.written.append(statement.text)
         return await wire.execute(statement, query_tag)
@@ -156,10 +156,10 @@ class World:
         metadata = {**old.metadata, "generation": old.generation + (old.spec != tree), **metadata}
         path = _PATHS[key.kind]
         self._kube.put(path, key.name, key.namespace, metadata=metadata, spec=tree, status=old.status)
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await (self._reconciler(key) if key.kind in KINDS else self._statements(key, 0.0))
         for claim in self._claims():
-            self._services.inventory.note(None, claim)
+            self._services.claim_index.on_change(None, claim)
         found = self.get(key)
         return _trouble({each["type"]: each for each in found.status["conditions"]}) if found else ""
 
@@ -169,7 +169,7 @@ class World:
 
     def claimed(self, kind: Kind) -> list[Target]:
         """What was claimed since the last `reset`, and still is."""
-        return [kind.target_of(ClaimSpec.model_validate(each.spec).identity.identity.name) for each in self._claims()]
+        return [kind.target_for(ClaimSpec.model_validate(each.spec).identity.identity.name) for each in self._claims()]
 
     async def look(self, kind: Kind, target: Target) -> Observation | None:
         """All that can be read of an object or a slot."""

@@ -12,7 +12,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from random import Random
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from tests.chaos.waiting import eventually
 from tests.harness.chart import NAMESPACE
 from tests.soak.faults import Faults
@@ -25,7 +25,7 @@ _PAUSE = 1 / 60
 _CUT_SECONDS = (5.0, 45.0)
 """From less than a Lease lasts to more than Kubernetes waits before it evicts."""
 
-_CERTIFICATES = GroupResource("cert-manager.io", "v1", "certificates", "Certificate")
+_CERTIFICATES = ResourceType("cert-manager.io", "v1", "certificates", "Certificate")
 
 Disruption = Callable[[], Awaitable[None]]
 

@@ -9,10 +9,10 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 
 from freehold.claims import CLAIM, ClaimSpec
-from freehold.kinds.resource import SNOWFLAKE_GROUP, GroupResource
+from freehold.kinds.resource import SNOWFLAKE_GROUP, ResourceType
 from freehold.kube.objects import NAMESPACES as NAMESPACE_PATH
 from freehold.kube.objects import Object
-from freehold.lifecycle.reasons import PASSING
+from freehold.lifecycle.reasons import RETRYABLE
 from tests.chaos.account import Parts, rows, send
 from tests.soak import rules
 from tests.soak.installation import Installation
@@ -71,7 +71,7 @@ class End:
             found = {each.key: each for kind in self._kinds async for each in self._all(kind.resource.path)}
             left = list(rules.unsettled(self._places, found))
             for each in left:
-                if each.place and each.place not in asked and each.reason and each.reason not in PASSING:
+                if each.place and each.place not in asked and each.reason and each.reason not in RETRYABLE:
                     asked.add(each.place)
                     await self._people.ask_again(each.place)
             return [each.text for each in left]
@@ -148,7 +148,7 @@ class End:
         left = {each.name async for each in self._all(NAMESPACE_PATH)}
         return [f"namespace {each} doesn't end" for each in NAMESPACES if each in left]
 
-    async def _all(self, path: GroupResource) -> AsyncIterator[Object]:
+    async def _all(self, path: ResourceType) -> AsyncIterator[Object]:
         async for page in self._installation.kube.list(path):
             for each in page.objects:
                 yield each

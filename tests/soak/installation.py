@@ -10,12 +10,12 @@ from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import SECRETS
 from freehold.kube.reflector import Reflector
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.demo.base import REPOSITORY
-from freehold_devstack.snowflake.journal import Entry
+from freehold_devstack.snowflake.journal import JournalEntry
 from tests.harness.chart import NAMESPACE
 from tests.harness.endpoint import Endpoint
 from tests.harness.leases import recorded
@@ -85,7 +85,7 @@ class Installation:
     size: Size
     cluster: Cluster
     endpoint: Endpoint
-    kube: Kube
+    kube: KubeClient
     processes: Processes
     leases: list[Sighted]
 
@@ -93,7 +93,7 @@ class Installation:
         """Run it in the release's namespace."""
         await asyncio.to_thread(self.cluster.kubectl, f"--namespace={NAMESPACE}", *arguments)
 
-    async def sent(self) -> list[Entry]:
+    async def sent(self) -> list[JournalEntry]:
         """What the controllers have sent so far."""
         return [each for each in await asyncio.to_thread(self.endpoint.since) if each.user in _USERS]
 
@@ -125,7 +125,7 @@ async def installed(cluster: Cluster, size: Size) -> AsyncIterator[Installation]
         folder.mkdir()
         endpoint = Endpoint(folder, SEED, cluster.host_address)
         stack.callback(endpoint.stop)
-        kube = await stack.enter_async_context(Kube.from_kubeconfig(cluster.kubeconfig))
+        kube = await stack.enter_async_context(KubeClient.from_kubeconfig(cluster.kubeconfig))
         processes = Processes(cluster.state.directory)
         pods = Reflector(kube, PODS, namespace=NAMESPACE, on_change=processes.see)
         stack.callback(asyncio.create_task(pods.run()).cancel)

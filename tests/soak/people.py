@@ -8,8 +8,8 @@ from contextlib import suppress
 from random import Random
 from typing import Any, TypeVar
 
-from freehold.kube.client import Kube
-from freehold.kube.conditions import conditions_of
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable
 from freehold.kube.objects import Object
 from tests.soak.deeds import Deed
@@ -30,7 +30,7 @@ class People:
         doubted: thefts that were admitted, as they are while no webhook answers.
     """
 
-    def __init__(self, kube: Kube, places: Sequence[Place], random: Random) -> None:
+    def __init__(self, kube: KubeClient, places: Sequence[Place], random: Random) -> None:
         self.wronged: list[str] = []
         self.doubted = 0
         self._kube = kube
@@ -155,7 +155,7 @@ class People:
 
 def told(resource: Object) -> tuple[str, str]:
     """Reason and message of the condition Ready for the present generation; nothing where there is none."""
-    for each in conditions_of(resource):
+    for each in get_conditions(resource):
         if each.type == "Ready" and each.observed_generation == resource.generation:
             return each.reason, each.message
     return "", ""

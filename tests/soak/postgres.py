@@ -13,8 +13,8 @@ from typing import Any
 import psycopg
 
 from freehold.claims import CLAIM, ClaimSpec
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
 from freehold.kube.objects import CONFIG_MAPS, NAMESPACES, SECRETS
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
@@ -85,7 +85,7 @@ class Postgres:
         wronged: what was refused although nothing is wrong with it.
     """
 
-    def __init__(self, kube: Kube, random: Random) -> None:
+    def __init__(self, kube: KubeClient, random: Random) -> None:
         self.counts: Counter[str] = Counter()
         self.wronged: list[str] = []
         self._kube = kube
@@ -197,7 +197,7 @@ class Postgres:
             if each.spec["holder"]["group"] == CLUSTERS.group:
                 claim = ClaimSpec.model_validate(each.spec)
                 mine = (claim.holder.name, claim.identity.identity.parts[-1])
-                if mine in left and claim.evidence and not claim.unsettled:
+                if mine in left and claim.evidence and not claim.in_flight:
                     left.remove(mine)
                 elif claim.holder.name not in waiting or claim.evidence:
                     yield f"a claim is left, or isn't settled: {claim}"
@@ -208,7 +208,7 @@ class Postgres:
         right = None if each.entry is None else "ResourceAlreadyExists" if each.squatted else "True"
         return await self._otherwise(DATABASES, each.name, each.namespace, right)
 
-    async def _otherwise(self, path: GroupResource, name: str, namespace: str, right: str | None) -> str | None:
+    async def _otherwise(self, path: ResourceType, name: str, namespace: str, right: str | None) -> str | None:
         """What a resource says, unless its condition Ready has the right status or reason; None is right for gone."""
         try:
             found = await self._kube.get(path, name, namespace)
@@ -237,7 +237,7 @@ class Postgres:
         each.entry, each.filled = None, False
         await self._delete(DATABASES, each.name, each.namespace)
 
-    async def _apply(self, path: GroupResource, name: str, namespace: str | None, spec: object) -> None:
+    async def _apply(self, path: ResourceType, name: str, namespace: str | None, spec: object) -> None:
         body = {"apiVersion": path.api_version, "kind": path.kind, "metadata": {"name": name}, "spec": spec}
         try:
             await insist(lambda: self._kube.apply(path, name, namespace, body, field_manager="people"))
@@ -245,6 +245,6 @@ class Postgres:
             self.wronged.append(f"{path.kind} {name} was refused: {refusal}")
             raise
 
-    async def _delete(self, path: GroupResource, name: str, namespace: str) -> None:
+    async def _delete(self, path: ResourceType, name: str, namespace: str) -> None:
         with suppress(NotFound):
             await insist(lambda: self._kube.delete(path, name, namespace))

@@ -16,7 +16,7 @@ from rich.table import Table
 
 from freehold_devstack.cluster import Cluster
 from freehold_devstack.progress import QUIET_SECONDS, console
-from freehold_devstack.snowflake.journal import Entry, entry_facts
+from freehold_devstack.snowflake.journal import JournalEntry, entry_to_dict
 from tests.harness.chart import NAMESPACE
 from tests.soak.installation import Size
 from tests.soak.postgres import APPLICATIONS, SERVERS
@@ -56,7 +56,7 @@ class Report:
         self.violations: list[str] = []
         self.counts: Mapping[str, Counter[str]] = {}
         self.lives: Collection[Life] = ()
-        self.journal: Sequence[Entry] = ()
+        self.journal: Sequence[JournalEntry] = ()
         self._size = size
         self._begun = self._shown = time.monotonic()
         self._stages: dict[str, int] = {}
@@ -97,7 +97,7 @@ class Report:
         shutil.copytree(cluster.state.directory / "logs", folder / "logs")
         (folder / "violations.txt").write_text("\n".join(self.violations))
         (folder / "soak.log").write_text("\n".join(self._said))
-        (folder / "journal.jsonl").write_bytes(b"\n".join(orjson.dumps(entry_facts(each)) for each in self.journal))
+        (folder / "journal.jsonl").write_bytes(b"\n".join(orjson.dumps(entry_to_dict(each)) for each in self.journal))
         for name, arguments in _KEPT.items():
             result = cluster.kubectl(*arguments, check=False)
             (folder / name).write_text(result.stdout or result.stderr)

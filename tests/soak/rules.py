@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from freehold.claims import ClaimSpec
 from freehold.kube.objects import Key, Object
-from freehold_devstack.snowflake.journal import OK, Entry
+from freehold_devstack.snowflake.journal import OK, JournalEntry
 from tests.chaos.account import STRANGERS, Parts, Row
 from tests.soak.people import told
 from tests.soak.population import Place
@@ -90,13 +90,13 @@ def wrong_claims(places: Iterable[Place], claims: Iterable[ClaimSpec]) -> Iterat
         mine = (holder, tuple(claim.identity.identity.parts))
         if mine not in left:
             yield f"a claim is left: {claim}"
-        elif claim.evidence is None or claim.unsettled:
+        elif claim.evidence is None or claim.in_flight:
             yield f"a claim isn't settled: {claim}"
         left.discard(mine)
     yield from (f"{key} holds no claim" for key, _ in left)
 
 
-def uncalled_for(places: Sequence[Place], sent: Iterable[Entry]) -> Iterator[str]:
+def uncalled_for(places: Sequence[Place], sent: Iterable[JournalEntry]) -> Iterator[str]:
     """Statements that nobody has asked for: about other objects, or more often than there was reason to.
 
     Args:
@@ -106,7 +106,7 @@ def uncalled_for(places: Sequence[Place], sent: Iterable[Entry]) -> Iterator[str
     ours = {place.object: place for place in places}
     done: Counter[tuple[Place, str]] = Counter()
     for entry in sent:
-        if entry.kind != "statement" or entry.reads:
+        if entry.kind != "statement" or entry.is_read_only:
             continue
         # What met a fault was never understood, so that its text alone says what it is about.
         place = next((ours[each] for each in _OBJECT.findall(entry.text) if each in ours), None)

@@ -11,13 +11,13 @@ from typing import Any
 
 import psycopg
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import SECRETS
 from freehold_devstack import addons, cnpg
 from freehold_devstack.cluster import Cluster
 
-PODS = GroupResource("", "v1", "pods", "Pod")
+PODS = ResourceType("", "v1", "pods", "Pod")
 
 HOME = "servers"
 """Their namespace, and the name of their class."""
@@ -75,7 +75,7 @@ class Server:
         oids: all that each was seen to have.
     """
 
-    kube: Kube
+    kube: KubeClient
     name: str
     theirs: Catalogue = field(default_factory=dict)
     asked: Counter[str] = field(default_factory=Counter)

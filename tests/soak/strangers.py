@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from random import Random
 
 from freehold.kinds.kind import Kind
-from freehold_devstack.snowflake.control_client import RefusedError
+from freehold_devstack.snowflake.control_client import ControlApiError
 from tests.chaos import samples
 from tests.chaos.account import ROLE, STRANGER, Parts, Row, rows, send
 from tests.harness.endpoint import Endpoint
@@ -88,7 +88,7 @@ class Strangers:
     async def _can(self, statement: str, role: str = STRANGER) -> bool:
         try:
             await send(self._endpoint, statement, role)
-        except RefusedError:
+        except ControlApiError:
             return False
         return True
 

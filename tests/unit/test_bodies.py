@@ -10,15 +10,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from freehold.bodies import InvalidBody, expression, query, statement, written
+from freehold.bodies import InvalidBody, check_expression, check_query, check_statement, to_sql
 from freehold.kinds.kind import Kind
-from freehold.validation import faults
+from freehold.validation import validate_spec
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.tokens import tokenize
 from tests.harness.declarations import MASKING_POLICY, TASK, VIEW
 
 CLAUSES = ("COMMENT", "EXEMPT_OTHER_POLICIES")
-policy = partial(expression, clauses=CLAUSES)
+policy = partial(check_expression, clauses=CLAUSES)
 
 SOUND = (
     "val", "'***'", "NULL", "TRUE", "-1", "1.5", '"Val"', "$$***$$", "CURRENT_ROLE() = 'R'",
@@ -89,16 +89,16 @@ def test_what_would_not_stay_one_expression_is_refused(text: str, why: str) -> N
 @pytest.mark.parametrize(
     ("check", "text"),
     [
-        (query, "SELECT 1"),
-        (query, "SELECT ';' AS a -- ;\n;"),
-        (query, "WITH a AS (SELECT 1) SELECT * FROM a"),
-        (query, "((SELECT 1) UNION (SELECT 2))"),
-        (statement, "INSERT INTO t SELECT * FROM s;"),
-        (statement, "CALL s.p()"),
-        (statement, "BEGIN"),
-        (statement, "BEGIN TRANSACTION"),
-        (statement, "BEGIN\n  INSERT INTO t VALUES (1);\n  RETURN $$a;$$;\nEND;\n"),
-        (statement, "DECLARE x INT; BEGIN x := 1; END"),
+        (check_query, "SELECT 1"),
+        (check_query, "SELECT ';' AS a -- ;\n;"),
+        (check_query, "WITH a AS (SELECT 1) SELECT * FROM a"),
+        (check_query, "((SELECT 1) UNION (SELECT 2))"),
+        (check_statement, "INSERT INTO t SELECT * FROM s;"),
+        (check_statement, "CALL s.p()"),
+        (check_statement, "BEGIN"),
+        (check_statement, "BEGIN TRANSACTION"),
+        (check_statement, "BEGIN\n  INSERT INTO t VALUES (1);\n  RETURN $$a;$$;\nEND;\n"),
+        (check_statement, "DECLARE x INT; BEGIN x := 1; END"),
     ],
 )
 def test_queries_and_statements_pass(check: Callable[[str], None], text: str) -> None:
@@ -108,17 +108,17 @@ def test_queries_and_statements_pass(check: Callable[[str], None], text: str) ->
 @pytest.mark.parametrize(
     ("check", "text", "why"),
     [
-        (query, "", "is empty"),
-        (query, ";", "ends a query"),
-        (query, "SELECT 1; SELECT 2", "; in line 1"),
-        (query, "SELECT 1;;", "; in line 1"),
-        (query, "DROP TABLE t", "begins with SELECT or WITH, not with DROP"),
-        (query, "()", "not with"),
-        (query, "SELECT (1", "never closed"),
-        (statement, "SELECT 1; DROP TABLE t", "; in line 1"),
-        (statement, "BEGIN SELECT 1; END; DROP TABLE t", "goes on with T in line 1"),
-        (statement, "BEGIN TRANSACTION; DELETE FROM t; COMMIT;", "goes on with COMMIT"),
-        (statement, "CALL p('a", "a string"),
+        (check_query, "", "is empty"),
+        (check_query, ";", "ends a query"),
+        (check_query, "SELECT 1; SELECT 2", "; in line 1"),
+        (check_query, "SELECT 1;;", "; in line 1"),
+        (check_query, "DROP TABLE t", "begins with SELECT or WITH, not with DROP"),
+        (check_query, "()", "not with"),
+        (check_query, "SELECT (1", "never closed"),
+        (check_statement, "SELECT 1; DROP TABLE t", "; in line 1"),
+        (check_statement, "BEGIN SELECT 1; END; DROP TABLE t", "goes on with T in line 1"),
+        (check_statement, "BEGIN TRANSACTION; DELETE FROM t; COMMIT;", "goes on with COMMIT"),
+        (check_statement, "CALL p('a", "a string"),
     ],
 )
 def test_what_is_more_or_less_than_one_query_or_statement_is_refused(
@@ -134,7 +134,7 @@ def test_what_is_more_or_less_than_one_query_or_statement_is_refused(
 )
 def test_admission_and_reconciler_find_it_in_a_spec(kind: Kind, field: str, value: str) -> None:
     spec = {"databaseName": "D", "schemaName": "S", "name": "X", field: value}
-    (fault,) = faults(kind, kind.spec.model_validate(spec))
+    (fault,) = validate_spec(kind, kind.spec.model_validate(spec))
     assert fault.startswith(f"spec.{field}: ")
 
 
@@ -153,7 +153,7 @@ def test_what_passes_keeps_apart_from_what_follows(text: str) -> None:
         own = tokenize(text)[:-1]
     except (InvalidBody, SqlError):
         return
-    together = tokenize(written(text).text + FOLLOWING)[:-1]
+    together = tokenize(to_sql(text).text + FOLLOWING)[:-1]
     assert [each.text for each in together] == [each.text for each in own] + ["COMMENT", "=", "'c'"]
 
 

@@ -9,11 +9,19 @@ from typing import Any
 import pytest
 
 from freehold import slots
-from freehold.claim_contest import Awaiting, Held, How, Refused, Undecided, acquire, acquire_all
-from freehold.claim_liveness import judge, sweep
-from freehold.claim_rules import GRACE, HAND_OVER_ANNOTATION, Liveness, hand_over
+from freehold.claim_contest import (
+    Acquired,
+    AcquireMode,
+    ClaimConflict,
+    HolderUnknown,
+    TransferPending,
+    acquire,
+    acquire_all,
+)
+from freehold.claim_liveness import check_liveness, garbage_collect
+from freehold.claim_rules import GRACE_PERIOD, TRANSFER_ANNOTATION, Liveness, transfer_claim
 from freehold.claim_store import ClaimStore
-from freehold.claims import CLAIM, OWNER_ANNOTATION, Claim, Evidence, Holder, Mark, new_claim
+from freehold.claims import CLAIM, OWNER_ANNOTATION, Claim, CreateAttempt, Holder, OwnershipProof, new_claim
 from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
@@ -24,7 +32,7 @@ from tests.harness.memory import MemoryKube
 DATABASES = KINDS["Database"].resource.path
 IDENTITY = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("ANALYTICS",)))
 OTHER = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("OTHER",)))
-LONG = GRACE + timedelta(seconds=1)
+LONG = GRACE_PERIOD + timedelta(seconds=1)
 
 
 @pytest.fixture
@@ -60,16 +68,16 @@ def offer(kube: MemoryKube, to: str, namespace: str = "a") -> None:
         DATABASES,
         "analytics",
         namespace,
-        metadata={"annotations": {HAND_OVER_ANNOTATION: to}},
+        metadata={"annotations": {TRANSFER_ANNOTATION: to}},
         spec={"name": "ANALYTICS"},
     )
 
 
-async def give_evidence(store: ClaimStore, identity: Identity = IDENTITY) -> Evidence:
+async def give_evidence(store: ClaimStore, identity: Identity = IDENTITY) -> OwnershipProof:
     claim = await store.read(identity.hash)
     assert claim is not None
     now = store.now()
-    evidence = Evidence(how="created", created_on=now, role="R", time=now)
+    evidence = OwnershipProof(how="created", created_on=now, role="R", time=now)
     await store.replace(claim, claim.spec.model_copy(update={"evidence": evidence}))
     return evidence
 
@@ -78,17 +86,17 @@ async def test_who_asks_first_holds_it_and_the_next_one_is_refused(kube: MemoryK
     store = ClaimStore(kube)
     first = await acquire(store, asked("a"))
     second = await acquire(store, asked("b"))
-    assert isinstance(first, Held)
-    assert first.how is How.CREATED
-    assert isinstance(second, Refused)
-    assert second.claim.spec.holder.same(holder("a"))
+    assert isinstance(first, Acquired)
+    assert first.mode is AcquireMode.CREATED
+    assert isinstance(second, ClaimConflict)
+    assert second.claim.spec.holder.is_same(holder("a"))
 
 
 async def test_a_claim_is_stored_under_the_hash_and_found_by_its_holder(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
-    assert [claim.name for claim in await store.of_holder(holder("a"))] == [IDENTITY.hash]
-    assert await store.of_holder(holder("b")) == ()
+    assert [claim.name for claim in await store.list_by_holder(holder("a"))] == [IDENTITY.hash]
+    assert await store.list_by_holder(holder("b")) == ()
 
 
 async def test_a_live_claim_is_refused_long_after_and_nothing_is_written(kube: MemoryKube) -> None:
@@ -97,20 +105,20 @@ async def test_a_live_claim_is_refused_long_after_and_nothing_is_written(kube: M
     await acquire(store, asked("a"))
     kube.advance(LONG)
     kube.writes.clear()
-    assert isinstance(await acquire(store, asked("b")), Refused)
+    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
     assert kube.writes == []
 
 
 async def test_a_claim_whose_holder_never_came_is_taken_after_the_grace(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
-    assert isinstance(await acquire(store, asked("b")), Refused)
+    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
     kube.advance(LONG)
     outcome = await acquire(store, asked("b"))
-    assert isinstance(outcome, Held)
-    assert outcome.how is How.TAKEN
-    assert outcome.claim.spec.holder.same(holder("b"))
-    assert [claim.name for claim in await store.of_holder(holder("b"))] == [IDENTITY.hash]
+    assert isinstance(outcome, Acquired)
+    assert outcome.mode is AcquireMode.TAKEN
+    assert outcome.claim.spec.holder.is_same(holder("b"))
+    assert [claim.name for claim in await store.list_by_holder(holder("b"))] == [IDENTITY.hash]
 
 
 async def test_whoever_takes_a_claim_has_the_grace_for_himself(kube: MemoryKube) -> None:
@@ -118,7 +126,7 @@ async def test_whoever_takes_a_claim_has_the_grace_for_himself(kube: MemoryKube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
     await acquire(store, asked("b"))
-    assert isinstance(await acquire(store, asked("a")), Refused)
+    assert isinstance(await acquire(store, asked("a")), ClaimConflict)
 
 
 async def test_a_holder_that_became_something_else_frees_a_claim_without_evidence(kube: MemoryKube) -> None:
@@ -126,7 +134,7 @@ async def test_a_holder_that_became_something_else_frees_a_claim_without_evidenc
     await acquire(store, asked("a"))
     apply(kube, "a", "RENAMED")
     kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Held)
+    assert isinstance(await acquire(store, asked("b")), Acquired)
 
 
 async def test_a_holder_that_only_observes_frees_a_claim_without_evidence(kube: MemoryKube) -> None:
@@ -134,7 +142,7 @@ async def test_a_holder_that_only_observes_frees_a_claim_without_evidence(kube: 
     await acquire(store, asked("a"))
     apply(kube, "a", managementPolicies={"observeOnly": True})
     kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Held)
+    assert isinstance(await acquire(store, asked("b")), Acquired)
 
 
 async def test_evidence_binds_even_a_holder_that_became_something_else(kube: MemoryKube) -> None:
@@ -143,7 +151,7 @@ async def test_evidence_binds_even_a_holder_that_became_something_else(kube: Mem
     await give_evidence(store)
     apply(kube, "a", "RENAMED")
     kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Refused)
+    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
 
 
 async def test_a_holder_that_is_applied_again_keeps_its_evidence(kube: MemoryKube) -> None:
@@ -152,7 +160,7 @@ async def test_a_holder_that_is_applied_again_keeps_its_evidence(kube: MemoryKub
     evidence = await give_evidence(store)
     kube.advance(LONG)
     outcome = await acquire(store, asked("a"))
-    assert isinstance(outcome, Held)
+    assert isinstance(outcome, Acquired)
     assert outcome.claim.spec.evidence == evidence
 
 
@@ -162,7 +170,7 @@ async def test_a_holder_that_is_applied_again_has_the_grace_anew(kube: MemoryKub
     await acquire(store, asked("a"))
     kube.advance(LONG)
     await acquire(store, asked("a"))
-    assert isinstance(await acquire(store, asked("b")), Refused)
+    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
 
 
 async def test_another_holder_starts_without_evidence(kube: MemoryKube) -> None:
@@ -171,14 +179,16 @@ async def test_another_holder_starts_without_evidence(kube: MemoryKube) -> None:
     await give_evidence(store)
     kube.advance(LONG)
     outcome = await acquire(store, asked("b"))
-    assert isinstance(outcome, Held)
+    assert isinstance(outcome, Acquired)
     assert outcome.claim.spec.evidence is None
 
 
 def _two_constraints() -> list[Identity]:
     """Two types of constraint, which are one place."""
     return [
-        Identity(IDENTITY.account, "CONSTRAINT", slots.constraint(type_, "K", slots.of("TABLE", "D", "S", "T")))
+        Identity(
+            IDENTITY.account, "CONSTRAINT", slots.constraint(type_, "K", slots.object_part("TABLE", "D", "S", "T"))
+        )
         for type_ in ("PRIMARY KEY", "UNIQUE")
     ]
 
@@ -190,10 +200,10 @@ async def test_what_is_spelt_otherwise_has_a_claim_of_its_own_spelling(kube: Mem
     await acquire(store, asked("a", primary))
     kube.advance(LONG)
     outcome = await acquire(store, asked(asker, unique))
-    assert isinstance(outcome, Held)
+    assert isinstance(outcome, Acquired)
     assert outcome.claim.spec.identity.fqn == 'UNIQUE "K" ON TABLE "D"."S"."T"'
     assert outcome.claim == await store.read(primary.hash)
-    assert outcome.claim.spec.holder.same(holder(asker))
+    assert outcome.claim.spec.holder.is_same(holder(asker))
 
 
 async def test_who_may_not_delete_a_claim_takes_it_as_it_is_spelt(kube: MemoryKube) -> None:
@@ -208,20 +218,24 @@ async def test_who_may_not_delete_a_claim_takes_it_as_it_is_spelt(kube: MemoryKu
 
     kube.before = refuse
     outcome = await acquire(store, asked("b", unique))
-    assert isinstance(outcome, Held)
-    assert (outcome.how, outcome.claim.spec.identity.fqn) == (How.TAKEN, primary.fqn)
+    assert isinstance(outcome, Acquired)
+    assert (outcome.mode, outcome.claim.spec.identity.fqn) == (AcquireMode.TAKEN, primary.fqn)
 
 
 async def test_evidence_stays_with_its_holder_however_the_same_place_is_spelt(kube: MemoryKube) -> None:
     table, view = (
-        Identity(IDENTITY.account, "GRANT", slots.grant("SELECT", slots.of(word, "D", "S", "T"), slots.of("ROLE", "R")))
+        Identity(
+            IDENTITY.account,
+            "GRANT",
+            slots.grant("SELECT", slots.object_part(word, "D", "S", "T"), slots.object_part("ROLE", "R")),
+        )
         for word in ("TABLE", "VIEW")
     )
     store = ClaimStore(kube)
     await acquire(store, asked("a", table))
     evidence = await give_evidence(store, table)
     outcome = await acquire(store, asked("a", view))
-    assert isinstance(outcome, Held)
+    assert isinstance(outcome, Acquired)
     assert (outcome.claim.spec.evidence, outcome.claim.spec.identity.fqn) == (evidence, table.fqn)
 
 
@@ -231,8 +245,8 @@ async def test_a_present_holder_that_asks_again_writes_nothing(kube: MemoryKube)
     apply(kube, "a")
     kube.writes.clear()
     outcome = await acquire(store, asked("a"))
-    assert isinstance(outcome, Held)
-    assert outcome.how is How.KEPT
+    assert isinstance(outcome, Acquired)
+    assert outcome.mode is AcquireMode.KEPT
     assert kube.writes == []
 
 
@@ -250,7 +264,7 @@ async def test_nothing_is_taken_while_the_holder_cannot_be_read(kube: MemoryKube
 
     kube.before = fail
     kube.writes.clear()
-    assert isinstance(await acquire(store, asked("b")), Undecided)
+    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
     assert kube.writes == []
 
 
@@ -260,7 +274,7 @@ async def test_nothing_is_taken_while_the_holders_account_is_not_known(kube: Mem
     apply(kube, "a")
     kube.remove(PROVIDER_CONFIG.path, "default", "a")
     kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Undecided)
+    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
 
 
 async def test_of_two_that_take_a_free_claim_one_is_refused(kube: MemoryKube) -> None:
@@ -278,7 +292,7 @@ async def test_of_two_that_take_a_free_claim_one_is_refused(kube: MemoryKube) ->
 
     kube.before = overtake
     outcome = await acquire(store, asked("b"))
-    assert isinstance(outcome, Refused)
+    assert isinstance(outcome, ClaimConflict)
     assert outcome.claim.spec.holder.namespace == "c"
 
 
@@ -293,8 +307,8 @@ async def test_a_claim_that_goes_while_it_is_looked_at_is_asked_for_again(kube: 
 
     kube.before = vanish
     outcome = await acquire(store, asked("b"))
-    assert isinstance(outcome, Held)
-    assert outcome.how is How.CREATED
+    assert isinstance(outcome, Acquired)
+    assert outcome.mode is AcquireMode.CREATED
 
 
 async def test_a_claim_that_never_keeps_still_is_undecided(kube: MemoryKube) -> None:
@@ -307,13 +321,13 @@ async def test_a_claim_that_never_keeps_still_is_undecided(kube: MemoryKube) -> 
             raise Conflict(409, "Conflict", "modified")
 
     kube.before = conflict
-    assert isinstance(await acquire(store, asked("b")), Undecided)
+    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
 
 
 @pytest.mark.parametrize("wait", [timedelta(), LONG])
 async def test_a_dry_run_answers_the_same_and_writes_nothing(kube: MemoryKube, wait: timedelta) -> None:
     store = ClaimStore(kube)
-    assert isinstance(await acquire(store, asked("a"), dry_run=True), Held)
+    assert isinstance(await acquire(store, asked("a"), dry_run=True), Acquired)
     assert kube.writes == []
     await acquire(store, asked("a"))
     kube.advance(wait)
@@ -332,8 +346,8 @@ async def test_an_heir_waits_for_the_holder_to_go(kube: MemoryKube, wait: timede
     kube.advance(wait)
     kube.writes.clear()
     outcome = await acquire(store, asked("b"), dry_run=dry_run)
-    assert isinstance(outcome, Awaiting)
-    assert outcome.claim.spec.holder.same(holder("a"))
+    assert isinstance(outcome, TransferPending)
+    assert outcome.claim.spec.holder.is_same(holder("a"))
     assert kube.writes == []
 
 
@@ -342,7 +356,7 @@ async def test_only_the_heir_is_let_in(kube: MemoryKube, to: str) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     offer(kube, to)
-    assert isinstance(await acquire(store, asked("b")), Refused)
+    assert isinstance(await acquire(store, asked("b")), ClaimConflict)
 
 
 async def test_an_heir_is_of_the_holders_kind(kube: MemoryKube) -> None:
@@ -350,7 +364,7 @@ async def test_an_heir_is_of_the_holders_kind(kube: MemoryKube) -> None:
     await acquire(store, asked("a"))
     offer(kube, "b/analytics")
     imposter = holder("b").model_copy(update={"kind": "Schema"})
-    assert isinstance(await acquire(store, new_claim(IDENTITY, "ACME.PROD", imposter)), Refused)
+    assert isinstance(await acquire(store, new_claim(IDENTITY, "ACME.PROD", imposter)), ClaimConflict)
 
 
 async def test_what_was_handed_over_is_the_heirs_with_its_evidence(kube: MemoryKube) -> None:
@@ -360,13 +374,13 @@ async def test_what_was_handed_over_is_the_heirs_with_its_evidence(kube: MemoryK
     apply(kube, "b")
     current = await store.read(IDENTITY.hash)
     assert current is not None
-    await store.replace(current, hand_over(current, holder("b"), store.now()))
+    await store.replace(current, transfer_claim(current, holder("b"), store.now()))
     kube.advance(LONG)
     outcome = await acquire(store, asked("b"))
-    assert isinstance(outcome, Held)
-    assert (outcome.how, outcome.claim.spec.evidence) == (How.KEPT, evidence)
-    assert isinstance(await acquire(store, asked("a")), Refused)
-    assert [claim.name for claim in await store.of_holder(holder("b"))] == [IDENTITY.hash]
+    assert isinstance(outcome, Acquired)
+    assert (outcome.mode, outcome.claim.spec.evidence) == (AcquireMode.KEPT, evidence)
+    assert isinstance(await acquire(store, asked("a")), ClaimConflict)
+    assert [claim.name for claim in await store.list_by_holder(holder("b"))] == [IDENTITY.hash]
 
 
 async def test_the_owner_that_people_see_is_the_holder_at_every_step(kube: MemoryKube) -> None:
@@ -388,16 +402,16 @@ async def test_nothing_is_taken_from_a_holder_of_another_group(kube: MemoryKube)
     stranger = holder("a").model_copy(update={"group": "postgres.freehold.dev"})
     await acquire(store, new_claim(IDENTITY, "ACME.PROD", stranger))
     kube.advance(LONG)
-    assert isinstance(await acquire(store, asked("b")), Undecided)
+    assert isinstance(await acquire(store, asked("b")), HolderUnknown)
 
 
 async def test_a_claim_that_binds_nobody_is_swept(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
-    assert not await sweep(store, IDENTITY.hash)
+    assert not await garbage_collect(store, IDENTITY.hash)
     kube.advance(LONG)
-    assert await sweep(store, IDENTITY.hash)
-    assert not await sweep(store, IDENTITY.hash)
+    assert await garbage_collect(store, IDENTITY.hash)
+    assert not await garbage_collect(store, IDENTITY.hash)
     assert await store.read(IDENTITY.hash) is None
 
 
@@ -406,19 +420,19 @@ async def test_a_claim_stays_while_its_holder_lives_or_its_object_may_exist(kube
     await acquire(store, asked("a"))
     apply(kube, "a")
     kube.advance(LONG)
-    assert not await sweep(store, IDENTITY.hash)
+    assert not await garbage_collect(store, IDENTITY.hash)
     kube.remove(DATABASES, "analytics", "a")
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
     await store.replace(
-        claim, claim.spec.model_copy(update={"mark": Mark(attempt=1, since=kube.clock, outcome="sent")})
+        claim, claim.spec.model_copy(update={"mark": CreateAttempt(attempt=1, since=kube.clock, outcome="sent")})
     )
-    assert not await sweep(store, IDENTITY.hash)
+    assert not await garbage_collect(store, IDENTITY.hash)
     await give_evidence(store)
-    assert not await sweep(store, IDENTITY.hash)
+    assert not await garbage_collect(store, IDENTITY.hash)
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
-    assert await judge(store, claim) is Liveness.FREE
+    assert await check_liveness(store, claim) is Liveness.FREE
 
 
 async def test_a_claim_that_is_taken_while_it_is_swept_stays(kube: MemoryKube) -> None:
@@ -431,7 +445,7 @@ async def test_a_claim_that_is_taken_while_it_is_swept_stays(kube: MemoryKube) -
             kube.objects["claims", "", name]["metadata"]["resourceVersion"] = "overtaken"
 
     kube.before = overtake
-    assert not await sweep(store, IDENTITY.hash)
+    assert not await garbage_collect(store, IDENTITY.hash)
     assert await store.read(IDENTITY.hash) is not None
 
 
@@ -441,7 +455,7 @@ async def test_of_several_claims_one_may_be_waited_for(kube: MemoryKube) -> None
     offer(kube, "b/analytics")
     outcomes = await acquire_all(store, [asked("b"), asked("b", OTHER)])
     assert isinstance(outcomes, tuple)
-    assert {type(each) for each in outcomes} == {Held, Awaiting}
+    assert {type(each) for each in outcomes} == {Acquired, TransferPending}
     assert await store.read(OTHER.hash) is not None
 
 
@@ -482,7 +496,7 @@ class Stuck(MemoryKube):
 async def test_who_runs_out_of_time_gives_back_what_he_has_and_does_not_wait_for_ever(
     monkeypatch: pytest.MonkeyPatch, *, deletes: bool
 ) -> None:
-    monkeypatch.setattr("freehold.claim_contest.ROLLBACK", 0.05)
+    monkeypatch.setattr("freehold.claim_contest.ROLLBACK_TIMEOUT_SECONDS", 0.05)
     kube = Stuck()
     kube.deletes = deletes
     store = ClaimStore(kube)
@@ -508,12 +522,12 @@ async def test_what_cannot_be_given_back_binds_nobody_after_the_grace(kube: Memo
             )
 
     kube.before = fail
-    assert isinstance(await acquire_all(store, [asked("a", first), asked("a", second)]), Undecided)
+    assert isinstance(await acquire_all(store, [asked("a", first), asked("a", second)]), HolderUnknown)
     kube.before = lambda _verb, _plural, _name: None
     kube.advance(LONG)
     outcome = await acquire(store, asked("c", first))
-    assert isinstance(outcome, Held)
-    assert outcome.how is How.TAKEN
+    assert isinstance(outcome, Acquired)
+    assert outcome.mode is AcquireMode.TAKEN
 
 
 async def test_a_dry_run_of_several_claims_says_what_would_come_of_it_and_writes_nothing(kube: MemoryKube) -> None:
@@ -522,7 +536,7 @@ async def test_a_dry_run_of_several_claims_says_what_would_come_of_it_and_writes
     assert isinstance(await acquire_all(store, claims, dry_run=True), tuple)
     await acquire(store, asked("a"))
     kube.writes.clear()
-    assert isinstance(await acquire_all(store, claims, dry_run=True), Refused)
+    assert isinstance(await acquire_all(store, claims, dry_run=True), ClaimConflict)
     assert kube.writes == []
 
 
@@ -550,21 +564,21 @@ async def test_of_several_claims_all_or_none_are_held(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     taken, free = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
     await acquire(store, asked("a", taken))
-    assert isinstance(await acquire_all(store, [asked("b", taken), asked("b", free)]), Refused)
+    assert isinstance(await acquire_all(store, [asked("b", taken), asked("b", free)]), ClaimConflict)
     assert await store.read(free.hash) is None
-    assert (await store.of_holder(holder("a")))[0].name == taken.hash
+    assert (await store.list_by_holder(holder("a")))[0].name == taken.hash
 
 
 async def test_where_one_of_several_is_refused_none_is_taken_from_a_holder_that_is_gone(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("gone"))
     evidence = await give_evidence(store)
-    kube.advance(GRACE)
+    kube.advance(GRACE_PERIOD)
     # Whichever of the two is asked for first.
     names = [f"X{number}" for number in range(6)]
     for each in (Identity("R.A", "DATABASE", Name((name,))) for name in names):
         await acquire(store, asked("b", each))
-        assert isinstance(await acquire_all(store, [asked("a"), asked("a", each)]), Refused)
+        assert isinstance(await acquire_all(store, [asked("a"), asked("a", each)]), ClaimConflict)
     left = await store.read(IDENTITY.hash)
     assert left is not None
     assert (left.spec.holder.namespace, left.spec.evidence) == ("gone", evidence)
@@ -575,14 +589,14 @@ async def test_what_was_held_before_is_not_given_back(kube: MemoryKube) -> None:
     taken, own = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
     await acquire(store, asked("a", taken))
     await acquire(store, asked("b", own))
-    assert isinstance(await acquire_all(store, [asked("b", taken), asked("b", own)]), Refused)
+    assert isinstance(await acquire_all(store, [asked("b", taken), asked("b", own)]), ClaimConflict)
     assert await store.read(own.hash) is not None
 
 
 async def test_a_claim_is_deleted_only_as_it_was_read(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     outcome = await acquire(store, asked("a"))
-    assert isinstance(outcome, Held)
+    assert isinstance(outcome, Acquired)
     await give_evidence(store)
     with pytest.raises(Conflict):
         await store.delete(outcome.claim)

@@ -6,25 +6,44 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from freehold.claim_rules import GRACE, HAND_OVER_ANNOTATION, Liveness, hand_over, heir, liveness, sweepable, take
-from freehold.claims import CLAIM, OWNER_ANNOTATION, Claim, ClaimSpec, Evidence, Holder, Intent, Mark, new_claim
+from freehold.claim_rules import (
+    GRACE_PERIOD,
+    TRANSFER_ANNOTATION,
+    Liveness,
+    is_collectable,
+    liveness,
+    take_over,
+    transfer_claim,
+    transfer_target,
+)
+from freehold.claims import (
+    CLAIM,
+    OWNER_ANNOTATION,
+    Claim,
+    ClaimSpec,
+    CreateAttempt,
+    Holder,
+    Intent,
+    OwnershipProof,
+    new_claim,
+)
 from freehold.identity import HASH_LENGTH, Identity, Name
 
 CREATED = datetime(2026, 11, 30, 12, tzinfo=UTC)
-LATE = CREATED + GRACE
+LATE = CREATED + GRACE_PERIOD
 IDENTITY = Identity("AWS_EU_CENTRAL_1.AB12345", "DATABASE", Name(("ANALYTICS",)))
 HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="a", name="analytics", uid="1")
 OTHER = HOLDER.model_copy(update={"namespace": "b", "uid": "2"})
-EVIDENCE = Evidence(how="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
-SENT = Mark(attempt=1, since=CREATED, outcome="sent")
-DONE = Mark(attempt=1, outcome="done")
+EVIDENCE = OwnershipProof(how="created", created_on=CREATED, role="FREEHOLD", time=CREATED)
+SENT = CreateAttempt(attempt=1, since=CREATED, outcome="sent")
+DONE = CreateAttempt(attempt=1, outcome="done")
 DROP = Intent(statement="DROP", created_on=CREATED)
 
 
 def claim(
     *,
-    evidence: Evidence | None = None,
-    mark: Mark | None = None,
+    evidence: OwnershipProof | None = None,
+    mark: CreateAttempt | None = None,
     intent: Intent | None = None,
     since: datetime | None = None,
 ) -> Claim:
@@ -54,48 +73,48 @@ def claim(
 def test_a_claim_binds_while_its_holder_stands_for_the_object(
     exists: bool | None, computes: bool | None, without_evidence: Liveness, with_evidence: Liveness
 ) -> None:
-    assert liveness(claim(), LATE, holder_exists=exists, still_computes=computes) is without_evidence
-    assert liveness(claim(evidence=EVIDENCE), LATE, holder_exists=exists, still_computes=computes) is with_evidence
+    assert liveness(claim(), LATE, holder_exists=exists, still_resolves=computes) is without_evidence
+    assert liveness(claim(evidence=EVIDENCE), LATE, holder_exists=exists, still_resolves=computes) is with_evidence
 
 
 @pytest.mark.parametrize("since", [None, CREATED + timedelta(hours=1)])
 def test_a_claim_binds_for_as_long_as_the_request_that_made_it_may_be_in_flight(since: datetime | None) -> None:
     made = since or CREATED
-    just_before, after = made + GRACE - timedelta(seconds=1), made + GRACE
-    assert liveness(claim(since=since), just_before, holder_exists=False, still_computes=None) is Liveness.LIVE
-    assert liveness(claim(since=since), after, holder_exists=False, still_computes=None) is Liveness.FREE
+    just_before, after = made + GRACE_PERIOD - timedelta(seconds=1), made + GRACE_PERIOD
+    assert liveness(claim(since=since), just_before, holder_exists=False, still_resolves=None) is Liveness.LIVE
+    assert liveness(claim(since=since), after, holder_exists=False, still_resolves=None) is Liveness.FREE
 
 
 def test_a_claim_that_was_not_stored_yet_is_never_free() -> None:
-    assert liveness(new_claim(IDENTITY, "", HOLDER), LATE, holder_exists=False, still_computes=None) is Liveness.LIVE
+    assert liveness(new_claim(IDENTITY, "", HOLDER), LATE, holder_exists=False, still_resolves=None) is Liveness.LIVE
 
 
 def test_the_same_holder_keeps_what_is_known_of_the_object() -> None:
     """A resource that was deleted and applied again still owns what it created."""
     again = HOLDER.model_copy(update={"uid": "3"})
-    taken = take(claim(evidence=EVIDENCE, mark=SENT, intent=DROP), again, LATE)
+    taken = take_over(claim(evidence=EVIDENCE, mark=SENT, intent=DROP), again, LATE)
     assert (taken.evidence, taken.mark, taken.intent) == (EVIDENCE, SENT, DROP)
     assert (taken.holder.uid, taken.holder.since) == ("3", LATE)
 
 
 def test_another_holder_starts_without_evidence() -> None:
-    taken = take(claim(evidence=EVIDENCE, mark=SENT, intent=DROP), OTHER, LATE)
+    taken = take_over(claim(evidence=EVIDENCE, mark=SENT, intent=DROP), OTHER, LATE)
     assert (taken.evidence, taken.mark, taken.intent) == (None, None, None)
-    assert taken.holder.same(OTHER)
+    assert taken.holder.is_same(OTHER)
     assert taken.identity.identity == IDENTITY
 
 
 def test_an_heir_gets_all_that_is_known_of_the_object() -> None:
-    given = hand_over(claim(evidence=EVIDENCE, mark=DONE), OTHER, LATE)
+    given = transfer_claim(claim(evidence=EVIDENCE, mark=DONE), OTHER, LATE)
     assert (given.evidence, given.mark) == (EVIDENCE, DONE)
     assert (given.holder.key, given.holder.uid, given.holder.since) == (OTHER.key, "2", LATE)
     assert given.identity.identity == IDENTITY
 
 
 def test_a_holder_names_its_heir_by_namespace_and_name() -> None:
-    named = heir(HOLDER, {HAND_OVER_ANNOTATION: "b/analytics", "other": "c/analytics"})
+    named = transfer_target(HOLDER, {TRANSFER_ANNOTATION: "b/analytics", "other": "c/analytics"})
     assert named is not None
-    assert named.same(OTHER)
+    assert named.is_same(OTHER)
     assert (named.uid, named.since) == ("", None)
 
 
@@ -125,7 +144,7 @@ def test_a_holder_names_its_heir_by_namespace_and_name() -> None:
     ],
 )
 def test_anything_but_the_name_of_another_resource_lets_nobody_in(value: str | None) -> None:
-    assert heir(HOLDER, {} if value is None else {HAND_OVER_ANNOTATION: value}) is None
+    assert transfer_target(HOLDER, {} if value is None else {TRANSFER_ANNOTATION: value}) is None
 
 
 @pytest.mark.parametrize(
@@ -143,7 +162,7 @@ def test_anything_but_the_name_of_another_resource_lets_nobody_in(value: str | N
 def test_only_a_free_claim_of_an_object_that_nothing_is_known_of_is_swept(
     candidate: Claim, live: Liveness, *, swept: bool
 ) -> None:
-    assert sweepable(candidate, live) is swept
+    assert is_collectable(candidate, live) is swept
 
 
 def test_a_claim_is_named_by_the_hash_of_the_identity_that_it_prints() -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.claims import Claim, Holder, new_claim
-from freehold.conflicts import Detail, awaited, contested, owned
+from freehold.conflicts import OwnerDetail, conflict_message, holder_unknown_message, transfer_pending_message
 from freehold.identity import Identity, Name
 
 
@@ -21,19 +21,24 @@ def claim(kind: str = "Table") -> Claim:
 @pytest.mark.parametrize(
     ("detail", "namespace", "owner"),
     [
-        (Detail.FULL, "secret-team", "Table secret-team/orders"),
-        (Detail.FULL, "b", "Table secret-team/orders"),
-        (Detail.NAMESPACE, "secret-team", "Table secret-team/orders"),
-        (Detail.NAMESPACE, "b", "a Table in another namespace"),
-        (Detail.NONE, "secret-team", "another resource"),
-        (Detail.NONE, "b", "another resource"),
+        (OwnerDetail.FULL, "secret-team", "Table secret-team/orders"),
+        (OwnerDetail.FULL, "b", "Table secret-team/orders"),
+        (OwnerDetail.NAMESPACE, "secret-team", "Table secret-team/orders"),
+        (OwnerDetail.NAMESPACE, "b", "a Table in another namespace"),
+        (OwnerDetail.NONE, "secret-team", "another resource"),
+        (OwnerDetail.NONE, "b", "another resource"),
     ],
 )
 @pytest.mark.parametrize(
-    ("say", "verb"), [(owned, "is owned by"), (contested, "is claimed by"), (awaited, "comes over from")]
+    ("say", "verb"),
+    [
+        (conflict_message, "is owned by"),
+        (holder_unknown_message, "is claimed by"),
+        (transfer_pending_message, "comes over from"),
+    ],
 )
 def test_what_is_owned_is_said_in_full_and_by_whom_as_far_as_may_be_known(
-    say: object, verb: str, detail: Detail, namespace: str, owner: str
+    say: object, verb: str, detail: OwnerDetail, namespace: str, owner: str
 ) -> None:
     assert callable(say)
     said = say(claim(), holder(namespace, "mine"), detail)
@@ -43,19 +48,19 @@ def test_what_is_owned_is_said_in_full_and_by_whom_as_far_as_may_be_known(
 
 
 def test_whoever_may_know_the_owner_is_told_how_to_follow_it() -> None:
-    said = owned(claim(), holder("b", "mine"), Detail.FULL)
+    said = conflict_message(claim(), holder("b", "mine"), OwnerDetail.FULL)
     assert "delete that resource first" in said
     assert "freehold.dev/hand-over-to=b/mine" in said
 
 
 def test_nobody_is_told_to_hand_over_to_another_kind() -> None:
-    said = owned(claim("View"), holder("b", "mine"), Detail.FULL)
+    said = conflict_message(claim("View"), holder("b", "mine"), OwnerDetail.FULL)
     assert "delete that resource first" in said
     assert "hand-over" not in said
 
 
-@pytest.mark.parametrize("detail", [Detail.NAMESPACE, Detail.NONE])
-def test_whoever_may_not_know_the_owner_is_told_whom_to_ask(detail: Detail) -> None:
-    said = owned(claim(), holder("b", "mine"), detail)
+@pytest.mark.parametrize("detail", [OwnerDetail.NAMESPACE, OwnerDetail.NONE])
+def test_whoever_may_not_know_the_owner_is_told_whom_to_ask(detail: OwnerDetail) -> None:
+    said = conflict_message(claim(), holder("b", "mine"), detail)
     assert "choose another name, or ask who runs Freehold" in said
     assert "secret-team" not in said

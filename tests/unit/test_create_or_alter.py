@@ -10,9 +10,9 @@ import pytest
 from freehold import create_or_alter, planning
 from freehold.kinds.clauses import clause
 from freehold.kinds.common import Name, SnowflakeSpec
-from freehold.kinds.fields import comment, own_name, parameter
+from freehold.kinds.fields import comment, object_name, parameter
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import column
 from freehold.kinds.property import Change
 from freehold.kinds.registry import KINDS
@@ -100,8 +100,8 @@ def test_nothing_is_lost(
     wanted = declared.spec.model_validate({"name": "X", **spec})
     target = declared.target(("D", "X") if kind == "Schema" else ("X",))
     seen = Observation({"name": "X", "created_on": BORN, "comment": "", "options": "", **columns}, parameters, {})
-    found = planning.differences(declared, wanted, seen, ())
-    statement = create_or_alter.statement(declared, target, wanted, seen, found)
+    found = planning.diff_fields(declared, wanted, seen, ())
+    statement = create_or_alter.build_create_or_alter(declared, target, wanted, seen, found)
     assert (statement is None) == (expected is None)
     assert statement is None or (expected is not None and expected in statement.text)
 
@@ -110,8 +110,8 @@ def test_a_field_that_left_the_spec_is_reset_by_being_left_out() -> None:
     database = KINDS["Database"]
     wanted = database.spec.model_validate({"name": "X", "comment": "a"})
     seen = Observation({"name": "X", "created_on": BORN, "comment": "", "options": ""}, PINNED, {})
-    found = planning.differences(database, wanted, seen, {"logLevel"})
-    statement = create_or_alter.statement(database, database.target(("X",)), wanted, seen, found)
+    found = planning.diff_fields(database, wanted, seen, {"logLevel"})
+    statement = create_or_alter.build_create_or_alter(database, database.target(("X",)), wanted, seen, found)
     assert statement is not None
     assert "LOG_LEVEL" not in statement.text
 
@@ -119,7 +119,7 @@ def test_a_field_that_left_the_spec_is_reset_by_being_left_out() -> None:
 class ThingSpec(SnowflakeSpec):
     """Something that has a body."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """Its name."""
     comment: str | None = comment()
     """A note."""
@@ -135,7 +135,7 @@ THING = Kind(
     spec=ThingSpec,
     domain=Domain.SCHEMA,
     object_type="THING",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     parameters=True,
     create_or_alter=True,
@@ -143,7 +143,7 @@ THING = Kind(
 
 REDEFINED = [
     # what is decided, spec, columns, parameters, fields that were sent, what it takes, statement
-    ("another body", {}, {"body": "a"}, OFF, (), Change.REDEFINE, "CREATE OR ALTER THING \"X\" BODY = 'b'"),
+    ("another body", {}, {"body": "a"}, OFF, (), Change.CREATE_OR_ALTER, "CREATE OR ALTER THING \"X\" BODY = 'b'"),
     ("the same body", {}, {"body": "b"}, OFF, (), None, None),
     ("a body that isn't shown", {}, {"body": UNKNOWN}, OFF, (), None, None),
     ("a comment of others is kept", {}, {"body": "a", "comment": "c"}, OFF, (), Change.RECREATE, None),
@@ -162,7 +162,7 @@ REDEFINED = [
         {"body": "a"},
         OFF,
         (),
-        Change.REDEFINE,
+        Change.CREATE_OR_ALTER,
         "CREATE OR ALTER THING \"X\" LOG_LEVEL = 'INFO' BODY = 'b'",
     ),
     (
@@ -171,7 +171,7 @@ REDEFINED = [
         {"body": "b", "version": "1"},
         OFF,
         ("version",),
-        Change.REDEFINE,
+        Change.CREATE_OR_ALTER,
         "CREATE OR ALTER THING \"X\" BODY = 'b'",
     ),
     ("a clause of others is kept", {}, {"body": "a", "version": "1"}, OFF, (), Change.RECREATE, None),
@@ -193,18 +193,18 @@ def test_what_no_alter_changes_is_redefined_or_takes_another_object(
 ) -> None:
     wanted = ThingSpec.model_validate({"name": "X", "body": "b", **spec})
     target, seen = THING.target(("X",)), Observation({"comment": "", "version": None, **columns}, parameters, {})
-    found = planning.differences(THING, wanted, seen, tracked)
-    settled = create_or_alter.settled(THING, target, wanted, seen, found, lacking=False)
+    found = planning.diff_fields(THING, wanted, seen, tracked)
+    settled = create_or_alter.with_recreate_fallback(THING, target, wanted, seen, found, unsupported=False)
     assert {each.change for each in settled if each.name != "logLevel"} == ({change} if change else set())
-    statement = create_or_alter.statement(THING, target, wanted, seen, found) if settled == found else None
+    statement = create_or_alter.build_create_or_alter(THING, target, wanted, seen, found) if settled == found else None
     assert expected == (statement.text if statement and change else None)
 
 
 def test_what_is_to_be_redefined_takes_another_object_where_the_account_lacks_the_statement() -> None:
     wanted = ThingSpec.model_validate({"name": "X", "body": "b", "comment": "c"})
     target, seen = THING.target(("X",)), Observation({"comment": "", "version": None, "body": "a"}, OFF, {})
-    found = planning.differences(THING, wanted, seen, ())
-    settled = create_or_alter.settled(THING, target, wanted, seen, found, lacking=True)
+    found = planning.diff_fields(THING, wanted, seen, ())
+    settled = create_or_alter.with_recreate_fallback(THING, target, wanted, seen, found, unsupported=True)
     assert [(each.name, each.change) for each in settled] == [
         ("comment", Change.ALTER),
         ("body", Change.RECREATE),
@@ -213,7 +213,7 @@ def test_what_is_to_be_redefined_takes_another_object_where_the_account_lacks_th
 
 def test_create_leaves_out_what_create_or_alter_alone_takes() -> None:
     wanted = ThingSpec.model_validate({"name": "X", "body": "b", "logLevel": "INFO"})
-    assert planning.create(THING, THING.target(("X",)), wanted).text == "CREATE THING \"X\" BODY = 'b'"
+    assert planning.build_create(THING, THING.target(("X",)), wanted).text == "CREATE THING \"X\" BODY = 'b'"
 
 
 PLAIN = {"is_secure": "false", "change_tracking": "OFF", "comment": "", "text": "CREATE VIEW V AS SELECT ID FROM T"}
@@ -262,12 +262,12 @@ def test_another_query_redefines_a_view_unless_something_would_be_lost(
     wanted = view.spec.model_validate({"name": "V", "databaseName": "DB", "schemaName": "SC", **spec})
     details = {} if columns is None else {"columns": tuple(columns)}
     target, seen = view.target(("DB", "SC", "V")), Observation({**PLAIN, **shown}, {}, details)
-    found = planning.differences(view, wanted, seen, ())
-    settled = create_or_alter.settled(view, target, wanted, seen, found, lacking=False)
-    statement = create_or_alter.statement(view, target, wanted, seen, settled)
+    found = planning.diff_fields(view, wanted, seen, ())
+    settled = create_or_alter.with_recreate_fallback(view, target, wanted, seen, found, unsupported=False)
+    statement = create_or_alter.build_create_or_alter(view, target, wanted, seen, settled)
     if statement is not None:
         assert statement.text == expected
         parse(statement.text, TYPES)
     else:
         assert {each.change for each in settled} == {Change.RECREATE}
-        assert [each.advised for each in settled if each.advised.endswith(expected)]
+        assert [each.message_with_remedy for each in settled if each.message_with_remedy.endswith(expected)]

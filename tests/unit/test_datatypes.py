@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from freehold.datatypes import InvalidDataType, matches, parse, read, signature, widens
+from freehold.datatypes import InvalidDataType, is_widening, matches, parse, parse_observed, signature
 
 CANONICAL = st.recursive(
     st.sampled_from(
@@ -61,7 +61,7 @@ def test_every_spelling_becomes_what_describe_prints(written: str, printed: str)
 @given(CANONICAL)
 def test_what_is_printed_is_read_back_the_same(text: str) -> None:
     assert str(parse(text)) == text
-    assert matches(parse(text), read(text))
+    assert matches(parse(text), parse_observed(text))
 
 
 @pytest.mark.parametrize(
@@ -111,8 +111,8 @@ def test_what_is_printed_is_read_back_the_same(text: str) -> None:
 def test_what_is_no_type_is_refused_but_read_where_snowflake_prints_it(text: str) -> None:
     with pytest.raises(InvalidDataType):
         parse(text)
-    assert not read(text).known
-    assert matches(read(text), read(text))
+    assert not parse_observed(text).known
+    assert matches(parse_observed(text), parse_observed(text))
 
 
 @pytest.mark.parametrize(
@@ -138,7 +138,7 @@ def test_what_is_no_type_is_refused_but_read_where_snowflake_prints_it(text: str
     ],
 )
 def test_types_are_compared_by_what_the_spec_says(desired: str, live: str, *, same: bool) -> None:
-    assert matches(parse(desired), read(live)) is same
+    assert matches(parse(desired), parse_observed(live)) is same
 
 
 def test_a_collation_stands_beside_the_type() -> None:
@@ -185,7 +185,7 @@ def test_overloads_differ_by_what_the_types_are_and_not_by_how_long(
     ],
 )
 def test_texts_get_longer_and_numbers_more_digits(live: str, desired: str, *, wider: bool) -> None:
-    assert widens(read(live), parse(desired)) is wider
+    assert is_widening(parse_observed(live), parse(desired)) is wider
 
 
 @pytest.mark.parametrize(

@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.cli.manifests import faults
-from freehold.generate.commands import commands
-from freehold.kinds.resources import DECLARED, RESOURCES
-from freehold.kinds.utility.declaration import Utility
+from freehold.cli.manifests import spec_errors
+from freehold.generate.commands import cli_commands
+from freehold.kinds.resources import DECLARED_KINDS, RESOURCES
+from freehold.kinds.utility.declaration import CustomKind
 from tests.harness.pages import blocks
 
 ROOT = Path(__file__).parents[2]
@@ -25,7 +25,7 @@ PAGES = sorted(
 )
 WRITTEN_BY_FREEHOLD = {"Claim"}
 BY_KIND = {each.kind: each for each in RESOURCES}
-COMMANDS = commands()
+COMMANDS = cli_commands()
 VALUES = json.loads((ROOT / "charts/freehold/values.schema.json").read_text())
 
 pages = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
@@ -53,8 +53,8 @@ def test_every_manifest_would_be_taken(page: Path) -> None:
         resource = BY_KIND[each["kind"]]
         assert each["apiVersion"] == resource.path.api_version
         spec: Any = resource.spec.model_validate(each["spec"])
-        if declared := DECLARED.get(resource.kind):
-            assert not (declared.faults(spec) if isinstance(declared, Utility) else faults(declared, spec))
+        if declared := DECLARED_KINDS.get(resource.kind):
+            assert not (declared.validate(spec) if isinstance(declared, CustomKind) else spec_errors(declared, spec))
 
 
 def _manifests(page: Path) -> Iterator[dict[str, Any]]:

@@ -8,11 +8,11 @@ import pytest
 
 from freehold import exports
 from freehold.kinds.common import Name, SnowflakeSpec
-from freehold.kinds.fields import own_name, prop
+from freehold.kinds.fields import object_name, prop
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.registry import KINDS
-from freehold.kinds.utility.declaration import KUBERNETES
+from freehold.kinds.utility.declaration import KUBERNETES_ACCOUNT_KEY
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, FieldExportSpec
 from freehold.kube.objects import Key
 
@@ -22,12 +22,12 @@ HERE = Key("FieldExport", "n", "export")
 class LoginSpec(SnowflakeSpec):
     """Someone who logs in."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     password: str | None = prop("PASSWORD", secret=True)
     email: str | None = prop("EMAIL", show="email")
 
 
-LOGIN = Kind(LoginSpec, Domain.ACCOUNT, "LOGIN", Level.ACCOUNT, holds_data=False, sensitive=frozenset({"url", "owner"}))
+LOGIN = Kind(LoginSpec, Domain.ACCOUNT, "LOGIN", Scope.ACCOUNT, holds_data=False, sensitive=frozenset({"url", "owner"}))
 WAREHOUSE = KINDS["Warehouse"]
 
 
@@ -48,36 +48,36 @@ WAREHOUSE = KINDS["Warehouse"]
     ],
 )
 def test_a_path_is_sensitive_in_both_directions_by_whole_segments(path: str, found: str | None) -> None:
-    assert exports.sensitive(LOGIN, exports.segments(path)) == found
+    assert exports.find_sensitive_field(LOGIN, exports.parse_status_path(path)) == found
 
 
 def test_a_group_of_secrets_is_told_as_one() -> None:
     stage = KINDS["ExternalStage"]
-    assert exports.sensitive(stage, ("trackedParameters",)) == ".status.trackedParameters.credentials"
+    assert exports.find_sensitive_field(stage, ("trackedParameters",)) == ".status.trackedParameters.credentials"
 
 
 def test_what_others_must_trust_is_sensitive() -> None:
     integration = KINDS["StorageIntegrationAWS"]
     for name in integration.outputs:
-        assert exports.sensitive(integration, ("outputs", name)) == f".status.outputs.{name}"
-    assert exports.sensitive(integration, ("outputs",))
-    assert exports.sensitive(WAREHOUSE, ("outputs",)) is None
+        assert exports.find_sensitive_field(integration, ("outputs", name)) == f".status.outputs.{name}"
+    assert exports.find_sensitive_field(integration, ("outputs",))
+    assert exports.find_sensitive_field(WAREHOUSE, ("outputs",)) is None
 
 
 @pytest.mark.parametrize("column", ["config", "definition", "condition"])
 def test_what_a_task_runs_is_sensitive(column: str) -> None:
-    assert exports.sensitive(KINDS["Task"], ("showOutput", column))
+    assert exports.find_sensitive_field(KINDS["Task"], ("showOutput", column))
 
 
 def test_a_kind_without_anything_sensitive_may_be_shown_whole() -> None:
-    assert exports.sensitive(WAREHOUSE, ("showOutput",)) is None
-    assert exports.sensitive(replace(WAREHOUSE, sensitive=frozenset({"size"})), ("showOutput",))
+    assert exports.find_sensitive_field(WAREHOUSE, ("showOutput",)) is None
+    assert exports.find_sensitive_field(replace(WAREHOUSE, sensitive=frozenset({"size"})), ("showOutput",))
 
 
 @pytest.mark.parametrize("path", [".spec.name", "status.x", ".status.", ".status.a..b", ".status.a[0]", ""])
 def test_a_path_leads_into_the_status(path: str) -> None:
     with pytest.raises(ValueError, match="no path into a status"):
-        exports.segments(path)
+        exports.parse_status_path(path)
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_a_path_leads_into_the_status(path: str) -> None:
     ],
 )
 def test_a_value_is_the_same_text_each_time(value: object, text: str) -> None:
-    assert exports.text_of(value) == text
+    assert exports.serialize_value(value) == text
 
 
 def test_a_value_is_found_by_its_path() -> None:
@@ -114,22 +114,24 @@ def _spec(kind: str, path: str, target: str) -> FieldExportSpec:
 
 def test_a_sensitive_field_goes_to_secrets_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("freehold.kinds.utility.fieldexport.KINDS", {"Login": LOGIN})
-    assert FIELD_EXPORT.faults(_spec("Login", ".status.showOutput.url", "Secret")) == ()
-    assert FIELD_EXPORT.faults(_spec("Login", ".status.showOutput.comment", "ConfigMap")) == ()
-    (fault,) = FIELD_EXPORT.faults(_spec("Login", ".status.showOutput.url", "ConfigMap"))
+    assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "Secret")) == ()
+    assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.comment", "ConfigMap")) == ()
+    (fault,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "ConfigMap"))
     assert fault == ("spec.from.path: .status.showOutput.url of a Login is sensitive: set spec.to.kind to Secret")
-    (fault,) = FIELD_EXPORT.faults(_spec("Login", ".status.showOutput", "ConfigMap"))
+    (fault,) = FIELD_EXPORT.validate(_spec("Login", ".status.showOutput", "ConfigMap"))
     assert "shows .status.showOutput.email, which is sensitive" in fault
-    (fault,) = FIELD_EXPORT.faults(_spec("SQLStatement", ".status.x", "Secret"))
+    (fault,) = FIELD_EXPORT.validate(_spec("SQLStatement", ".status.x", "Secret"))
     assert "this release has no kind SQLStatement" in fault
 
 
 def test_a_key_is_the_identity_whoever_exports_to_it() -> None:
     one, other = _spec("Warehouse", ".status.account", "ConfigMap"), _spec("Database", ".status.account", "ConfigMap")
-    assert FIELD_EXPORT.claims(one, HERE, KUBERNETES) == FIELD_EXPORT.claims(other, HERE, KUBERNETES)
-    assert FIELD_EXPORT.claims(one, HERE, KUBERNETES) != FIELD_EXPORT.claims(
-        one, replace(HERE, namespace="m"), KUBERNETES
+    assert FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY) == FIELD_EXPORT.claims(
+        other, HERE, KUBERNETES_ACCOUNT_KEY
     )
-    (secret,) = FIELD_EXPORT.claims(_spec("Warehouse", ".status.account", "Secret"), HERE, KUBERNETES)
+    assert FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY) != FIELD_EXPORT.claims(
+        one, replace(HERE, namespace="m"), KUBERNETES_ACCOUNT_KEY
+    )
+    (secret,) = FIELD_EXPORT.claims(_spec("Warehouse", ".status.account", "Secret"), HERE, KUBERNETES_ACCOUNT_KEY)
     assert secret.fqn == 'KEY "k" OF SECRET "n"."y"'
-    assert secret not in FIELD_EXPORT.claims(one, HERE, KUBERNETES)
+    assert secret not in FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY)

@@ -18,7 +18,7 @@ VALUES_SCHEMA = Path(__file__).parents[2] / "charts/freehold/values.schema.json"
     ["xy12345.snowflakecomputing.com", "ORG-ACC.privatelink.SnowflakeComputing.com", "org-acc.snowflakecomputing.cn."],
 )
 def test_snowflakes_own_domains_are_allowed_by_default(host: str) -> None:
-    assert hosts.check(host, 443, hosts.SNOWFLAKE_HOSTS) is None
+    assert hosts.check_host(host, 443, hosts.SNOWFLAKE_HOSTS) is None
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_snowflakes_own_domains_are_allowed_by_default(host: str) -> None:
     ],
 )
 def test_every_other_host_is_refused(host: str) -> None:
-    assert hosts.check(host, 443, hosts.SNOWFLAKE_HOSTS)
+    assert hosts.check_host(host, 443, hosts.SNOWFLAKE_HOSTS)
 
 
 ENTRIES = [
@@ -77,7 +77,7 @@ def test_an_entry_allows_a_domain_or_one_host_and_perhaps_one_port_of_it(
 ) -> None:
     def may(address: str) -> bool:
         host, _, port = address.rpartition(":")
-        return hosts.check(host, int(port), [entry]) is None
+        return hosts.check_host(host, int(port), [entry]) is None
 
     assert [each for each in allowed if not may(each)] == []
     assert [each for each in refused if may(each)] == []
@@ -90,11 +90,11 @@ def test_the_chart_takes_exactly_the_entries_that_allow_something(entry: str, al
 
 
 def test_blanks_around_an_entry_mean_nothing() -> None:
-    assert hosts.check("a.example.com", 443, [" .example.com "]) is None
+    assert hosts.check_host("a.example.com", 443, [" .example.com "]) is None
 
 
 def test_a_refusal_names_the_host_and_the_remedy() -> None:
-    refusal = hosts.check("evil.example", 443, hosts.SNOWFLAKE_HOSTS)
+    refusal = hosts.check_host("evil.example", 443, hosts.SNOWFLAKE_HOSTS)
     assert refusal is not None
     assert "evil.example:443" in refusal
     assert "allowedHosts" in refusal

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
-from freehold.identifiers import MAX_LENGTH, InvalidName, check, needs_quotes, qualified, quote, split, unquoted
-from freehold.identity import HASH_LENGTH, Identity, Name, Slot
+from freehold.identifiers import MAX_LENGTH, InvalidName, needs_quotes, qualified, quote, split, unquote, validate_name
+from freehold.identity import HASH_LENGTH, Binding, Identity, Name
 
 NAMES = st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0"), min_size=1, max_size=MAX_LENGTH)
 TYPES = st.sampled_from(
@@ -26,12 +26,12 @@ KEYWORDS = st.sampled_from(
 
 
 @st.composite
-def slots(draw: st.DrawFn) -> Slot:
+def slots(draw: st.DrawFn) -> Binding:
     """Keywords and names in turn, ending in either."""
     phrase: list[str | Name] = []
     for _ in range(draw(st.integers(1, 3))):
         phrase += [draw(KEYWORDS), draw(QUALIFIED)]
-    return Slot(tuple(phrase[: len(phrase) - draw(st.integers(0, 1))]))
+    return Binding(tuple(phrase[: len(phrase) - draw(st.integers(0, 1))]))
 
 
 IDENTITIES = st.builds(
@@ -50,9 +50,9 @@ IDENTITIES = st.builds(
 @example("e\u0301")
 @example("\n\u2028 ")
 def test_every_name_survives_being_quoted(name: str) -> None:
-    assert check(name) == name
+    assert validate_name(name) == name
     assert split(quote(name)) == (name,)
-    assert unquoted(quote(name)) == name
+    assert unquote(quote(name)) == name
 
 
 @given(st.lists(NAMES, min_size=1, max_size=4))
@@ -98,13 +98,13 @@ def test_a_hash_can_name_an_object_and_be_a_label_value() -> None:
         ),
         (
             "GRANT",
-            Slot(("CREATE DATABASE ON ACCOUNT TO ROLE", Name(("R",)))),
+            Binding(("CREATE DATABASE ON ACCOUNT TO ROLE", Name(("R",)))),
             "rqypdfm2zbptz76aepjeupkjm6e5bxstylopm4foz6jdingxor3q",
         ),
     ],
 )
 def test_the_hash_of_an_identity_never_changes_between_releases(
-    namespace_class: str, name: Name | Slot, expected: str
+    namespace_class: str, name: Name | Binding, expected: str
 ) -> None:
     """Claims in clusters are named by it."""
     assert Identity("AWS_EU_CENTRAL_1.AB12345", namespace_class, name).hash == expected
@@ -113,7 +113,7 @@ def test_the_hash_of_an_identity_never_changes_between_releases(
 @pytest.mark.parametrize("name", ["", "x" * (MAX_LENGTH + 1), "a\0b", "\ud800"])
 def test_what_snowflake_cannot_store_is_no_name(name: str) -> None:
     with pytest.raises(InvalidName):
-        check(name)
+        validate_name(name)
     with pytest.raises(InvalidName):
         Name((name,))
 
@@ -164,7 +164,7 @@ def test_a_name_that_folding_would_change_needs_quotes(name: str, *, must: bool)
 )
 def test_what_would_not_be_read_back_is_no_slot(phrase: tuple[str | Name, ...]) -> None:
     with pytest.raises(InvalidName):
-        Slot(phrase)
+        Binding(phrase)
 
 
 @pytest.mark.parametrize(
@@ -178,7 +178,7 @@ def test_what_was_never_printed_is_no_identity(fqn: str) -> None:
 
 @pytest.mark.parametrize("parts", [("D",), ("D", "S")])
 def test_a_slot_has_no_parts_that_could_be_taken_for_an_objects(parts: tuple[str, ...]) -> None:
-    assert Identity("A.B", "GRANT", Slot(("USAGE ON SCHEMA", Name(parts)))).parts == ()
+    assert Identity("A.B", "GRANT", Binding(("USAGE ON SCHEMA", Name(parts)))).parts == ()
     assert Identity("A.B", "SCHEMA", Name(parts)).parts == parts
 
 

@@ -10,12 +10,12 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from freehold import planning
-from freehold.kinds.account.public_keys import fingerprint
+from freehold.kinds.account.public_keys import public_key_fingerprint
 from freehold.kinds.registry import KINDS
 from freehold.lifecycle import lock_out
 from freehold.observation import Observation
-from freehold_controllers.reconciler.provider import Login
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.provider import VerifiedLogin
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import SETTINGS, Fuse, World
 
 USER = KINDS["User"]
@@ -40,10 +40,10 @@ ROW = {"name": "W", "disabled": "false", "login_name": "W", "comment": "", "type
         ({"disabled": True}, "OTHER", None, False),
         ({"disabled": True}, "", None, False),
         ({"loginName": "X"}, "W", None, True),
-        ({"rsaPublicKeyValue": NEXT}, "W", fingerprint(BODY), True),
+        ({"rsaPublicKeyValue": NEXT}, "W", public_key_fingerprint(BODY), True),
         ({"rsaPublicKeyValue": NEXT}, "W", "SHA256:another", False),
         ({"rsaPublicKeyValue": NEXT}, "W", None, False),
-        ({"rsaPublicKey2Value": NEXT}, "W", fingerprint(BODY), False),
+        ({"rsaPublicKey2Value": NEXT}, "W", public_key_fingerprint(BODY), False),
         ({"comment": "ours"}, "W", None, False),
     ],
     ids=[
@@ -56,16 +56,16 @@ def test_what_shuts_out_the_user_that_logs_in_is_refused(
 ) -> None:
     spec = USER.spec.model_validate({"name": "W", **wanted})
     rows = tuple({"property": name, "value": value} for name, value in DESCRIBED.items())
-    seen = Observation(ROW, {}, dict.fromkeys(planning.details(USER, spec, ()), rows))
-    differences = planning.differences(USER, spec, seen, ())
+    seen = Observation(ROW, {}, dict.fromkeys(planning.required_detail_queries(USER, spec, ()), rows))
+    differences = planning.diff_fields(USER, spec, seen, ())
     assert differences
-    assert (lock_out.by_update(USER, TARGET, differences, user, key) is not None) is locks
+    assert (lock_out.check_update_lockout(USER, TARGET, differences, user, key) is not None) is locks
 
 
 def test_only_the_user_that_somebody_logs_in_as_is_kept_from_being_dropped() -> None:
-    assert lock_out.by_drop(USER, TARGET, {"W"}) is not None
-    assert lock_out.by_drop(USER, TARGET, {"OTHER", None}) is None
-    assert lock_out.by_drop(KINDS["Warehouse"], KINDS["Warehouse"].target(("W",)), {"W"}) is None
+    assert lock_out.check_drop_lockout(USER, TARGET, {"W"}) is not None
+    assert lock_out.check_drop_lockout(USER, TARGET, {"OTHER", None}) is None
+    assert lock_out.check_drop_lockout(KINDS["Warehouse"], KINDS["Warehouse"].target(("W",)), {"W"}) is None
 
 
 @pytest.mark.parametrize("read_only", [False, True])
@@ -77,13 +77,13 @@ async def test_a_pass_sends_and_plans_nothing_that_shuts_freehold_out(
     world.snowflake.rows["W"] |= {"disabled": "false"}
     sent = list(world.snowflake.texts)
 
-    async def login(*_: Any, **__: Any) -> Login:
-        return Login(SETTINGS, "R", world.account, user="W")
+    async def login(*_: Any, **__: Any) -> VerifiedLogin:
+        return VerifiedLogin(SETTINGS, "R", world.account, user="W")
 
     monkeypatch.setattr("tests.unit.reconciler.world.Access.login", login)
     world.read_only = read_only
     world.edit(disabled=True)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert world.reason == "DestructiveChange"
     assert "would lock itself out" in world.message

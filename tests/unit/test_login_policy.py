@@ -36,7 +36,7 @@ def asking(url: str) -> dict[str, Any]:
     ],
 )
 def test_what_the_installation_lists_may_be_connected_to(fields: dict[str, Any]) -> None:
-    assert login_policy.check(POLICY, "team", spec(**fields)) is None
+    assert login_policy.check_login(POLICY, "team", spec(**fields)) is None
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_what_the_installation_lists_may_be_connected_to(fields: dict[str, Any])
     ],
 )
 def test_nothing_else_may(fields: dict[str, Any], told: str) -> None:
-    forbidden = login_policy.check(POLICY, "team", spec(**fields))
+    forbidden = login_policy.check_login(POLICY, "team", spec(**fields))
 
     assert forbidden is not None
     assert forbidden.reason == "HostNotAllowed"
@@ -72,7 +72,7 @@ def test_nothing_else_may(fields: dict[str, Any], told: str) -> None:
     ],
 )
 def test_a_url_in_which_parsers_might_see_different_hosts_is_none(url: str) -> None:
-    forbidden = login_policy.check(POLICY, "team", spec(**asking(url)))
+    forbidden = login_policy.check_login(POLICY, "team", spec(**asking(url)))
 
     assert forbidden is not None
     assert forbidden.reason == "HostNotAllowed"
@@ -80,7 +80,7 @@ def test_a_url_in_which_parsers_might_see_different_hosts_is_none(url: str) -> N
 
 @pytest.mark.parametrize(("namespace", "allowed"), [("platform", True), ("team", False), ("", False)])
 def test_only_listed_namespaces_log_in_as_the_workload(namespace: str, allowed: bool) -> None:
-    forbidden = login_policy.check(POLICY, namespace, spec(authenticationType="WorkloadIdentity"))
+    forbidden = login_policy.check_login(POLICY, namespace, spec(authenticationType="WorkloadIdentity"))
 
     assert (forbidden is None) is allowed
     if forbidden is not None:

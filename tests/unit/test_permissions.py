@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 
 from freehold.identifiers import split
-from freehold.identity import Name, Slot
+from freehold.identity import Binding, Name
 from freehold.kinds.account.providerconfig import ProviderConfigSpec
 from freehold.kinds.registry import KINDS
-from freehold.permissions import PRIVILEGED_ROLES, Denied, Usage, advice, check
-from freehold.slots import ACCOUNT, all_in, assignment, attachment, future_in, grant, of, ownership, tag_value
+from freehold.permissions import PRIVILEGED_ROLES, AccessDenial, AccessRequest, check_access, provider_warnings
+from freehold.slots import ACCOUNT, all_in, assignment, attachment, future_in, grant, object_part, ownership, tag_value
 from tests.harness import declarations
 
 OWN, OTHER = "platform", "team-a"
@@ -27,8 +27,8 @@ def reason(
 ) -> str | None:
     """Reason of the refusal by a ProviderConfig of the namespace `platform` with the role LOADER."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **lists})
-    usage = Usage(KINDS[kind], namespace, labels or {}, (Name(parts or ("DB", "S")),), role)
-    denied = check(provider, (OWN, "default"), usage)
+    usage = AccessRequest(KINDS[kind], namespace, labels or {}, (Name(parts or ("DB", "S")),), role)
+    denied = check_access(provider, (OWN, "default"), usage)
     return denied.reason if denied else None
 
 
@@ -104,7 +104,7 @@ def test_references_may_point_into_their_own_namespace_and_into_those_that_are_l
     provider = ProviderConfigSpec.model_validate(facts)
     kind = KINDS["Schema"]
     spec = kind.spec.model_validate({"name": "S", "databaseRef": {"name": "db", "namespace": namespace}})
-    denied = check(provider, (OWN, "default"), Usage.of(kind, OTHER, {}, spec))
+    denied = check_access(provider, (OWN, "default"), AccessRequest.from_spec(kind, OTHER, {}, spec))
     assert (denied and denied.reason) == expected
     assert denied is None or f"namespace {namespace} in spec.databaseRef" in denied.message
 
@@ -162,7 +162,9 @@ def test_a_refusal_names_what_is_refused_and_by_whom_but_not_what_others_may() -
     provider = ProviderConfigSpec.model_validate(
         {"authenticationType": "KeyPair", "allowedNamespaces": ["secret-team"]}
     )
-    denied = check(provider, (OWN, "default"), Usage(KINDS["Warehouse"], OTHER, {}, (Name(("WH",)),), None))
+    denied = check_access(
+        provider, (OWN, "default"), AccessRequest(KINDS["Warehouse"], OTHER, {}, (Name(("WH",)),), None)
+    )
     assert denied is not None
     assert "namespace team-a" in denied.message
     assert "allowedNamespaces of ProviderConfig platform/default" in denied.message
@@ -170,36 +172,36 @@ def test_a_refusal_names_what_is_refused_and_by_whom_but_not_what_others_may() -
 
 
 def verdict(
-    slot: Slot, lists: dict[str, Any] | None = None, *, allowed: tuple[str, ...] = (), namespace: str = OWN
-) -> Denied | None:
+    slot: Binding, lists: dict[str, Any] | None = None, *, allowed: tuple[str, ...] = (), namespace: str = OWN
+) -> AccessDenial | None:
     """What becomes of a resource that fills a slot."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **(lists or {})})
-    usage = Usage(declarations.GRANT, namespace, {}, (slot,), None)
-    return check(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
+    usage = AccessRequest(declarations.GRANT, namespace, {}, (slot,), None)
+    return check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
 
 
-TABLE, ROLE = of("TABLE", "DB", "S", "T"), of("ROLE", "R")
+TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
 
 
 @pytest.mark.parametrize(
     ("slot", "database", "schema"),
     [
         (grant("SELECT", TABLE, ROLE), "DB", "S"),
-        (grant("USAGE", of("SCHEMA", "DB", "S"), ROLE), "DB", "S"),
-        (grant("USAGE", of("DATABASE", "DB"), ROLE), "DB", None),
-        (grant("SELECT", all_in("TABLES", of("SCHEMA", "DB", "S")), ROLE), "DB", "S"),
-        (grant("SELECT", future_in("TABLES", of("DATABASE", "DB")), ROLE), "DB", None),
-        (grant("USAGE", of("FUNCTION", "DB", "S", "F", arguments=("NUMBER",)), ROLE), "DB", "S"),
-        (grant("USAGE", of("WAREHOUSE", "DB"), of("DATABASE ROLE", "DB", "R")), "DB", None),
-        (grant("USAGE", of("WAREHOUSE", "WH"), ROLE), None, None),
-        (assignment(of("DATABASE ROLE", "DB", "A"), ROLE), "DB", None),
+        (grant("USAGE", object_part("SCHEMA", "DB", "S"), ROLE), "DB", "S"),
+        (grant("USAGE", object_part("DATABASE", "DB"), ROLE), "DB", None),
+        (grant("SELECT", all_in("TABLES", object_part("SCHEMA", "DB", "S")), ROLE), "DB", "S"),
+        (grant("SELECT", future_in("TABLES", object_part("DATABASE", "DB")), ROLE), "DB", None),
+        (grant("USAGE", object_part("FUNCTION", "DB", "S", "F", arguments=("NUMBER",)), ROLE), "DB", "S"),
+        (grant("USAGE", object_part("WAREHOUSE", "DB"), object_part("DATABASE ROLE", "DB", "R")), "DB", None),
+        (grant("USAGE", object_part("WAREHOUSE", "WH"), ROLE), None, None),
+        (assignment(object_part("DATABASE ROLE", "DB", "A"), ROLE), "DB", None),
         (ownership(TABLE), "DB", "S"),
-        (tag_value(("DB", "S", "G"), of("WAREHOUSE", "W")), "DB", "S"),
-        (attachment("NETWORK POLICY", of("USER", "DB")), None, None),
+        (tag_value(("DB", "S", "G"), object_part("WAREHOUSE", "W")), "DB", "S"),
+        (attachment("NETWORK POLICY", object_part("USER", "DB")), None, None),
     ],
 )
 def test_what_is_set_on_an_object_needs_its_database_and_schema_allowed(
-    slot: Slot, database: str | None, schema: str | None
+    slot: Binding, database: str | None, schema: str | None
 ) -> None:
     assert verdict(slot, {"allowedDatabases": ["DB"], "allowedSchemas": ["DB.S"]}) is None
     for field, container in (("allowedDatabases", database), ("allowedSchemas", schema)):
@@ -207,19 +209,19 @@ def test_what_is_set_on_an_object_needs_its_database_and_schema_allowed(
         assert (denied.field if denied else None) == (field if container else None)
 
 
-LOADER = of("ROLE", "LOADER")
+LOADER = object_part("ROLE", "LOADER")
 
 
 @pytest.mark.parametrize(
     "slot",
     [
-        assignment(LOADER, of("USER", "MALLORY")),
-        assignment(LOADER, of("USER", "FREEHOLD")),
-        assignment(of("ROLE", "X"), LOADER),
+        assignment(LOADER, object_part("USER", "MALLORY")),
+        assignment(LOADER, object_part("USER", "FREEHOLD")),
+        assignment(object_part("ROLE", "X"), LOADER),
         grant("RESOLVE ALL", ACCOUNT, LOADER),
     ],
 )
-def test_tenants_neither_give_away_the_role_that_freehold_works_as_nor_what_it_has(slot: Slot) -> None:
+def test_tenants_neither_give_away_the_role_that_freehold_works_as_nor_what_it_has(slot: Binding) -> None:
     shared: dict[str, Any] = {"allowedNamespaces": [OTHER]}
     denied = verdict(slot, shared, namespace=OTHER)
     assert denied is not None
@@ -232,18 +234,18 @@ def test_tenants_neither_give_away_the_role_that_freehold_works_as_nor_what_it_h
 @pytest.mark.parametrize(
     "slot",
     [
-        assignment(ROLE, of("USER", "U")),
+        assignment(ROLE, object_part("USER", "U")),
         assignment(ROLE, LOADER),
         assignment(LOADER, ROLE),
-        assignment(of("DATABASE ROLE", "DB", "A"), ROLE),
+        assignment(object_part("DATABASE ROLE", "DB", "A"), ROLE),
         grant("SELECT", TABLE, ROLE),
         grant("CREATE DATABASE", ACCOUNT, ROLE),
-        grant("USAGE", future_in("SCHEMAS", of("DATABASE", "DB")), ROLE),
+        grant("USAGE", future_in("SCHEMAS", object_part("DATABASE", "DB")), ROLE),
         ownership(ROLE),
         tag_value(("DB", "S", "G"), ROLE),
     ],
 )
-def test_roles_that_are_handed_out_or_given_something_must_be_listed_where_there_is_a_list(slot: Slot) -> None:
+def test_roles_that_are_handed_out_or_given_something_must_be_listed_where_there_is_a_list(slot: Binding) -> None:
     assert verdict(slot) is None
     assert verdict(slot, {"allowedRoles": []}) is None
     for listed in (["R"], ["*"], ["X", "R"]):
@@ -257,19 +259,19 @@ def test_roles_that_are_handed_out_or_given_something_must_be_listed_where_there
 
 def test_what_names_no_account_role_needs_none_listed() -> None:
     for slot in (
-        assignment(of("DATABASE ROLE", "DB", "R"), of("DATABASE ROLE", "DB", "B")),
-        grant("SELECT", TABLE, of("SHARE", "R")),
-        grant("USAGE", of("WAREHOUSE", "R"), of("DATABASE ROLE", "DB", "R")),
+        assignment(object_part("DATABASE ROLE", "DB", "R"), object_part("DATABASE ROLE", "DB", "B")),
+        grant("SELECT", TABLE, object_part("SHARE", "R")),
+        grant("USAGE", object_part("WAREHOUSE", "R"), object_part("DATABASE ROLE", "DB", "R")),
     ):
         assert verdict(slot, {"allowedRoles": ["X"]}) is None
 
 
 def test_a_new_owner_must_be_listed() -> None:
-    slot = ownership(of("TABLE", "DB", "S", "T"))
-    usage = Usage(declarations.OWNERSHIP, OWN, {}, (slot,), None, ("ANALYST",))
+    slot = ownership(object_part("TABLE", "DB", "S", "T"))
+    usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (slot,), None, ("ANALYST",))
     for listed, refused in ((["X"], True), (["ANALYST"], False), (None, False)):
         facts = {"authenticationType": "KeyPair", "allowedRoles": listed}
-        denied = check(ProviderConfigSpec.model_validate(facts), (OWN, "default"), usage)
+        denied = check_access(ProviderConfigSpec.model_validate(facts), (OWN, "default"), usage)
         assert (denied is not None) is refused
 
 
@@ -281,12 +283,12 @@ def test_a_role_that_is_declared_must_be_listed() -> None:
 
 @pytest.mark.parametrize("role", sorted(PRIVILEGED_ROLES))
 def test_privileged_roles_are_neither_given_nor_given_anything_nor_taken(role: str) -> None:
-    privileged = of("ROLE", role)
+    privileged = object_part("ROLE", role)
     for slot in (
-        assignment(privileged, of("USER", "U")),
+        assignment(privileged, object_part("USER", "U")),
         assignment(ROLE, privileged),
         grant("SELECT", TABLE, privileged),
-        grant("USAGE", future_in("SCHEMAS", of("DATABASE", "DB")), privileged),
+        grant("USAGE", future_in("SCHEMAS", object_part("DATABASE", "DB")), privileged),
         ownership(privileged),
         tag_value(("DB", "S", "G"), privileged),
     ):
@@ -304,11 +306,11 @@ def test_privileged_roles_are_neither_given_nor_given_anything_nor_taken(role: s
         (grant("MANAGE GRANTS", ACCOUNT, ROLE), "SECURITYADMIN"),
         (grant("all", ACCOUNT, ROLE), "ACCOUNTADMIN"),
         (grant("ALL PRIVILEGES", ACCOUNT, ROLE), "ACCOUNTADMIN"),
-        (grant("IMPERSONATE", of("USER", "U"), ROLE), "ACCOUNTADMIN"),
-        (grant("MODIFY PROGRAMMATIC AUTHENTICATION METHODS", of("USER", "U"), ROLE), "ACCOUNTADMIN"),
+        (grant("IMPERSONATE", object_part("USER", "U"), ROLE), "ACCOUNTADMIN"),
+        (grant("MODIFY PROGRAMMATIC AUTHENTICATION METHODS", object_part("USER", "U"), ROLE), "ACCOUNTADMIN"),
     ],
 )
-def test_privileges_that_amount_to_a_privileged_role_are_treated_as_it_is(slot: Slot, role: str) -> None:
+def test_privileges_that_amount_to_a_privileged_role_are_treated_as_it_is(slot: Binding, role: str) -> None:
     denied = verdict(slot)
     assert denied is not None
     assert denied.reason == "PrivilegedRoleNotAllowed"
@@ -320,18 +322,18 @@ def test_privileges_that_amount_to_a_privileged_role_are_treated_as_it_is(slot: 
     "slot",
     [
         grant("CREATE DATABASE", ACCOUNT, ROLE),
-        grant("MANAGE GRANTS", of("SCHEMA", "DB", "S"), ROLE),
-        grant("MONITOR", of("USER", "U"), ROLE),
+        grant("MANAGE GRANTS", object_part("SCHEMA", "DB", "S"), ROLE),
+        grant("MONITOR", object_part("USER", "U"), ROLE),
         grant("ALL", TABLE, ROLE),
-        grant("SELECT", of("TABLE", "DB", "S", "ACCOUNTADMIN"), ROLE),
-        grant("SELECT", TABLE, of("ROLE", "accountadmin")),
-        grant("SELECT", TABLE, of("SHARE", "ACCOUNTADMIN")),
-        assignment(of("DATABASE ROLE", "DB", "ACCOUNTADMIN"), ROLE),
-        assignment(of("ROLE", "USERADMIN"), of("USER", "ACCOUNTADMIN")),
-        assignment(of("ROLE", "SYSADMIN"), ROLE),
+        grant("SELECT", object_part("TABLE", "DB", "S", "ACCOUNTADMIN"), ROLE),
+        grant("SELECT", TABLE, object_part("ROLE", "accountadmin")),
+        grant("SELECT", TABLE, object_part("SHARE", "ACCOUNTADMIN")),
+        assignment(object_part("DATABASE ROLE", "DB", "ACCOUNTADMIN"), ROLE),
+        assignment(object_part("ROLE", "USERADMIN"), object_part("USER", "ACCOUNTADMIN")),
+        assignment(object_part("ROLE", "SYSADMIN"), ROLE),
     ],
 )
-def test_what_only_reads_like_a_privileged_role_is_none(slot: Slot) -> None:
+def test_what_only_reads_like_a_privileged_role_is_none(slot: Binding) -> None:
     assert verdict(slot) is None
 
 
@@ -352,8 +354,8 @@ def test_a_tenant_cannot_open_the_way_to_a_privileged_role(
 ) -> None:
     """Whoever writes a ProviderConfig writes its allowedRoles; the installation is not his."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": own, "allowedRoles": ["*"]})
-    usage = Usage(KINDS["Warehouse"], OWN, {}, (Name(("WH",)),), role)
-    denied = check(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
+    usage = AccessRequest(KINDS["Warehouse"], OWN, {}, (Name(("WH",)),), role)
+    denied = check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
     assert (denied is not None) is refused
 
 
@@ -361,9 +363,9 @@ def test_a_tenant_cannot_open_the_way_to_a_privileged_role(
 def test_nothing_is_given_into_the_ownership_of_a_privileged_role(owner: str, *, refused: bool) -> None:
     """What runs with its owner's rights would run with those."""
     spec = declarations.OWNERSHIP.spec.model_validate({"tableName": "DB.S.T", "roleName": owner})
-    slot = ownership(of("TABLE", *split("DB.S.T")))
-    usage = Usage(declarations.OWNERSHIP, OWN, {}, (slot,), None, declarations.OWNERSHIP.recipients(spec))
-    denied = check(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair"}), (OWN, "default"), usage)
+    slot = ownership(object_part("TABLE", *split("DB.S.T")))
+    usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (slot,), None, declarations.OWNERSHIP.recipients(spec))
+    denied = check_access(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair"}), (OWN, "default"), usage)
     assert (denied is not None) is refused
 
 
@@ -377,6 +379,6 @@ def test_nothing_is_given_into_the_ownership_of_a_privileged_role(owner: str, *,
     ],
 )
 def test_a_provider_that_gives_much_away_is_warned_of(spec: dict[str, Any], expected: tuple[str, ...]) -> None:
-    found = advice(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
+    found = provider_warnings(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
     assert len(found) == len(expected)
     assert all(text in each for text, each in zip(expected, found, strict=True))

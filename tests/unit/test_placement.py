@@ -6,9 +6,16 @@ import pytest
 
 from freehold import tenure
 from freehold.kube.objects import Object
-from freehold.placement import ASSIGNMENT_ANNOTATION, CONTROLLER_LABEL, PARTITIONS, Assignment, Seat, wanted
+from freehold.placement import (
+    ASSIGNMENT_ANNOTATION,
+    CONTROLLER_LABEL,
+    SHARD_COUNT,
+    ShardAssignment,
+    ShardOwner,
+    desired_shards,
+)
 from freehold.snowflake.query_tag import QueryTag
-from freehold_devstack.snowflake.journal import Entry
+from freehold_devstack.snowflake.journal import JournalEntry
 from tests.harness.placement import violations
 
 NAME = "freehold-schema"
@@ -20,34 +27,38 @@ def members(count: int) -> frozenset[str]:
 
 @pytest.mark.parametrize("count", [1, 2, 3, 9, 64, 70])
 def test_each_partition_is_wanted_by_one_member_and_shares_are_even(count: int) -> None:
-    shares = wanted(members(count)).values()
-    assert sorted(each for share in shares for each in share) == list(range(PARTITIONS))
+    shares = desired_shards(members(count)).values()
+    assert sorted(each for share in shares for each in share) == list(range(SHARD_COUNT))
     assert max(map(len, shares)) - min(map(len, shares)) <= 1
 
 
 @pytest.mark.parametrize("count", [2, 3, 7])
 def test_little_more_moves_than_a_new_member_gets(count: int) -> None:
-    before, after = wanted(members(count)), wanted(members(count + 1))
-    assert sum(len(after[each] - before[each]) for each in before) <= PARTITIONS / 8
+    before, after = desired_shards(members(count)), desired_shards(members(count + 1))
+    assert sum(len(after[each] - before[each]) for each in before) <= SHARD_COUNT / 8
 
 
 def test_only_what_is_free_or_a_dead_members_is_taken_and_by_a_new_epoch() -> None:
-    before = Assignment(7, {0: Seat("me", 1), 1: Seat("me", 1), 2: Seat("alive", 2), 3: Seat("dead", 7)})
-    after = before.revised("me", alive={"alive"}, keeps={0}, takes={0, 2, 3, 4})
-    assert after == Assignment(8, {0: Seat("me", 1), 2: Seat("alive", 2), 3: Seat("me", 8), 4: Seat("me", 8)})
-    assert after.text == '{"epoch":8,"members":{"alive":{"2":2},"me":{"0":1,"3":8,"4":8}}}'
+    before = ShardAssignment(
+        7, {0: ShardOwner("me", 1), 1: ShardOwner("me", 1), 2: ShardOwner("alive", 2), 3: ShardOwner("dead", 7)}
+    )
+    after = before.rebalance("me", alive={"alive"}, keeps={0}, takes={0, 2, 3, 4})
+    assert after == ShardAssignment(
+        8, {0: ShardOwner("me", 1), 2: ShardOwner("alive", 2), 3: ShardOwner("me", 8), 4: ShardOwner("me", 8)}
+    )
+    assert after.annotation_value == '{"epoch":8,"members":{"alive":{"2":2},"me":{"0":1,"3":8,"4":8}}}'
 
 
 def seated(member: str, epoch: int) -> Object:
-    annotations = {ASSIGNMENT_ANNOTATION: Assignment(epoch, {0: Seat(member, epoch)}).text}
+    annotations = {ASSIGNMENT_ANNOTATION: ShardAssignment(epoch, {0: ShardOwner(member, epoch)}).annotation_value}
     metadata = {"name": NAME, "labels": {CONTROLLER_LABEL: NAME}, "annotations": annotations}
     return Object({"metadata": metadata, "spec": {"leaseDurationSeconds": 15}})
 
 
-def statement(second: int, epoch: int) -> Entry:
-    with tenure.under(tenure.Tenure(0, epoch)):
-        tag = QueryTag("Table", "team", "t", "uid").text("test")
-    return Entry(second, "statement", 1000 * second, "A", 1, "U", "R", tag, "", "", "ALTER")
+def statement(second: int, epoch: int) -> JournalEntry:
+    with tenure.use_fencing_token(tenure.FencingToken(0, epoch)):
+        tag = QueryTag("Table", "team", "t", "uid").render("test")
+    return JournalEntry(second, "statement", 1000 * second, "A", 1, "U", "R", tag, "", "", "ALTER")
 
 
 @pytest.mark.parametrize(

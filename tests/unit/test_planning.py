@@ -10,7 +10,7 @@ from freehold import fingerprint, planning
 from freehold.kinds.property import Change, Property
 from freehold.kinds.registry import KINDS
 from freehold.kinds.spec_fields import SpecField
-from freehold.kinds.steps import Difference
+from freehold.kinds.steps import FieldDiff
 from freehold.observation import Observation
 
 
@@ -31,7 +31,7 @@ def test_only_what_needs_a_new_object_is_refused(
     kind: str, old: dict[str, Any], new: dict[str, Any], recreated: list[str]
 ) -> None:
     before, after = (KINDS[kind].spec.model_validate({"name": "X", **each}) for each in (old, new))
-    assert [field.name for field, *_ in planning.recreated(KINDS[kind], before, after)] == recreated
+    assert [field.name for field, *_ in planning.changes_requiring_recreate(KINDS[kind], before, after)] == recreated
 
 
 def test_the_hash_of_a_spec_leaves_out_provider_and_policies() -> None:
@@ -73,9 +73,11 @@ def test_a_database_that_is_somebody_elses_copy_is_not_adopted(
 def test_what_adoption_depends_on_is_read_only_by_those_who_may_adopt() -> None:
     database = KINDS["Database"]
     adopting, both = {"name": "X", "managementPolicies": {"adoptionPolicy": "adopt"}}, {"account", "replication"}
-    assert planning.details(database, database.spec.model_validate({"name": "X"}), ()) == frozenset()
-    assert planning.details(database, database.spec.model_validate(adopting), ()) == both
-    assert planning.details(database, database.spec.model_validate({"name": "X"}), ["replication"]) == both
+    assert planning.required_detail_queries(database, database.spec.model_validate({"name": "X"}), ()) == frozenset()
+    assert planning.required_detail_queries(database, database.spec.model_validate(adopting), ()) == both
+    assert (
+        planning.required_detail_queries(database, database.spec.model_validate({"name": "X"}), ["replication"]) == both
+    )
 
 
 COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
@@ -84,21 +86,27 @@ COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
 @pytest.mark.parametrize(
     ("difference", "told"),
     [
-        (Difference(COMMENT, "ours", "theirs", Change.ALTER), 'comment was "theirs", is "ours" now'),
-        (Difference(COMMENT, None, "theirs", Change.ALTER), 'comment was "theirs", is reset now'),
-        (Difference(COMMENT, "x", None, Change.ALTER, "[A]", said="is declared, and missing"), "comment[A] was added"),
-        (Difference(COMMENT, None, "x", Change.ASKED, "[A]", said="is listed, and there"), "comment[A] was dropped"),
+        (FieldDiff(COMMENT, "ours", "theirs", Change.ALTER), 'comment was "theirs", is "ours" now'),
+        (FieldDiff(COMMENT, None, "theirs", Change.ALTER), 'comment was "theirs", is reset now'),
+        (
+            FieldDiff(COMMENT, "x", None, Change.ALTER, "[A]", message="is declared, and missing"),
+            "comment[A] was added",
+        ),
+        (
+            FieldDiff(COMMENT, None, "x", Change.CONFIRMED_DESTRUCTIVE, "[A]", message="is listed, and there"),
+            "comment[A] was dropped",
+        ),
     ],
 )
-def test_what_was_mended_is_told_as_past(difference: Difference, told: str) -> None:
-    assert difference.mended == told
+def test_what_was_mended_is_told_as_past(difference: FieldDiff, told: str) -> None:
+    assert difference.corrected_message == told
 
 
 def test_a_secret_is_told_neither_in_a_difference_nor_in_a_statement() -> None:
     facts = Property(sql="PASSWORD", secret=True)
-    difference = Difference(SpecField("password", "password", facts), "tops3cret", "0ld", Change.ALTER)
+    difference = FieldDiff(SpecField("password", "password", facts), "tops3cret", "0ld", Change.ALTER)
     assert str(difference) == "password is '***', should be '***'"
-    assert difference.mended == "password was '***', is '***' now"
+    assert difference.corrected_message == "password was '***', is '***' now"
     assignment = facts.assignment("tops3cret")
     assert assignment.text == "PASSWORD = 'tops3cret'"
     assert str(assignment) == "PASSWORD = '***'"

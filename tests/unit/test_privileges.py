@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.privileges import InvalidPrivilege, advice, check
+from freehold.privileges import InvalidPrivilege, check_privilege, privilege_warnings
 
 GRANTABLE = [
     ("SELECT", "TABLE"), ("select", "table"), ("INSERT", "VIEW"), ("SELECT", "DYNAMIC TABLE"), ("READ", "STAGE"),
@@ -28,25 +28,25 @@ NOT_GRANTABLE = [
 
 @pytest.mark.parametrize(("privilege", "object_type"), GRANTABLE)
 def test_a_privilege_that_may_be_granted_passes(privilege: str, object_type: str) -> None:
-    check(privilege, object_type)
+    check_privilege(privilege, object_type)
 
 
 @pytest.mark.parametrize(("privilege", "object_type"), NOT_GRANTABLE)
 def test_a_privilege_of_other_objects_is_refused(privilege: str, object_type: str) -> None:
     with pytest.raises(InvalidPrivilege):
-        check(privilege, object_type)
+        check_privilege(privilege, object_type)
 
 
 def test_a_refusal_names_what_could_be_granted() -> None:
     with pytest.raises(InvalidPrivilege, match=r"SELECT can't be granted on TASK: .* APPLYBUDGET, MONITOR, OPERATE"):
-        check("SELECT", "TASK")
+        check_privilege("SELECT", "TASK")
 
 
 def test_a_refusal_of_create_names_where_it_is_granted() -> None:
     with pytest.raises(InvalidPrivilege, match="CREATE DATABASE is granted on the account, not on SCHEMA"):
-        check("CREATE DATABASE", "SCHEMA")
+        check_privilege("CREATE DATABASE", "SCHEMA")
 
 
 def test_only_what_this_release_has_never_heard_of_is_wondered_about() -> None:
-    assert "TELEPORT on TABLE" in advice("teleport", "table")[0]
-    assert not any(advice(privilege, "SCHEMA") for privilege in ("USAGE", "CREATE SPACESHIP", "ALL"))
+    assert "TELEPORT on TABLE" in privilege_warnings("teleport", "table")[0]
+    assert not any(privilege_warnings(privilege, "SCHEMA") for privilege in ("USAGE", "CREATE SPACESHIP", "ALL"))

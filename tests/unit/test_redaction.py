@@ -28,23 +28,23 @@ def test_all_that_settings_hide_are_secrets(credential: Credential, secret: str)
     proxy = Proxy("http", "proxy.example", 3128, "freehold", "way-out")
     settings = ConnectionSettings("team/a", "ORG-A", "a.example", 443, "ANNA", None, None, credential, proxy=proxy)
 
-    assert sorted(redaction.secrets_of(settings)) == sorted([secret, "way-out"])
+    assert sorted(redaction.collect_secrets(settings)) == sorted([secret, "way-out"])
     assert not any(each in repr(settings) for each in ("canary", "way-out"))
 
 
 def test_a_key_is_known_by_the_lines_that_it_is_printed_in() -> None:
-    lines = [*redaction.secrets_of(KeyPair("s", bytes(range(100)), "SHA256:x"))]
+    lines = [*redaction.collect_secrets(KeyPair("s", bytes(range(100)), "SHA256:x"))]
 
-    assert redaction.without("\n".join(["-----BEGIN PRIVATE KEY-----", *lines]), lines).count("***") == 3
-    assert redaction.without(base64.b64encode(bytes(range(100))).decode(), lines) == "*" * 9
+    assert redaction.redact_secrets("\n".join(["-----BEGIN PRIVATE KEY-----", *lines]), lines).count("***") == 3
+    assert redaction.redact_secrets(base64.b64encode(bytes(range(100))).decode(), lines) == "*" * 9
 
 
 def test_what_is_quoted_whole_is_masked_and_the_words_around_it_are_left() -> None:
-    assert redaction.without("no user 'a b c d', only a b", {"a b c d"}) == "no user '***', only a b"
+    assert redaction.redact_secrets("no user 'a b c d', only a b", {"a b c d"}) == "no user '***', only a b"
 
 
 def test_a_secret_that_contains_another_one_is_masked_whole() -> None:
-    assert redaction.without("x abcdef y abc", {"abc", "abcdef"}) == "x *** y ***"
+    assert redaction.redact_secrets("x abcdef y abc", {"abc", "abcdef"}) == "x *** y ***"
 
 
 SOURCE = """\
@@ -71,13 +71,13 @@ def f(title):
     ],
 )
 def test_what_is_quoted_of_a_text_is_masked_and_the_rest_tells_what_is_wrong(message: str, told: str) -> None:
-    assert redaction.without_quotations(message, {SOURCE}).endswith(told)
+    assert redaction.redact_quoted_sources(message, {SOURCE}).endswith(told)
 
 
 @pytest.mark.parametrize("text", ["'", "''", "", "\n", "BEGIN\nEND", "a'b"])
 def test_a_text_of_which_nothing_tells_anything_hides_nothing(text: str) -> None:
     message = "syntax error: BEGIN without END, unexpected 'a' or ''"
-    assert redaction.without_quotations(message, {text}) == message
+    assert redaction.redact_quoted_sources(message, {text}) == message
 
 
 def test_no_repr_or_complaint_shows_what_a_manifest_or_a_secret_holds() -> None:

@@ -12,7 +12,7 @@ from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG, ProviderConfigSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from freehold.resolve import Resolved, Unresolved, describe, live, resolve, stands_for
+from freehold.resolve import Resolved, Unresolved, format_validation_error, live_getter, resolve, resolves_to
 from tests.harness import declarations
 from tests.harness.memory import MemoryKube
 
@@ -33,7 +33,7 @@ def kube() -> MemoryKube:
 
 async def schema(kube: MemoryKube, namespace: str, **spec: Any) -> Resolved | Unresolved:
     """What a Schema `S` stands for."""
-    return await resolve(SCHEMA, namespace, SCHEMA.spec.model_validate({"name": "S", **spec}), live(kube))
+    return await resolve(SCHEMA, namespace, SCHEMA.spec.model_validate({"name": "S", **spec}), live_getter(kube))
 
 
 async def test_parents_are_named_as_they_are_stored(kube: MemoryKube) -> None:
@@ -96,12 +96,12 @@ async def test_whether_a_resource_stands_for_an_identity(
     kube: MemoryKube, spec: dict[str, Any], *, stands: bool | None
 ) -> None:
     resource = kube.put(DATABASE.resource.path, "d", "a", spec=spec)
-    assert await stands_for(resource, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live(kube)) is stands
+    assert await resolves_to(resource, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is stands
 
 
 async def test_nobody_can_tell_what_an_unknown_kind_stands_for(kube: MemoryKube) -> None:
     stranger = kube.put(PROVIDER_CONFIG.path, "x", "a", spec={})
-    assert await stands_for(stranger, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live(kube)) is None
+    assert await resolves_to(stranger, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is None
 
 
 @pytest.fixture
@@ -113,7 +113,7 @@ def every_kind(monkeypatch: pytest.MonkeyPatch) -> None:
 async def names(kube: MemoryKube, kind: Kind, **spec: Any) -> list[str]:
     """What a resource in the namespace b stands for, as printed and in the order of the claims."""
     provider = {"name": "default", "namespace": "a"}
-    resolved = await resolve(kind, "b", kind.spec.model_validate({"providerRef": provider, **spec}), live(kube))
+    resolved = await resolve(kind, "b", kind.spec.model_validate({"providerRef": provider, **spec}), live_getter(kube))
     assert isinstance(resolved, Resolved)
     assert resolved.identities is not None
     assert {identity.account for identity in resolved.identities} == {ACCOUNT["key"]}
@@ -142,7 +142,7 @@ async def test_kinds_of_one_class_meet(kube: MemoryKube) -> None:
     at = {"name": "X", "databaseName": "D", "schemaName": "S", "providerRef": {"name": "default", "namespace": "a"}}
     found = []
     for kind in (declarations.TABLE, declarations.VIEW, declarations.FUNCTION):
-        resolved = await resolve(kind, "b", kind.spec.model_validate(at), live(kube))
+        resolved = await resolve(kind, "b", kind.spec.model_validate(at), live_getter(kube))
         assert isinstance(resolved, Resolved)
         found.append(resolved.identities)
     assert found[0] == found[1] != found[2]
@@ -213,14 +213,14 @@ async def test_a_resource_stands_for_each_of_its_slots(kube: MemoryKube) -> None
     resource = kube.put(declarations.GRANT.resource.path, "g", "a", spec=spec)
     for privilege, stands in (("SELECT", True), ("INSERT", True), ("DELETE", False)):
         identity = Identity.parse(ACCOUNT["key"], "GRANT", f'{privilege} ON TABLE "D"."S"."T" TO ROLE "R"')
-        assert await stands_for(resource, identity, live(kube)) is stands
+        assert await resolves_to(resource, identity, live_getter(kube)) is stands
 
 
 def test_of_many_faults_the_first_are_described_and_the_others_counted() -> None:
     def described(unknown: int) -> str:
         with pytest.raises(ValidationError) as caught:
             ProviderConfigSpec.model_validate({f"field{i}": i for i in range(unknown)})
-        return describe(caught.value)
+        return format_validation_error(caught.value)
 
     assert described(1) == "authenticationType: Field required; field0: Extra inputs are not permitted"
     assert described(10).endswith("field3: Extra inputs are not permitted; and 6 more")

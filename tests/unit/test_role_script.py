@@ -9,10 +9,10 @@ from typer.testing import CliRunner
 
 from freehold.cli import app
 from freehold.kinds.kind import Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.registry import KINDS
-from freehold.planning import privilege_to_create
-from freehold.role_script import Absence, Granting, grants, text
+from freehold.planning import create_privilege
+from freehold.role_script import AbsenceProof, ScriptGrant, render_script, required_grants
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.seed import SeedAccount
@@ -30,13 +30,13 @@ CREATED = [kind for kind in KINDS.values() if kind.slots is None and not kind.cr
 class Account:
     """An account after the script was run, some privileges left out."""
 
-    def __init__(self, without: Collection[str] = (), absence: Absence = Absence.NONE) -> None:
+    def __init__(self, without: Collection[str] = (), absence: AbsenceProof = AbsenceProof.NONE) -> None:
         self._engine = Engine(clock=lambda: 1_800_000_000)
         self._engine.add_accounts(SeedAccount())
         for statement in ("CREATE DATABASE OTHERS", "CREATE SCHEMA OTHERS.RAW"):
             self.run(statement, role="SYSADMIN")
-        script = list(grants(KINDS.values(), ROLE, absence, databases=["OTHERS"], schemas=[OTHERS]))
-        for line in text(script, ROLE, absence):
+        script = list(required_grants(KINDS.values(), ROLE, absence, databases=["OTHERS"], schemas=[OTHERS]))
+        for line in render_script(script, ROLE, absence):
             if not line.startswith("--"):
                 self.run(_left_out(line, without), role="ACCOUNTADMIN")
 
@@ -71,46 +71,46 @@ def _parts(kind: Kind) -> tuple[str, ...]:
 @pytest.mark.parametrize("kind", CREATED, ids=lambda kind: kind.name)
 def test_the_role_may_create_every_kind_and_not_without_its_privilege(kind: Kind) -> None:
     statement = create(kind, _parts(kind))
-    container = "account" if kind.level is Level.ACCOUNT else kind.level.name.lower()
+    container = "account" if kind.level is Scope.ACCOUNT else kind.level.name.lower()
     assert f"operate on {container} " not in Account().refusal(statement)
-    assert f"operate on {container} " in Account(without=[privilege_to_create(kind)]).refusal(statement)
+    assert f"operate on {container} " in Account(without=[create_privilege(kind)]).refusal(statement)
 
 
 @pytest.mark.parametrize(
-    ("absence", "holds"), [(Absence.RESOLVE_ALL, "RESOLVE ALL"), (Absence.MANAGE_GRANTS, "MANAGE GRANTS")]
+    ("absence", "holds"), [(AbsenceProof.RESOLVE_ALL, "RESOLVE ALL"), (AbsenceProof.MANAGE_GRANTS, "MANAGE GRANTS")]
 )
-def test_how_the_role_proves_absence_is_granted_and_its_cost_is_told(absence: Absence, holds: str) -> None:
-    script = list(text(grants(KINDS.values(), ROLE, absence), ROLE, absence))
+def test_how_the_role_proves_absence_is_granted_and_its_cost_is_told(absence: AbsenceProof, holds: str) -> None:
+    script = list(render_script(required_grants(KINDS.values(), ROLE, absence), ROLE, absence))
     assert any(line.startswith(f'GRANT {holds} ON ACCOUNT TO ROLE "FREEHOLD"') for line in script)
     assert any("It costs that" in line for line in script)
 
 
 def test_without_proof_nothing_shows_all() -> None:
-    script = "\n".join(text(grants(KINDS.values(), ROLE, Absence.NONE), ROLE, Absence.NONE))
+    script = "\n".join(render_script(required_grants(KINDS.values(), ROLE, AbsenceProof.NONE), ROLE, AbsenceProof.NONE))
     assert "GRANT RESOLVE ALL" not in script
     assert "GRANT MANAGE GRANTS" not in script
     assert "NotVisible" in script
 
 
 def test_kinds_that_are_not_used_get_nothing() -> None:
-    script = list(grants([KINDS["Warehouse"]], ROLE, Absence.NONE))
+    script = list(required_grants([KINDS["Warehouse"]], ROLE, AbsenceProof.NONE))
     assert [each.statement.text for each in script] == ['GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "FREEHOLD"']
 
 
 def test_the_right_to_create_what_only_a_system_role_creates_is_not_granted() -> None:
-    assert not list(grants([KINDS["ResourceMonitor"]], ROLE, Absence.NONE))
+    assert not list(required_grants([KINDS["ResourceMonitor"]], ROLE, AbsenceProof.NONE))
 
 
 def test_what_a_privilege_is_for_stands_beside_it() -> None:
-    script = {each.statement.text: each.why for each in grants(KINDS.values(), ROLE, Absence.NONE)}
+    script = {each.statement.text: each.purpose for each in required_grants(KINDS.values(), ROLE, AbsenceProof.NONE)}
     assert script['GRANT MANAGE SHARE TARGET ON ACCOUNT TO ROLE "FREEHOLD"'] == "accounts of Share"
     assert script['GRANT IMPORT SHARE ON ACCOUNT TO ROLE "FREEHOLD"'] == "to see it: Share; SharedDatabase"
 
 
 def test_hostile_names_stay_names() -> None:
     name = 'r"; DROP ROLE "x'
-    (granting,) = grants([KINDS["Warehouse"]], name, Absence.NONE)
-    assert isinstance(granting, Granting)
+    (granting,) = required_grants([KINDS["Warehouse"]], name, AbsenceProof.NONE)
+    assert isinstance(granting, ScriptGrant)
     assert granting.statement.text == 'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "r""; DROP ROLE ""x"'
 
 

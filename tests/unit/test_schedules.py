@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.schedules import Cron, Interval, InvalidSchedule, parse
+from freehold.schedules import Cron, Interval, InvalidSchedule, parse_schedule
 
 INTERVALS = [
     "90 SECONDS", "10 SECOND", "90 S", "11 minutes", "1 HOUR", "2 HOURS", "1 H", "2 h", "3 m", "+5 M", "1 Minute",
@@ -34,22 +34,26 @@ NONE = [
 
 @pytest.mark.parametrize("text", [*INTERVALS, *(f"USING CRON {cron}" for cron in CRONS)])
 def test_a_schedule_is_read(text: str) -> None:
-    parse(text)
+    parse_schedule(text)
 
 
 @pytest.mark.parametrize("text", NONE)
 def test_what_is_no_schedule_is_refused(text: str) -> None:
     with pytest.raises(InvalidSchedule):
-        parse(text)
+        parse_schedule(text)
 
 
 def test_schedules_that_mean_the_same_are_equal() -> None:
-    assert parse("60 MINUTES") == parse("1 h") == Interval(3600)
+    assert parse_schedule("60 MINUTES") == parse_schedule("1 h") == Interval(3600)
     cron = Cron(("0", "9", "*", "*", "MON"), "Europe/Berlin")
-    assert parse("using cron 0  9 * * mon Europe/Berlin") == parse("USING CRON 0 9 * * MON Europe/Berlin") == cron
-    assert parse("USING CRON 0 9 * * MON Europe/Paris") != cron
+    assert (
+        parse_schedule("using cron 0  9 * * mon Europe/Berlin")
+        == parse_schedule("USING CRON 0 9 * * MON Europe/Berlin")
+        == cron
+    )
+    assert parse_schedule("USING CRON 0 9 * * MON Europe/Paris") != cron
 
 
 def test_the_field_that_is_wrong_is_named() -> None:
     with pytest.raises(InvalidSchedule, match="'25' is no hour"):
-        parse("USING CRON 0 25 * * * UTC")
+        parse_schedule("USING CRON 0 25 * * * UTC")

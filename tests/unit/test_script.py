@@ -33,7 +33,7 @@ NESTED = "DECLARE x INT; y INT; BEGIN FOR r IN c DO BEGIN SELECT 1; END; END FOR
     ],
 )
 def test_a_text_is_split_where_its_statements_end(text: str, found: list[str]) -> None:
-    assert [each.text for each in script.statements(text)] == found
+    assert [each.text for each in script.split_statements(text)] == found
 
 
 @pytest.mark.parametrize(
@@ -41,13 +41,13 @@ def test_a_text_is_split_where_its_statements_end(text: str, found: list[str]) -
 )
 def test_a_text_of_which_no_end_is_certain_is_refused(text: str) -> None:
     with pytest.raises(InvalidBody):
-        script.statements(text)
-    assert list(script.faults(text, allow_destructive=True))
+        script.split_statements(text)
+    assert list(script.script_errors(text, allow_destructive=True))
 
 
 def test_the_hash_is_of_what_a_statement_means() -> None:
-    one, other = script.statements("select  1 -- x\n; SELECT 1")
-    (different,) = script.statements("SELECT 2")
+    one, other = script.split_statements("select  1 -- x\n; SELECT 1")
+    (different,) = script.split_statements("SELECT 2")
     assert one.hash == other.hash != different.hash
 
 
@@ -67,9 +67,9 @@ def test_the_hash_is_of_what_a_statement_means() -> None:
     ],
 )
 def test_what_may_lose_something_is_refused_unless_it_is_meant(text: str, words: str) -> None:
-    (fault,) = script.faults(text, allow_destructive=False)
+    (fault,) = script.script_errors(text, allow_destructive=False)
     assert f"holds {words}, which may lose something" in fault
-    assert list(script.faults(text, allow_destructive=True)) == []
+    assert list(script.script_errors(text, allow_destructive=True)) == []
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_what_may_lose_something_is_refused_unless_it_is_meant(text: str, words:
     ],
 )
 def test_words_in_strings_names_and_privileges_lose_nothing(text: str) -> None:
-    assert list(script.faults(text, allow_destructive=False)) == []
+    assert list(script.script_errors(text, allow_destructive=False)) == []
 
 
 @pytest.mark.parametrize(
@@ -99,37 +99,37 @@ def test_words_in_strings_names_and_privileges_lose_nothing(text: str) -> None:
     ],
 )
 def test_what_would_reach_others_is_refused(text: str, why: str) -> None:
-    assert why in "; ".join(script.faults(text, allow_destructive=True))
+    assert why in "; ".join(script.script_errors(text, allow_destructive=True))
 
 
 @pytest.mark.parametrize(
     "text", ["SELECT 1", "show grants to role r;", "WITH x AS (SELECT 1) SELECT * FROM x", "LIST @s"]
 )
 def test_what_only_reads_may_observe(text: str) -> None:
-    assert list(script.reading_faults(text)) == []
+    assert list(script.read_only_errors(text)) == []
 
 
 @pytest.mark.parametrize(
     "text", ["INSERT INTO t SELECT 1", "SELECT 1; SELECT 2", "(SELECT 1)->>DROP", "'x", "SHOW TABLES ->> DROP TABLE t"]
 )
 def test_what_does_more_may_not(text: str) -> None:
-    assert list(script.reading_faults(text))
+    assert list(script.read_only_errors(text))
 
 
 def test_an_installation_allows_words_and_denies_patterns() -> None:
-    policy = script.Policy.of("insert, SELECT", "drop  database", enabled=True)
-    assert list(policy.refusals("INSERT INTO t SELECT 1")) == []
-    assert list(policy.refusals("UPDATE t SET a = 1"))
-    open_to_all = script.Policy.of("", "drop database", enabled=True)
-    assert list(open_to_all.refusals("UPDATE t SET a = 'DROP DATABASE'")) == []
-    (denied,) = open_to_all.refusals("SELECT 1; DROP /* x */ database d")
+    policy = script.ScriptPolicy.parse("insert, SELECT", "drop  database", enabled=True)
+    assert list(policy.violations("INSERT INTO t SELECT 1")) == []
+    assert list(policy.violations("UPDATE t SET a = 1"))
+    open_to_all = script.ScriptPolicy.parse("", "drop database", enabled=True)
+    assert list(open_to_all.violations("UPDATE t SET a = 'DROP DATABASE'")) == []
+    (denied,) = open_to_all.violations("SELECT 1; DROP /* x */ database d")
     assert denied == "statement 2 holds DROP DATABASE, which this installation doesn't allow"
 
 
 def test_a_statement_shows_its_verb_alone() -> None:
-    (secret,) = script.statements("ALTER USER u SET PASSWORD = 'hunter2'")
-    assert secret.sql.shown == "ALTER"
+    (secret,) = script.split_statements("ALTER USER u SET PASSWORD = 'hunter2'")
+    assert secret.sql.redacted == "ALTER"
     assert "hunter2" not in f"{secret!r} {secret.sql!r}"
     assert "hunter2" not in secret.sql.redact("syntax error near ALTER USER u SET PASSWORD = 'hunter2'")
-    (unknown,) = script.statements("hunter2 x")
-    assert unknown.sql.shown == "STATEMENT"
+    (unknown,) = script.split_statements("hunter2 x")
+    assert unknown.sql.redacted == "STATEMENT"

@@ -47,7 +47,7 @@ SECRET = "canary-9f2c's \\ end"
 SET_PASSWORD = sql.join(
     [
         sql.sql("ALTER USER {name}", name=sql.identifier("U")),
-        sql.words("SET PASSWORD ="),
+        sql.keywords("SET PASSWORD ="),
         sql.literal(SECRET, secret=True),
     ]
 )

@@ -27,7 +27,7 @@ COLLECTOR = {"OTEL_EXPORTER_OTLP_ENDPOINT": "http://collector:4318"}
     ],
 )
 def test_traces_are_wanted_where_a_collector_is_named(environment: Mapping[str, str], wanted: bool) -> None:
-    assert tracing.wanted(environment) is wanted
+    assert tracing.is_enabled(environment) is wanted
 
 
 def test_nothing_is_loaded_for_traces_that_nobody_wants() -> None:

@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 
 from freehold.kinds.kind import Kind
-from freehold.validation import faults
+from freehold.validation import validate_spec
 from tests.harness.declarations import FUNCTION, GRANT, TASK
 
 AT = {"databaseName": "D", "schemaName": "S", "name": "X"}
 
 
 def found(kind: Kind, spec: dict[str, Any]) -> tuple[str, ...]:
-    return faults(kind, kind.spec.model_validate(spec))
+    return validate_spec(kind, kind.spec.model_validate(spec))
 
 
 @pytest.mark.parametrize(

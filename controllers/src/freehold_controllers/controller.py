@@ -15,22 +15,27 @@ import typer
 from freehold import logs, tracing
 from freehold.claim_store import ClaimStore
 from freehold.claims import CLAIM
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.health import Endpoints
 from freehold.kinds import switches
-from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, PROVIDER_CONFIG, Bucket
+from freehold.kinds.account.providerconfig import (
+    DEFAULT_ACCOUNT_RATE_LIMIT,
+    DEFAULT_CONTROLLER_RATE_LIMIT,
+    PROVIDER_CONFIG,
+    RateLimit,
+)
 from freehold.kinds.kind import Domain
-from freehold.kinds.registry import KINDS, kinds_of
-from freehold.kinds.resource import GroupResource
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.registry import KINDS, kinds_in_domain
+from freehold.kinds.resource import ResourceType
+from freehold.kinds.resources import CUSTOM_KINDS
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import LEASES, NAMESPACES, Key, Object
-from freehold.kube.turns import LABEL as TURN
-from freehold.kube.turns import LeaseTurns
+from freehold.kube.turns import LOCK_LABEL as TURN
+from freehold.kube.turns import LeaseLock
 from freehold.login_policy import LoginPolicy
 from freehold.options import (
-    SNOWFLAKE,
+    DEFAULT_ALLOWED_HOSTS,
     AllowedHosts,
     AllowedPrivilegedRoles,
     ConflictDetail,
@@ -41,36 +46,36 @@ from freehold.options import (
     SqlStatements,
     SqlStatementWords,
     WorkloadIdentityNamespaces,
-    grouped,
+    with_option_groups,
 )
-from freehold.script import Policy
-from freehold.snowflake.budget import Limits
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.guard import Guard
-from freehold_controllers.limits import AccountLimits
-from freehold_controllers.reconciler.attempts import Attempts
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.inventory import Inventory
+from freehold.script import ScriptPolicy
+from freehold.snowflake.budget import RateLimits
+from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.guard import LoginGuard
+from freehold_controllers.limits import AccountRateLimits
+from freehold_controllers.reconciler.attempts import InFlightStatements
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.inventory import ClaimIndex
 from freehold_controllers.reconciler.managed import provider_name
-from freehold_controllers.reconciler.placing import place
-from freehold_controllers.reconciler.provider import Providers
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.reconciler.secret import Secrets
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.reconciler.sweeping import sweeping
-from freehold_controllers.reconciler.tally import Tally
+from freehold_controllers.reconciler.placing import shard_key
+from freehold_controllers.reconciler.provider import Connector
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.reconciler.secret import SecretCache
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.reconciler.sweeping import run_claim_gc
+from freehold_controllers.reconciler.tally import ResourceMetrics
 from freehold_controllers.runtime import kept
-from freehold_controllers.runtime.connections import reset_unacknowledged
-from freehold_controllers.runtime.dispatch import Keys
+from freehold_controllers.runtime.connections import reset_unacknowledged_connections
+from freehold_controllers.runtime.dispatch import KeyHooks
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.process import Beside, Process
-from freehold_controllers.runtime.settings import Options, Settings
-from freehold_controllers.runtime.tuning import tune
-from freehold_controllers.runtime.watches import Wake, Watch, works_with_nothing
-from freehold_controllers.runtime.work import Reconcile, Result
-from freehold_controllers.sharing import Sharing
+from freehold_controllers.runtime.process import BackgroundTask, Manager
+from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
+from freehold_controllers.runtime.tuning import tune_interpreter
+from freehold_controllers.runtime.watches import ReconcileRequest, Watch, no_group
+from freehold_controllers.runtime.work import Reconcile, ReconcileOutcome
+from freehold_controllers.sharing import RateLimitSharing
 
-Reconcilers = Mapping[GroupResource, Callable[[Services], Reconcile]]
+ReconcilerFactories = Mapping[ResourceType, Callable[[Dependencies], Reconcile]]
 """Reconciler factories for the resource types of a domain that are not Snowflake objects."""
 
 Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Statements a second, where no ProviderConfig says it.")]
@@ -84,7 +89,9 @@ class Mode(StrEnum):
     READ_ONLY = "ReadOnly"
 
 
-def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = False) -> None:
+def start(
+    domain: Domain, custom_reconcilers: ReconcilerFactories | None = None, *, collects_garbage: bool = False
+) -> None:
     """Parse the command line and run the controller of a domain.
 
     Args:
@@ -92,34 +99,35 @@ def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = F
         collects_garbage: True for the one controller that garbage-collects claims and lock Leases.
     """
 
-    @grouped
+    @with_option_groups
     def run(
-        options: Options,
+        options: ControllerOptions,
         endpoints: Endpoints,
         installation_id: Annotated[str, typer.Option(help="Id of the installation in query tags.")] = "freehold",
-        allowed_hosts: AllowedHosts = SNOWFLAKE,
+        allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
         workload_identity_namespaces: WorkloadIdentityNamespaces = "",
         workload_identity_token: Annotated[
-            Path | None, typer.Option(help="File of our workload identity's token, which is renewed in place.")
+            Path | None, typer.Option(help="File of our workload identity's token, which is renewed in shard_key.")
         ] = None,
         allowed_privileged_roles: AllowedPrivilegedRoles = "",
-        conflict_detail: ConflictDetail = Detail.NAMESPACE,
+        conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
         disabled_kinds: DisabledKinds = "",
         statement_timeout: Annotated[
-            int, typer.Option(min=1, help="Seconds that a statement may run before Snowflake ends it.")
+            int, typer.Option(min=1, help="Seconds that a statement may run before SnowflakeClient ends it.")
         ] = 60,
         mode: Annotated[
             Mode, typer.Option(help="ReadOnly plans into status and metrics, and sends nothing that writes.")
         ] = Mode.READ_WRITE,
-        controller_rate: Rate = PER_CONTROLLER.rate,
-        controller_burst: Burst = PER_CONTROLLER.burst,
-        account_rate: Rate = PER_ACCOUNT.rate,
-        account_burst: Burst = PER_ACCOUNT.burst,
+        controller_rate: Rate = DEFAULT_CONTROLLER_RATE_LIMIT.rate,
+        controller_burst: Burst = DEFAULT_CONTROLLER_RATE_LIMIT.burst,
+        account_rate: Rate = DEFAULT_ACCOUNT_RATE_LIMIT.rate,
+        account_burst: Burst = DEFAULT_ACCOUNT_RATE_LIMIT.burst,
         protect_secrets: Annotated[
             bool, typer.Option(help="Hold what ProviderConfigs log in with by a finalizer.")
         ] = True,
         field_exports: Annotated[
-            bool, typer.Option("--field-exports", help="Write what FieldExports ask for into ConfigMaps and Secrets.")
+            bool,
+            typer.Option("--field-exports", help="Write what FieldExports ask for into ConfigMaps and SecretCache."),
         ] = False,
         sql_statements: SqlStatements = False,
         sql_statement_words: SqlStatementWords = "",
@@ -130,24 +138,24 @@ def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = F
         """Reconcile the custom resources of one domain with Snowflake."""
         logs.configure(log_level, log_format)
         settings = options.settings(domain, endpoints)
-        tune()
-        with tracing.exported(settings.name):
+        tune_interpreter()
+        with tracing.export_spans(settings.name):
             asyncio.run(
                 serve(
                     domain,
-                    others or {},
+                    custom_reconcilers or {},
                     settings,
                     installation_id,
                     statement_timeout=timedelta(seconds=statement_timeout),
-                    sweeps=sweeps,
+                    collects_garbage=collects_garbage,
                     mode=mode,
-                    disabled=switches.parse(disabled_kinds),
-                    budget=Limits(
-                        Bucket(rate=controller_rate, burst=controller_burst),
-                        Bucket(rate=account_rate, burst=account_burst),
+                    disabled=switches.parse_disabled_kinds(disabled_kinds),
+                    rate_limits=RateLimits(
+                        RateLimit(rate=controller_rate, burst=controller_burst),
+                        RateLimit(rate=account_rate, burst=account_burst),
                     ),
                     protect_secrets=protect_secrets,
-                    policy=LoginPolicy(
+                    login_policy=LoginPolicy(
                         allowed_hosts=tuple(allowed_hosts.split(",")),
                         workload_identity_namespaces=frozenset(workload_identity_namespaces.split(",")),
                         token_file=workload_identity_token,
@@ -155,7 +163,7 @@ def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = F
                     allowed_privileged_roles=frozenset(allowed_privileged_roles.split(",")),
                     conflict_detail=conflict_detail,
                     field_exports=field_exports,
-                    statements=Policy.of(sql_statement_words, sql_statement_denied, enabled=sql_statements),
+                    sql_policy=ScriptPolicy.parse(sql_statement_words, sql_statement_denied, enabled=sql_statements),
                 )
             )
 
@@ -164,170 +172,199 @@ def start(domain: Domain, others: Reconcilers | None = None, *, sweeps: bool = F
 
 async def serve(
     domain: Domain,
-    others: Reconcilers,
-    settings: Settings,
+    custom_reconcilers: ReconcilerFactories,
+    settings: ManagerSettings,
     installation: str,
     *,
     statement_timeout: timedelta,
-    sweeps: bool,
+    collects_garbage: bool,
     mode: Mode,
     disabled: frozenset[str],
-    budget: Limits,
+    rate_limits: RateLimits,
     protect_secrets: bool,
-    policy: LoginPolicy,
+    login_policy: LoginPolicy,
     allowed_privileged_roles: frozenset[str],
-    conflict_detail: Detail,
+    conflict_detail: OwnerDetail,
     field_exports: bool,
-    statements: Policy,
+    sql_policy: ScriptPolicy,
 ) -> None:
     """Run the controller until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
-    following, inventory, attempts = Following(), Inventory(), Attempts(statement_timeout)
+    tracker, claim_index, in_flight = DependencyTracker(), ClaimIndex(), InFlightStatements(statement_timeout)
     read_only = mode is Mode.READ_ONLY
-    kube = Kube.from_environment()
+    kube = KubeClient.from_environment()
     # Locks use the membership lease duration, so a replica that takes over from a failed one soon gets its locks too.
-    turns = LeaseTurns(kube, settings.namespace, settings.instance, settings.lease_duration)
-    sharing = Sharing()
+    locks = LeaseLock(kube, settings.namespace, settings.instance, settings.lease_duration)
+    rate_sharing = RateLimitSharing()
 
     def fence() -> None:
-        process.member.require_active()
+        manager.replica.require_active()
 
     def forget(key: Key) -> None:
         reconciler.forget(key)
 
-    snowflake = Snowflake(
-        installation, statement_timeout=statement_timeout, guard=Guard(turns), budget=sharing.budgets, fence=fence
+    snowflake = SnowflakeClient(
+        installation,
+        statement_timeout=statement_timeout,
+        login_guard=LoginGuard(locks),
+        rate_limiter=rate_sharing.rate_limiter,
+        fence=fence,
     )
     async with kube, snowflake:
         watches = [
-            *_watches(
+            *_build_watches(
                 domain,
-                others,
-                following,
-                inventory,
-                Tally(settings.covers),
-                attempts,
-                AccountLimits(sharing.budgets, budget),
+                custom_reconcilers,
+                tracker,
+                claim_index,
+                ResourceMetrics(settings.covers),
+                in_flight,
+                AccountRateLimits(rate_sharing.rate_limiter, rate_limits),
                 snowflake,
-                exports=field_exports and FIELD_EXPORT.resource.path in others,
+                exports=field_exports and FIELD_EXPORT.resource.path in custom_reconcilers,
             ),
             # Exclude login lock Leases. They could exceed one page, and all replicas must be listed at once.
-            Watch(LEASES, namespace=settings.namespace, label_selector=f"!{TURN}", wakes=sharing.note),
+            Watch(
+                LEASES, namespace=settings.namespace, label_selector=f"!{TURN}", map_change=rate_sharing.on_lease_change
+            ),
         ]
         watches = [each for each in watches if each.path.kind not in disabled]
-        process = Process(
-            kube, settings, watches, keys=Keys(place, forget=forget), tells=sharing.tell, lost=reset_unacknowledged
+        manager = Manager(
+            kube,
+            settings,
+            watches,
+            key_hooks=KeyHooks(shard_key, forget=forget),
+            lease_annotations=rate_sharing.lease_annotations,
+            on_lost=reset_unacknowledged_connections,
         )
-        configs = process.reflectors[PROVIDER_CONFIG.kind].store
-        secrets = Secrets(process, following)
-        services = Services(
+        configs = manager.reflectors[PROVIDER_CONFIG.kind].store
+        secrets = SecretCache(manager, tracker)
+        deps = Dependencies(
             kube=kube,
             namespace=settings.namespace,
             manager=settings.name,
             store=ClaimStore(kube),
             snowflake=snowflake,
-            providers=Providers(configs, secrets, following, policy),
+            connector=Connector(configs, secrets, tracker, login_policy),
             secrets=secrets,
-            recorder=process.recorder,
-            following=following,
-            inventory=inventory,
-            reflectors=process.reflectors,
-            attempts=attempts,
+            recorder=manager.recorder,
+            tracker=tracker,
+            claim_index=claim_index,
+            reflectors=manager.reflectors,
+            in_flight=in_flight,
             allowed_privileged_roles=allowed_privileged_roles,
             conflict_detail=conflict_detail,
-            require_active=_refuse if read_only else fence,
+            require_active=_reject_write if read_only else fence,
             read_only=read_only,
             disabled=disabled,
             protect_secrets=protect_secrets,
             field_exports=field_exports,
-            statements=statements,
+            sql_policy=sql_policy,
         )
-        reconciler = Reconciler(services)
-        by_kind: dict[str, Reconcile] = {kind.name: reconciler for kind in kinds_of(domain)}
-        by_kind |= {path.kind: reconciles(services) for path, reconciles in others.items()}
-        beside: list[Beside] = [turns.sweeping] if sweeps else []
-        if sweeps and not read_only:
-            beside.append(partial(sweeping, services, settings.resync, settings.covers))
-        snowflake.breakers.listen(partial(_breaker_moved, process, snowflake, verifies=PROVIDER_CONFIG.path in others))
-        await process.run(
-            partial(_reconcile, by_kind),
-            partial(sharing.hurrying, process.member.stir),
-            secrets.sweeping,
-            *(partial(process.alone, each) for each in beside),
+        reconciler = ManagedReconciler(deps)
+        by_kind: dict[str, Reconcile] = {kind.name: reconciler for kind in kinds_in_domain(domain)}
+        by_kind |= {path.kind: factory(deps) for path, factory in custom_reconcilers.items()}
+        singletons: list[BackgroundTask] = [locks.run_garbage_collector] if collects_garbage else []
+        if collects_garbage and not read_only:
+            singletons.append(partial(run_claim_gc, deps, settings.resync, settings.covers))
+        snowflake.breakers.add_listener(
+            partial(
+                _on_breaker_change, manager, snowflake, reconciles_configs=PROVIDER_CONFIG.path in custom_reconcilers
+            )
+        )
+        await manager.run(
+            partial(_dispatch, by_kind),
+            partial(rate_sharing.run_early_renewals, manager.replica.trigger_rebalance),
+            secrets.run_eviction,
+            *(partial(manager.run_singleton, each) for each in singletons),
         )
 
 
-def _breaker_moved(process: Process, snowflake: Snowflake, provider: str, *, verifies: bool) -> None:
+def _on_breaker_change(
+    manager: Manager, snowflake: SnowflakeClient, provider: str, *, reconciles_configs: bool
+) -> None:
     """Update the ProviderConfig's status, and resume its paused resources if the circuit breaker has closed.
 
     Args:
         provider: The ProviderConfig, as `<namespace>/<name>`.
         reconciles_configs: True if this controller reconciles ProviderConfigs.
     """
-    if verifies:
-        process.wake([(Key(PROVIDER_CONFIG.kind, *provider.split("/")), Priority.RETRY)])
-    if snowflake.breakers.cause(provider) is None:
-        process.release(provider)
+    if reconciles_configs:
+        manager.enqueue([(Key(PROVIDER_CONFIG.kind, *provider.split("/")), Priority.RETRY)])
+    if snowflake.breakers.open_reason(provider) is None:
+        manager.resume_group(provider)
 
 
-def _refuse() -> None:
+def _reject_write() -> None:
     """Reject every write statement. This is the last safeguard in ReadOnly mode."""
     raise RuntimeError("a statement that writes was about to be sent in mode ReadOnly")
 
 
-async def _reconcile(by_kind: Mapping[str, Reconcile], key: Key, not_before: float) -> Result:
+async def _dispatch(by_kind: Mapping[str, Reconcile], key: Key, not_before: float) -> ReconcileOutcome:
     return await by_kind[key.kind](key, not_before)
 
 
-def _itself(found: Object) -> str:
-    return str(found.key)
+def _own_group(resource: Object) -> str:
+    return str(resource.key)
 
 
-def _watches(
+def _build_watches(
     domain: Domain,
-    others: Reconcilers,
-    following: Following,
-    inventory: Inventory,
-    tally: Tally,
-    attempts: Attempts,
-    limits: AccountLimits,
-    snowflake: Snowflake,
+    custom_reconcilers: ReconcilerFactories,
+    tracker: DependencyTracker,
+    claim_index: ClaimIndex,
+    metrics: ResourceMetrics,
+    in_flight: InFlightStatements,
+    limits: AccountRateLimits,
+    snowflake: SnowflakeClient,
     *,
     exports: bool,
 ) -> list[Watch]:
     """Return the watches for everything that can affect the domain's resources. Secrets are watched on demand."""
 
-    def claims(before: Object | None, after: Object | None) -> Iterable[Wake]:
-        inventory.note(before, after)
+    def on_claim_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        claim_index.on_change(before, after)
         if before is not None and (after is None or after.uid != before.uid):
-            attempts.forget(before.uid)
-        return following.wakes(before, after)
+            in_flight.forget(before.uid)
+        return tracker.keys_to_enqueue(before, after)
 
-    def resources(before: Object | None, after: Object | None) -> Iterable[Wake]:
-        tally.note(before, after)
-        return following.wakes(before, after)
+    def on_resource_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        metrics.on_change(before, after)
+        return tracker.keys_to_enqueue(before, after)
 
-    def configs(before: Object | None, after: Object | None) -> Iterable[Wake]:
-        limits.note(before, after)
+    def on_config_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        limits.on_change(before, after)
         if before is not None and after is None:
             snowflake.forget(f"{before.namespace}/{before.name}")
-        return resources(before, after)
+        return on_resource_change(before, after)
 
-    own = {kind.resource.path for kind in kinds_of(domain)} | others.keys()
+    reconciled_types = {kind.resource.path for kind in kinds_in_domain(domain)} | custom_reconcilers.keys()
 
-    def of_kind(path: GroupResource, group: Callable[[Object], str]) -> Watch:
+    def build_watch(path: ResourceType, group: Callable[[Object], str]) -> Watch:
         # A FieldExport can read any status field, so exports need the full objects in the cache.
-        keep = kept.content if path in own or exports else kept.referent
-        return Watch(path, reconciled=path in own, wakes=resources, group=group, keep=keep, many=True)
+        transform = kept.trim_metadata if path in reconciled_types or exports else kept.trim_dependency
+        return Watch(
+            path,
+            reconciled=path in reconciled_types,
+            map_change=on_resource_change,
+            group=group,
+            transform=transform,
+            large=True,
+        )
 
     return [
         # Each ProviderConfig has its own group, so a hanging login and its resources do not block each other.
-        Watch(PROVIDER_CONFIG.path, reconciled=PROVIDER_CONFIG.path in own, wakes=configs, group=_itself),
-        *(of_kind(kind.resource.path, provider_name) for kind in KINDS.values()),
-        *(
-            of_kind(each.resource.path, provider_name if each.uses_provider else works_with_nothing)
-            for each in UTILITIES.values()
-            if domain.reads(each.domain)
+        Watch(
+            PROVIDER_CONFIG.path,
+            reconciled=PROVIDER_CONFIG.path in reconciled_types,
+            map_change=on_config_change,
+            group=_own_group,
         ),
-        Watch(CLAIM.path, wakes=claims, keep=kept.claim, many=True),
-        Watch(NAMESPACES, wakes=following.wakes, keep=kept.namespace),
+        *(build_watch(kind.resource.path, provider_name) for kind in KINDS.values()),
+        *(
+            build_watch(each.resource.path, provider_name if each.uses_provider else no_group)
+            for each in CUSTOM_KINDS.values()
+            if domain.can_read(each.domain)
+        ),
+        Watch(CLAIM.path, map_change=on_claim_change, transform=kept.trim_claim, large=True),
+        Watch(NAMESPACES, map_change=tracker.keys_to_enqueue, transform=kept.trim_namespace),
     ]

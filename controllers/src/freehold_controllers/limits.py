@@ -12,48 +12,50 @@ from collections.abc import Mapping
 
 from pydantic import ValidationError
 
-from freehold.kinds.account.providerconfig import Budget
+from freehold.kinds.account.providerconfig import RateLimitSettings
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.budget import USUAL, Budgets, Limits, strictest
+from freehold.snowflake.budget import DEFAULT_RATE_LIMITS, RateLimiter, RateLimits, strictest_limits
 
 
-class AccountLimits:
+class AccountRateLimits:
     """Applies the strictest rate limits among the ProviderConfigs of each account."""
 
-    def __init__(self, budgets: Budgets, default: Limits = USUAL) -> None:
+    def __init__(self, rate_limiter: RateLimiter, default: RateLimits = DEFAULT_RATE_LIMITS) -> None:
         """`default` provides the limits that none of an account's ProviderConfigs sets."""
-        self._budgets = budgets
+        self._rate_limiter = rate_limiter
         self._default = default
-        self._given: defaultdict[str, dict[Key, Budget | None]] = defaultdict(dict)
+        self._configured: defaultdict[str, dict[Key, RateLimitSettings | None]] = defaultdict(dict)
 
-    def note(self, before: Object | None, after: Object | None) -> None:
+    def on_change(self, before: Object | None, after: Object | None) -> None:
         """Update the limits from a ProviderConfig watch event."""
-        was, now = _account(before), _account(after)
-        if before is not None and was is not None:
-            self._given[was].pop(before.key, None)
-        if after is not None and now is not None:
-            self._given[now][after.key] = _budget(after)
+        old_account, new_account = _account_key(before), _account_key(after)
+        if before is not None and old_account is not None:
+            self._configured[old_account].pop(before.key, None)
+        if after is not None and new_account is not None:
+            self._configured[new_account][after.key] = _parse_rate_limit(after)
         # Apply after both changes. An account that briefly had no ProviderConfig would lose its queue and start a
         # second one.
-        for account in filter(None, {was, now}):
-            self._tell(account)
+        for account in filter(None, {old_account, new_account}):
+            self._apply(account)
 
-    def _tell(self, account: str) -> None:
-        given = self._given[account]
-        self._budgets.limit(account, strictest(given.values(), self._default) if given else None)
-        if not given:
-            del self._given[account]
+    def _apply(self, account: str) -> None:
+        configured = self._configured[account]
+        self._rate_limiter.set_limits(
+            account, strictest_limits(configured.values(), self._default) if configured else None
+        )
+        if not configured:
+            del self._configured[account]
 
 
-def _account(config: Object | None) -> str | None:
+def _account_key(config: Object | None) -> str | None:
     """Return the key of the account that a ProviderConfig was verified for, or None."""
-    proven: Mapping[str, str] = (config.status.get("account") if config is not None else None) or {}
-    return proven.get("key")
+    account: Mapping[str, str] = (config.status.get("account") if config is not None else None) or {}
+    return account.get("key")
 
 
-def _budget(config: Object) -> Budget | None:
+def _parse_rate_limit(config: Object) -> RateLimitSettings | None:
     """Return a ProviderConfig's rate limits, or None if they are invalid. Such a ProviderConfig is never used."""
     try:
-        return Budget.model_validate(config.spec.get("budget") or {})
+        return RateLimitSettings.model_validate(config.spec.get("budget") or {})
     except ValidationError:
         return None

@@ -21,7 +21,7 @@ from freehold_devstack.instance import choose, end, instances
 from freehold_devstack.prerequisites import Tier
 from freehold_devstack.processes import ProcessId
 from freehold_devstack.progress import console
-from freehold_devstack.snowflake.control_client import ControlClient, RefusedError
+from freehold_devstack.snowflake.control_client import ControlApiError, ControlClient
 
 app = typer.Typer(
     help="Real Kubernetes on this machine, and a Snowflake endpoint, for Freehold's demo and tests.",
@@ -158,7 +158,7 @@ def sql(
     with _emulator(name) as emulator:
         try:
             rows = emulator.sql(statement, role=role)
-        except RefusedError as error:
+        except ControlApiError as error:
             raise DevstackError("the emulator has refused the statement:", error.explanation(role)) from error
     for row in rows:
         sys.stdout.write(f"{json.dumps(row)}\n")

@@ -12,16 +12,16 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from freehold import overloads, slots, sql
-from freehold.identifiers import InvalidName, unquoted
-from freehold.identity import Name, Slot
+from freehold.identifiers import InvalidName, unquote
+from freehold.identity import Binding, Name
 from freehold.observation import Row
-from freehold.securables import Inside, SecurableType, of_plural
-from freehold.slots import Phrase
+from freehold.securables import SecurableScope, SecurableType, type_for_plural
+from freehold.slots import BindingPart
 from freehold.sql import Sql
 
 _ON_ALL = re.compile(rf"(?!{slots.INHERITED} )(.+) ON ALL (.+) IN (?:DATABASE|SCHEMA)")
-_ROUTINES = frozenset({"FUNCTION", "PROCEDURE"})
-_FLAGS: Mapping[str, str] = {
+_ROUTINE_TYPES = frozenset({"FUNCTION", "PROCEDURE"})
+_SUBTYPE_COLUMNS: Mapping[str, str] = {
     "is_data_metric": "DATA METRIC FUNCTION",
     "is_dynamic": "DYNAMIC TABLE",
     "is_event": "EVENT TABLE",
@@ -30,12 +30,12 @@ _FLAGS: Mapping[str, str] = {
     "is_materialized": "MATERIALIZED VIEW",
 }
 """SHOW columns that flag an object which ON ALL treats as a different type."""
-_STAGES: Mapping[str, str] = {"READ": "INTERNAL", "WRITE": "INTERNAL", "USAGE": "EXTERNAL"}
+_STAGE_TYPE_BY_PRIVILEGE: Mapping[str, str] = {"READ": "INTERNAL", "WRITE": "INTERNAL", "USAGE": "EXTERNAL"}
 """Stage type that supports each privilege."""
 
 
 @dataclass(frozen=True, slots=True)
-class Bulk:
+class BulkGrant:
     """A grant on all objects of one type in a database or schema.
 
     Attributes:
@@ -46,60 +46,62 @@ class Bulk:
     privilege: str
     type: SecurableType
     container: tuple[str, ...]
-    recipient: Phrase
+    grantee: BindingPart
 
     @property
     def query(self) -> Sql:
         """The SHOW statement that lists the objects."""
         return sql.sql(
             "SHOW {types} IN {level} {name}",
-            types=sql.words("USER FUNCTIONS" if self.type.words == "FUNCTION" else self.type.plural),
-            level=sql.words("SCHEMA" if self.container[1:] else "DATABASE"),
+            types=sql.keywords("USER FUNCTIONS" if self.type.keyword == "FUNCTION" else self.type.plural),
+            level=sql.keywords("SCHEMA" if self.container[1:] else "DATABASE"),
             name=sql.identifier(*self.container),
         )
 
-    def members(self, rows: Iterable[Row]) -> tuple[Slot, ...]:
+    def expand(self, rows: Iterable[Row]) -> tuple[Binding, ...]:
         """Return one binding per object, given the rows of `query`.
 
         Raises:
             InvalidName: A row does not identify its object. Skipping it would make the object appear dropped.
         """
-        names = (self._name(row) for row in rows if self._reaches(row))
-        return tuple(self._on(name) for name in names if name.parts[1] != "INFORMATION_SCHEMA")
+        names = (self._parse_name(row) for row in rows if self._applies_to(row))
+        return tuple(self._binding_for(name) for name in names if name.parts[1] != "INFORMATION_SCHEMA")
 
-    def covers(self, name: Name | Slot) -> bool:
+    def covers(self, name: Name | Binding) -> bool:
         """Return True if the binding is one of the per-object grants, judging by names only."""
         match name:
-            case Slot((_, Name() as on, *_)) if on.parts[: len(self.container)] == self.container:
-                return name == self._on(on)
+            case Binding((_, Name() as object_name, *_)) if object_name.parts[: len(self.container)] == self.container:
+                return name == self._binding_for(object_name)
         return False
 
-    def _on(self, name: Name) -> Slot:
-        words, _ = slots.of(self.type.words, *name.parts)
-        return Slot((f"{self.privilege} ON {words}", name, *self.recipient))
+    def _binding_for(self, name: Name) -> Binding:
+        object_type, _ = slots.object_part(self.type.keyword, *name.parts)
+        return Binding((f"{self.privilege} ON {object_type}", name, *self.grantee))
 
-    def _reaches(self, row: Row) -> bool:
-        if self.type.words == "STAGE":
-            return str(row["type"]).startswith(_STAGES.get(self.privilege, ""))
-        marked = {words for flag, words in _FLAGS.items() if str(row.get(flag)).upper() in ("Y", "TRUE")}
-        return row.get("is_builtin") != "Y" and (not marked or self.type.words in marked)
+    def _applies_to(self, row: Row) -> bool:
+        if self.type.keyword == "STAGE":
+            return str(row["type"]).startswith(_STAGE_TYPE_BY_PRIVILEGE.get(self.privilege, ""))
+        subtypes = {
+            object_type for flag, object_type in _SUBTYPE_COLUMNS.items() if str(row.get(flag)).upper() in ("Y", "TRUE")
+        }
+        return row.get("is_builtin") != "Y" and (not subtypes or self.type.keyword in subtypes)
 
-    def _name(self, row: Row) -> Name:
-        name, routine = str(row["name"]), self.type.words in _ROUTINES
-        arguments = overloads.shown(row) if routine else None
-        direct = self.type.inside is Inside.DATABASE or len(self.container) > 1
-        if (routine and arguments is None) or not (direct or row.get("schema_name")):
+    def _parse_name(self, row: Row) -> Name:
+        name, is_routine = str(row["name"]), self.type.keyword in _ROUTINE_TYPES
+        arguments = overloads.parse_argument_types(row) if is_routine else None
+        is_direct_child = self.type.scope is SecurableScope.DATABASE or len(self.container) > 1
+        if (is_routine and arguments is None) or not (is_direct_child or row.get("schema_name")):
             raise InvalidName(f"{self.query} doesn't tell the full name of {name!r}: name each object")
-        if direct:
+        if is_direct_child:
             return Name((*self.container, name), arguments)
         # SHOW quotes the schema name, where needed, only for functions and procedures.
         schema = str(row["schema_name"])
-        return Name((*self.container, unquoted(schema) if routine else schema, name), arguments)
+        return Name((*self.container, unquote(schema) if is_routine else schema, name), arguments)
 
 
-def of(name: Name | Slot) -> Bulk | None:
+def parse_bulk_grant(name: Name | Binding) -> BulkGrant | None:
     """Parse a binding whose securable was built by `all_in`. Return None for any other name."""
     match name:
-        case Slot((str(words), Name() as container, *recipient)) if found := _ON_ALL.fullmatch(words):
-            return Bulk(found[1], of_plural(found[2]), container.parts, tuple(recipient))
+        case Binding((str(keywords), Name() as container, *grantee)) if matched := _ON_ALL.fullmatch(keywords):
+            return BulkGrant(matched[1], type_for_plural(matched[2]), container.parts, tuple(grantee))
     return None

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from cryptography import x509
 
-INTERVAL = 1.0
+RELOAD_INTERVAL_SECONDS = 1.0
 """Interval between checks of the certificate files."""
 
 _log = logging.getLogger(__name__)
@@ -32,21 +32,21 @@ class ServingCertificate:
         expiry: Expiry time of that pair.
     """
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, directory: Path) -> None:
         """Load the initial key pair.
 
         Raises:
             CertificateError: The pair is missing or unusable.
         """
-        self._paths = (folder / "tls.crt", folder / "tls.key")
-        self._complaint = ""
-        self._seen = self._read()
+        self._paths = (directory / "tls.crt", directory / "tls.key")
+        self._last_error = ""
+        self._loaded_pair = self._read()
         # An expired certificate is better than none. The process reports it and waits for a new one.
-        self._use(*self._load())
+        self._activate(*self._load())
         self.context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
-        self.context.sni_callback = self._choose
+        self.context.sni_callback = self._select_context
 
-    async def watch(self, interval: float = INTERVAL) -> None:
+    async def watch(self, interval: float = RELOAD_INTERVAL_SECONDS) -> None:
         """Poll for a new key pair until canceled. Polling detects every way of replacing a file."""
         while True:
             await asyncio.sleep(interval)
@@ -56,28 +56,30 @@ class ServingCertificate:
         """Switch to a new key pair if it is valid. An invalid pair is ignored and checked again on the next call."""
         try:
             pair = self._read()
-            if pair == self._seen:
+            if pair == self._loaded_pair:
                 return
             context, leaf = self._load()
             _check_validity(leaf, datetime.now(UTC))
-            self._use(context, leaf)
-            self._seen = pair
+            self._activate(context, leaf)
+            self._loaded_pair = pair
         except CertificateError as error:
-            if str(error) != self._complaint:
-                self._refuse(error)
-            self._complaint = str(error)
+            if str(error) != self._last_error:
+                self._report_rejected(error)
+            self._last_error = str(error)
         else:
-            self._complaint = ""
+            self._last_error = ""
             _log.info("a new certificate is served")
 
-    def _choose(self, connection: ssl.SSLSocket | ssl.SSLObject, _name: str | None, _context: ssl.SSLContext) -> None:
+    def _select_context(
+        self, connection: ssl.SSLSocket | ssl.SSLObject, _name: str | None, _context: ssl.SSLContext
+    ) -> None:
         connection.context = self._current
 
-    def _use(self, context: ssl.SSLContext, leaf: x509.Certificate) -> None:
+    def _activate(self, context: ssl.SSLContext, leaf: x509.Certificate) -> None:
         self._current = context
         self.expiry = leaf.not_valid_after_utc
 
-    def _refuse(self, error: CertificateError) -> None:
+    def _report_rejected(self, error: CertificateError) -> None:
         _log.error("the new certificate is not used, the old one is still served: %s", error)
 
     def _read(self) -> tuple[bytes, ...]:

@@ -11,23 +11,23 @@ from contextlib import suppress
 from dataclasses import dataclass
 from enum import Enum
 
-from freehold.claim_liveness import look_at_holder
-from freehold.claim_rules import Liveness, liveness, take
+from freehold.claim_liveness import observe_holder
+from freehold.claim_rules import Liveness, liveness, take_over
 from freehold.claim_store import ClaimStore
 from freehold.claims import Claim, ClaimSpec
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict, Forbidden, NotFound
 
-ATTEMPTS = 5
+MAX_ACQUIRE_ATTEMPTS = 5
 """Attempts to acquire a claim that keeps changing concurrently."""
 
-LOOKS = 8
+MAX_CONCURRENT_CHECKS = 8
 """Claims that are checked concurrently when several are requested."""
 
-ROLLBACK = 1.0
+ROLLBACK_TIMEOUT_SECONDS = 1.0
 """Time limit for deleting newly created claims after a partial failure. The caller may already be out of time."""
 
 
-class How(Enum):
+class AcquireMode(Enum):
     """The way in which a claim was acquired."""
 
     CREATED = "created"
@@ -36,7 +36,7 @@ class How(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Held:
+class Acquired:
     """The requester holds the claim.
 
     Attributes:
@@ -44,25 +44,25 @@ class Held:
     """
 
     claim: Claim
-    how: How
+    mode: AcquireMode
 
 
 @dataclass(frozen=True, slots=True)
-class Awaiting:
+class TransferPending:
     """Another resource holds the claim and will transfer it to the requester when that resource is deleted."""
 
     claim: Claim
 
 
 @dataclass(frozen=True, slots=True)
-class Refused:
+class ClaimConflict:
     """Another resource holds the claim and is confirmed to be live."""
 
     claim: Claim
 
 
 @dataclass(frozen=True, slots=True)
-class Undecided:
+class HolderUnknown:
     """The liveness of the current holder is unknown, so the claim is not taken.
 
     Attributes:
@@ -70,10 +70,12 @@ class Undecided:
     """
 
     claim: Claim
-    why: str
+    reason: str
 
 
-async def acquire(store: ClaimStore, asked: Claim, *, dry_run: bool = False) -> Held | Awaiting | Refused | Undecided:
+async def acquire(
+    store: ClaimStore, requested: Claim, *, dry_run: bool = False
+) -> Acquired | TransferPending | ClaimConflict | HolderUnknown:
     """Acquire one claim.
 
     Args:
@@ -83,28 +85,28 @@ async def acquire(store: ClaimStore, asked: Claim, *, dry_run: bool = False) -> 
     Raises:
         ApiError: The Claim itself could not be read or written.
     """
-    found = asked
-    for _ in range(ATTEMPTS):
+    existing = requested
+    for _ in range(MAX_ACQUIRE_ATTEMPTS):
         try:
             if not dry_run:
-                return Held(await store.create(asked), How.CREATED)
+                return Acquired(await store.create(requested), AcquireMode.CREATED)
         except AlreadyExists:
             pass
-        current = await store.read(asked.name)
+        current = await store.read(requested.name)
         if current is None:
             if dry_run:
-                return Held(asked, How.CREATED)
+                return Acquired(requested, AcquireMode.CREATED)
             continue
-        found = current
+        existing = current
         with suppress(Conflict, NotFound):
-            if outcome := await _contest(store, found, asked, dry_run=dry_run):
+            if outcome := await _acquire_existing(store, existing, requested, dry_run=dry_run):
                 return outcome
-    return Undecided(found, "its claim kept changing")
+    return HolderUnknown(existing, "its claim kept changing")
 
 
 async def acquire_all(
-    store: ClaimStore, asked: Sequence[Claim], *, dry_run: bool = False
-) -> tuple[Held | Awaiting, ...] | Refused | Undecided:
+    store: ClaimStore, requested: Sequence[Claim], *, dry_run: bool = False
+) -> tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown:
     """Acquire all claims of one requester, in sorted order, or none of them.
 
     Newly created claims are deleted again on a conflict, an API error or cancellation. A dry run performs the same
@@ -113,85 +115,91 @@ async def acquire_all(
     Raises:
         ApiError: A Claim itself could not be read or written.
     """
-    asked = sorted(asked, key=lambda claim: claim.name)
-    if dry_run or len(asked) > 1:
+    requested = sorted(requested, key=lambda claim: claim.name)
+    if dry_run or len(requested) > 1:
         # Check first. Taking over from a deleted holder clears its proof of ownership, which cannot be rolled back.
-        seen = await _look_at_all(store, asked)
-        if dry_run or not isinstance(seen, tuple):
-            return seen
-    had: list[Held | Awaiting] = []
+        preview = await _check_all(store, requested)
+        if dry_run or not isinstance(preview, tuple):
+            return preview
+    acquired: list[Acquired | TransferPending] = []
     complete = False
     try:
-        for each in asked:
-            outcome = await acquire(store, each)
-            if isinstance(outcome, Refused | Undecided):
+        for item in requested:
+            outcome = await acquire(store, item)
+            if isinstance(outcome, ClaimConflict | HolderUnknown):
                 return outcome
-            had.append(outcome)
+            acquired.append(outcome)
         complete = True
-        return tuple(had)
+        return tuple(acquired)
     finally:
         if not complete:
-            await _give_back(store, [each for each in had if isinstance(each, Held)])
+            await _roll_back(store, [item for item in acquired if isinstance(item, Acquired)])
 
 
-def spelt_otherwise(claim: ClaimSpec, asked: ClaimSpec) -> bool:
+def differs_in_spelling(claim: ClaimSpec, requested: ClaimSpec) -> bool:
     """Return True if a claim spells the identity differently from the request, such as with another constraint type.
 
     Statements use the claim's spelling, which is immutable. A claim for an object that the requester may already own
     never counts as different.
     """
-    keeps = claim.telling and claim.holder.same(asked.holder)
-    return not keeps and claim.identity.fqn != asked.identity.fqn
+    may_own = claim.may_own_object and claim.holder.is_same(requested.holder)
+    return not may_own and claim.identity.fqn != requested.identity.fqn
 
 
-async def _look_at_all(store: ClaimStore, asked: Sequence[Claim]) -> tuple[Held | Awaiting, ...] | Refused | Undecided:
+async def _check_all(
+    store: ClaimStore, requested: Sequence[Claim]
+) -> tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown:
     """Dry-run several claims concurrently, so that a large number of them does not exceed the request timeout."""
-    limit = asyncio.Semaphore(LOOKS)
+    limit = asyncio.Semaphore(MAX_CONCURRENT_CHECKS)
 
-    async def look(each: Claim) -> Held | Awaiting | Refused | Undecided:
+    async def check(item: Claim) -> Acquired | TransferPending | ClaimConflict | HolderUnknown:
         async with limit:
-            return await acquire(store, each, dry_run=True)
+            return await acquire(store, item, dry_run=True)
 
-    had: list[Held | Awaiting] = []
-    for outcome in await asyncio.gather(*map(look, asked)):
-        if isinstance(outcome, Refused | Undecided):
+    acquired: list[Acquired | TransferPending] = []
+    for outcome in await asyncio.gather(*map(check, requested)):
+        if isinstance(outcome, ClaimConflict | HolderUnknown):
             return outcome
-        had.append(outcome)
-    return tuple(had)
+        acquired.append(outcome)
+    return tuple(acquired)
 
 
-async def _give_back(store: ClaimStore, held: Sequence[Held]) -> None:
+async def _roll_back(store: ClaimStore, acquired: Sequence[Acquired]) -> None:
     # A claim that cannot be deleted becomes free after the grace period.
     with suppress(TimeoutError):
-        async with asyncio.timeout(ROLLBACK):
-            for each in held:
-                if each.how is How.CREATED and each.claim.uid:
+        async with asyncio.timeout(ROLLBACK_TIMEOUT_SECONDS):
+            for item in acquired:
+                if item.mode is AcquireMode.CREATED and item.claim.uid:
                     with suppress(ApiError):
-                        await store.delete(each.claim)
+                        await store.delete(item.claim)
 
 
-async def _contest(
-    store: ClaimStore, found: Claim, asked: Claim, *, dry_run: bool
-) -> Held | Awaiting | Refused | Undecided | None:
+async def _acquire_existing(
+    store: ClaimStore, existing: Claim, requested: Claim, *, dry_run: bool
+) -> Acquired | TransferPending | ClaimConflict | HolderUnknown | None:
     """Decide on an existing claim by its holder's liveness. Return None if it was deleted to be recreated."""
-    asker = asked.spec.holder
-    holder = await look_at_holder(store, found)
-    if found.spec.holder.same(asker):
-        if holder.exists and holder.computes and not spelt_otherwise(found.spec, asked.spec):
-            return Held(found, How.KEPT)
+    requester = requested.spec.holder
+    holder = await observe_holder(store, existing)
+    if existing.spec.holder.is_same(requester):
+        if holder.exists and holder.resolves and not differs_in_spelling(existing.spec, requested.spec):
+            return Acquired(existing, AcquireMode.KEPT)
         # The holder is about to be created or to resolve to this identity again, so restart the grace period.
     else:
-        match liveness(found, store.now(), holder_exists=holder.exists, still_computes=holder.computes):
+        match liveness(existing, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves):
             case Liveness.LIVE:
-                return Awaiting(found) if holder.heir and holder.heir.same(asker) else Refused(found)
+                return (
+                    TransferPending(existing)
+                    if holder.transfer_target and holder.transfer_target.is_same(requester)
+                    else ClaimConflict(existing)
+                )
             case Liveness.UNKNOWN:
-                return Undecided(found, f"it isn't known whether {found.spec.holder} still stands for it")
+                return HolderUnknown(existing, f"it isn't known whether {existing.spec.holder} still stands for it")
     if not dry_run:
-        if spelt_otherwise(found.spec, asked.spec):
+        if differs_in_spelling(existing.spec, requested.spec):
             # Without delete permission, take it as is. Controllers have that permission and acquire again before
             # acting.
             with suppress(Forbidden):
-                await store.delete(found)
+                await store.delete(existing)
                 return None
-        found = await store.replace(found, take(found, asker, store.now()))
-    return Held(found, How.TAKEN)
+        existing = await store.replace(existing, take_over(existing, requester, store.now()))
+    return Acquired(existing, AcquireMode.TAKEN)

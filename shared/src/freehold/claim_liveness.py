@@ -2,17 +2,17 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from freehold.claim_rules import Liveness, heir, liveness, sweepable
+from freehold.claim_rules import Liveness, is_collectable, liveness, transfer_target
 from freehold.claim_store import ClaimStore
 from freehold.claims import Claim, Holder
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.resources import CUSTOM_KINDS
 from freehold.kube.errors import ApiError, Conflict
-from freehold.resolve import stands_for
+from freehold.resolve import resolves_to
 
 
 @dataclass(frozen=True, slots=True)
-class Seen:
+class HolderState:
     """Observed state of a claim's holder.
 
     Attributes:
@@ -22,33 +22,33 @@ class Seen:
     """
 
     exists: bool | None = None
-    computes: bool | None = None
-    heir: Holder | None = None
+    resolves: bool | None = None
+    transfer_target: Holder | None = None
 
 
-async def look_at_holder(store: ClaimStore, claim: Claim) -> Seen:
+async def observe_holder(store: ClaimStore, claim: Claim) -> HolderState:
     """Read the holder of a claim. Anything that cannot be read is reported as unknown."""
     holder = claim.spec.holder
-    held_by = KINDS.get(holder.kind) or UTILITIES.get(holder.kind)
-    if held_by is None or held_by.resource.path.group != holder.group:
-        return Seen()
+    holder_kind = KINDS.get(holder.kind) or CUSTOM_KINDS.get(holder.kind)
+    if holder_kind is None or holder_kind.resource.path.group != holder.group:
+        return HolderState()
     try:
-        resource = await store.get(held_by.resource.path, holder.namespace, holder.name)
+        resource = await store.get(holder_kind.resource.path, holder.namespace, holder.name)
     except ApiError:
-        return Seen()
+        return HolderState()
     if resource is None:
-        return Seen(exists=False)
-    computes = await stands_for(resource, claim.spec.identity.identity, store.get)
-    return Seen(exists=True, computes=computes, heir=heir(holder, resource.annotations))
+        return HolderState(exists=False)
+    resolves = await resolves_to(resource, claim.spec.identity.identity, store.get)
+    return HolderState(exists=True, resolves=resolves, transfer_target=transfer_target(holder, resource.annotations))
 
 
-async def judge(store: ClaimStore, claim: Claim) -> Liveness:
+async def check_liveness(store: ClaimStore, claim: Claim) -> Liveness:
     """Return the liveness of a claim, based on live reads of its holder and the holder's references."""
-    holder = await look_at_holder(store, claim)
-    return liveness(claim, store.now(), holder_exists=holder.exists, still_computes=holder.computes)
+    holder = await observe_holder(store, claim)
+    return liveness(claim, store.now(), holder_exists=holder.exists, still_resolves=holder.resolves)
 
 
-async def sweep(store: ClaimStore, name: str) -> bool:
+async def garbage_collect(store: ClaimStore, name: str) -> bool:
     """Delete a claim if it is free and its holder cannot own the object.
 
     Returns:
@@ -58,7 +58,7 @@ async def sweep(store: ClaimStore, name: str) -> bool:
         ApiError: The Claim itself could not be read or deleted.
     """
     claim = await store.read(name)
-    if claim is None or not sweepable(claim, await judge(store, claim)):
+    if claim is None or not is_collectable(claim, await check_liveness(store, claim)):
         return False
     try:
         await store.delete(claim)

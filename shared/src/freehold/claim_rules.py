@@ -9,11 +9,11 @@ from enum import Enum
 
 from freehold.claims import Claim, ClaimSpec, Holder
 
-GRACE = timedelta(seconds=90)
+GRACE_PERIOD = timedelta(seconds=90)
 """Time for which a claim is live without its holder. It exceeds the API server's request timeout of 60 seconds."""
-HAND_OVER_ANNOTATION = "freehold.dev/hand-over-to"
+TRANSFER_ANNOTATION = "freehold.dev/hand-over-to"
 """Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind."""
-_HEIR = re.compile(r"([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)")
+_NAMESPACED_NAME = re.compile(r"([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?)")
 
 
 class Liveness(Enum):
@@ -24,7 +24,7 @@ class Liveness(Enum):
     UNKNOWN = "unknown"
 
 
-def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_computes: bool | None) -> Liveness:
+def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_resolves: bool | None) -> Liveness:
     """Return the liveness of a claim.
 
     Args:
@@ -34,50 +34,50 @@ def liveness(claim: Claim, now: datetime, *, holder_exists: bool | None, still_c
         still_resolves: Whether that resource still resolves to the claim's identity. None if unknown.
     """
     since = claim.held_since
-    if since is None or now - since < GRACE:
+    if since is None or now - since < GRACE_PERIOD:
         return Liveness.LIVE
     if holder_exists is None:
         return Liveness.UNKNOWN
     if not holder_exists:
         return Liveness.FREE
-    if claim.spec.evidence is not None or still_computes:
+    if claim.spec.evidence is not None or still_resolves:
         # A holder with proof still owns the object, even while it reports IdentityChanged or has a REVOKE pending.
         return Liveness.LIVE
-    return Liveness.UNKNOWN if still_computes is None else Liveness.FREE
+    return Liveness.UNKNOWN if still_resolves is None else Liveness.FREE
 
 
-def take(claim: Claim, asker: Holder, now: datetime) -> ClaimSpec:
+def take_over(claim: Claim, requester: Holder, now: datetime) -> ClaimSpec:
     """Return the spec of a free claim after a takeover. The proof of ownership is kept only for the same holder.
 
     Args:
         now: Time on the API server's clock.
     """
-    taken = hand_over(claim, asker, now)
-    if claim.spec.holder.same(asker):
+    taken = transfer_claim(claim, requester, now)
+    if claim.spec.holder.is_same(requester):
         return taken
     return taken.model_copy(update={"evidence": None, "mark": None, "intent": None, "progress": None})
 
 
-def heir(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:
+def transfer_target(holder: Holder, annotations: Mapping[str, str]) -> Holder | None:
     """Return the transfer target named in a holder's annotations, with an empty UID.
 
     Return None unless the value is exactly the namespace/name of another resource.
     """
-    named = _HEIR.fullmatch(annotations.get(HAND_OVER_ANNOTATION, ""))
-    if named is None or named[0] == holder.owner:
+    match = _NAMESPACED_NAME.fullmatch(annotations.get(TRANSFER_ANNOTATION, ""))
+    if match is None or match[0] == holder.namespaced_name:
         return None
-    return holder.model_copy(update={"namespace": named[1], "name": named[2], "uid": "", "since": None})
+    return holder.model_copy(update={"namespace": match[1], "name": match[2], "uid": "", "since": None})
 
 
-def hand_over(claim: Claim, to: Holder, now: datetime) -> ClaimSpec:
+def transfer_claim(claim: Claim, target: Holder, now: datetime) -> ClaimSpec:
     """Return the spec of a claim after a transfer. Everything recorded about the object is kept.
 
     Args:
         now: Time on the API server's clock.
     """
-    return claim.spec.model_copy(update={"holder": to.model_copy(update={"since": now})})
+    return claim.spec.model_copy(update={"holder": target.model_copy(update={"since": now})})
 
 
-def sweepable(claim: Claim, live: Liveness) -> bool:
+def is_collectable(claim: Claim, state: Liveness) -> bool:
     """Return True if a claim may be deleted, because it is free and its holder cannot own the object."""
-    return live is Liveness.FREE and not claim.spec.telling
+    return state is Liveness.FREE and not claim.spec.may_own_object

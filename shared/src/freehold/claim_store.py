@@ -8,18 +8,20 @@ from contextlib import suppress
 from datetime import datetime
 
 from freehold.claims import CLAIM, HOLDER_LABEL, OWNER_ANNOTATION, Claim, ClaimSpec, Holder
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
-from freehold.resolve import Get, live
+from freehold.resolve import ResourceGetter, live_getter
 
-_AT_A_TIME = 16
+_READ_BATCH_SIZE = 16
 
 
 class ClaimStore:
     """Access to the Claims of one cluster. All methods raise `ApiError` if a request fails."""
 
-    def __init__(self, kube: Kube, *, get: Get | None = None, now: Callable[[], datetime] | None = None) -> None:
+    def __init__(
+        self, kube: KubeClient, *, get: ResourceGetter | None = None, now: Callable[[], datetime] | None = None
+    ) -> None:
         """Create a store.
 
         Args:
@@ -27,13 +29,13 @@ class ClaimStore:
             now: Returns the API server's time. Defaults to the client's `server_time`.
         """
         self._kube = kube
-        self.get: Get = get or live(kube)
+        self.get: ResourceGetter = get or live_getter(kube)
         self.now = now or (lambda: kube.server_time)
 
     async def read(self, name: str) -> Claim | None:
         """Return the claim with the given identity hash, or None."""
         try:
-            return claim_of(await self._kube.get(CLAIM.path, name))
+            return parse_claim(await self._kube.get(CLAIM.path, name))
         except NotFound:
             return None
 
@@ -43,7 +45,7 @@ class ClaimStore:
         Raises:
             AlreadyExists: The identity is already claimed.
         """
-        return claim_of(await self._kube.create(CLAIM.path, _body(claim, claim.spec)))
+        return parse_claim(await self._kube.create(CLAIM.path, _build_body(claim, claim.spec)))
 
     async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
         """Replace the spec of a claim by compare-and-set.
@@ -52,7 +54,7 @@ class ClaimStore:
             Conflict: The claim changed after it was read.
             NotFound: The claim was deleted.
         """
-        return claim_of(await self._kube.replace(CLAIM.path, _body(claim, spec)))
+        return parse_claim(await self._kube.replace(CLAIM.path, _build_body(claim, spec)))
 
     async def delete(self, claim: Claim) -> None:
         """Delete a claim if it is unchanged. A claim that no longer exists is ignored.
@@ -65,12 +67,12 @@ class ClaimStore:
 
     async def read_all(self, names: Sequence[str]) -> dict[str, Claim | None]:
         """Read several claims by name, in small batches so that thousands of reads do not starve other requests."""
-        found: list[Claim | None] = []
-        for first in range(0, len(names), _AT_A_TIME):
-            found += await asyncio.gather(*map(self.read, names[first : first + _AT_A_TIME]))
-        return dict(zip(names, found, strict=True))
+        claims: list[Claim | None] = []
+        for first in range(0, len(names), _READ_BATCH_SIZE):
+            claims += await asyncio.gather(*map(self.read, names[first : first + _READ_BATCH_SIZE]))
+        return dict(zip(names, claims, strict=True))
 
-    async def of_holder(self, holder: Holder) -> tuple[Claim, ...]:
+    async def list_by_holder(self, holder: Holder) -> tuple[Claim, ...]:
         """Return all claims that a resource holds, regardless of its current identity."""
         selector = f"{HOLDER_LABEL}={holder.label}"
         return tuple([claim async for page in self.pages(label_selector=selector) for claim in page])
@@ -78,10 +80,10 @@ class ClaimStore:
     async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
         """Yield all claims, or those that match a selector, page by page. Acquiring a claim never waits for this."""
         async for page in self._kube.list(CLAIM.path, label_selector=label_selector):
-            yield tuple(claim_of(each) for each in page.objects)
+            yield tuple(parse_claim(each) for each in page.objects)
 
 
-def claim_of(stored: Object) -> Claim:
+def parse_claim(stored: Object) -> Claim:
     """Convert an API object to a `Claim`."""
     return Claim(
         name=stored.name,
@@ -92,11 +94,11 @@ def claim_of(stored: Object) -> Claim:
     )
 
 
-def _body(claim: Claim, spec: ClaimSpec) -> dict[str, object]:
+def _build_body(claim: Claim, spec: ClaimSpec) -> dict[str, object]:
     metadata: dict[str, object] = {
         "name": claim.name,
         "labels": {HOLDER_LABEL: spec.holder.label},
-        "annotations": {OWNER_ANNOTATION: spec.holder.owner},
+        "annotations": {OWNER_ANNOTATION: spec.holder.namespaced_name},
     }
     if claim.uid:
         metadata |= {"uid": claim.uid, "resourceVersion": claim.resource_version}

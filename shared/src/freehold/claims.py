@@ -12,7 +12,7 @@ from typing import Literal
 
 from freehold.identity import Identity, digest
 from freehold.kinds.model import Model
-from freehold.kinds.resource import AGE, FREEHOLD_GROUP, VERSION, Column, GroupResource, Resource, Rule
+from freehold.kinds.resource import AGE, FREEHOLD_GROUP, VERSION, PrinterColumn, Resource, ResourceType, Rule
 
 HOLDER_LABEL = "freehold.dev/holder"
 """Claim label with the hash of the holder's group, kind, namespace and name."""
@@ -63,7 +63,7 @@ class Holder(Model):
     """API server's time of the last change of holder; absent while the first holder is the only one so far, whose
     time is the claim's creationTimestamp."""
 
-    def same(self, other: Holder) -> bool:
+    def is_same(self, other: Holder) -> bool:
         """Return True if group, kind, namespace and name are equal. The UID is ignored."""
         return self.key == other.key
 
@@ -72,7 +72,7 @@ class Holder(Model):
         return (self.group, self.kind, self.namespace, self.name)
 
     @property
-    def owner(self) -> str:
+    def namespaced_name(self) -> str:
         """The holder as namespace/name, or only its name if it is cluster-scoped."""
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
 
@@ -82,10 +82,10 @@ class Holder(Model):
         return digest("\n".join(self.key))
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.owner}"
+        return f"{self.kind} {self.namespaced_name}"
 
 
-class Evidence(Model):
+class OwnershipProof(Model):
     """Proof of ownership. Without it, the object is never altered or dropped."""
 
     how: Literal["created", "adopted"]
@@ -110,7 +110,7 @@ class Evidence(Model):
     """Hashes of the statements that were run, where the resource stands for their effect."""
 
 
-class Mark(Model):
+class CreateAttempt(Model):
     """Record of a create attempt. Written before and after the initial CREATE, so that the outcome can be determined
     after a crash.
     """
@@ -136,7 +136,7 @@ class Intent(Model):
     """The incarnation that it is meant for."""
 
 
-class Progress(Model):
+class ScriptProgress(Model):
     """Progress of a multi-statement script. Written before each statement, so that none is resent blindly."""
 
     purpose: Literal["execute", "update", "revert"]
@@ -151,7 +151,7 @@ class Progress(Model):
     """Whether a look right before that has shown that its effect wasn't there, so that another look tells."""
 
 
-class Listing(Model):
+class Retention(Model):
     """Last known settings for one of several objects that a holder lists. They are needed after the object is removed
     from the spec.
     """
@@ -171,53 +171,53 @@ class ClaimSpec(Model):
     """The object."""
     holder: Holder
     """Its owner."""
-    evidence: Evidence | None = None
+    evidence: OwnershipProof | None = None
     """How it came to be ours; absent until it was created or adopted."""
-    mark: Mark | None = None
+    mark: CreateAttempt | None = None
     """The latest attempt to create it."""
     intent: Intent | None = None
     """A destructive statement under way."""
-    progress: Progress | None = None
+    progress: ScriptProgress | None = None
     """Statements that are run one by one; absent when all have been."""
-    listing: Listing | None = None
+    listing: Retention | None = None
     """What becomes of a database in PostgreSQL once its holder no longer lists it."""
     suspended: tuple[str, ...] | None = None
     """Quoted names of what was suspended for a change and is to run again, whatever comes of that; absent when nothing
     is. Written before the first of them is suspended."""
 
     @property
-    def unsettled(self) -> bool:
+    def in_flight(self) -> bool:
         """True if a statement is in flight or has an unknown outcome."""
         unknown = self.mark is not None and self.mark.since is not None
         return self.intent is not None or self.progress is not None or unknown
 
     @property
-    def at_rest(self) -> bool:
+    def settled(self) -> bool:
         """True if the holder owns the object and no reconcile has left unfinished work."""
-        if self.evidence is None or self.unsettled or self.suspended:
+        if self.evidence is None or self.in_flight or self.suspended:
             return False
         return len(self.evidence.holds or ()) <= 1
 
     @property
-    def telling(self) -> bool:
+    def may_own_object(self) -> bool:
         """True if the holder owns the object or may have created it.
 
         Such a claim is never garbage-collected or released as a side effect.
         """
-        return self.evidence is not None or self.unsettled
+        return self.evidence is not None or self.in_flight
 
 
 CLAIM = Resource(
-    path=GroupResource(FREEHOLD_GROUP, VERSION, "claims", "Claim", namespaced=False),
+    path=ResourceType(FREEHOLD_GROUP, VERSION, "claims", "Claim", namespaced=False),
     spec=ClaimSpec,
     status=None,
     short_names=("cl",),
     columns=(
-        Column("KIND", ".spec.holder.kind"),
-        Column("OWNER", r".metadata.annotations['freehold\.dev/owner']"),
-        Column("ACCOUNT", ".spec.identity.account.name"),
-        Column("FQN", ".spec.identity.fqn"),
-        Column("EVIDENCE", ".spec.evidence.how"),
+        PrinterColumn("KIND", ".spec.holder.kind"),
+        PrinterColumn("OWNER", r".metadata.annotations['freehold\.dev/owner']"),
+        PrinterColumn("ACCOUNT", ".spec.identity.account.name"),
+        PrinterColumn("FQN", ".spec.identity.fqn"),
+        PrinterColumn("EVIDENCE", ".spec.evidence.how"),
         AGE,
     ),
     rules=(

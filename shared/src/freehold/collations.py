@@ -5,7 +5,7 @@ from collections import Counter
 
 _LOCALE = re.compile(r"[a-z]{2,3}(?:_[a-z0-9]+)*|utf8|bin")
 
-_ALTERNATIVES = (
+_SPECIFIER_GROUPS = (
     ("ci", "cs"),
     ("ai", "as"),
     ("pi", "ps"),
@@ -14,14 +14,14 @@ _ALTERNATIVES = (
     ("trim", "ltrim", "rtrim"),
 )
 """Mutually exclusive collation specifiers for case, accents, punctuation, first letter, conversion and trimming."""
-_ABOUT = {word: words for words in _ALTERNATIVES for word in words}
+_GROUP_BY_SPECIFIER = {specifier: specifiers for specifiers in _SPECIFIER_GROUPS for specifier in specifiers}
 
 
 class InvalidCollation(ValueError):
     """The string is not a valid collation specification."""
 
 
-def check(text: str) -> None:
+def check_collation(text: str) -> None:
     """Validate a case-insensitive collation specification. An empty string means no collation.
 
     A specification is an optional locale and specifiers, joined by hyphens ("Collation support" in the Snowflake SQL
@@ -31,13 +31,15 @@ def check(text: str) -> None:
         InvalidCollation: A specifier is unknown or conflicts with another one.
     """
     first, *others = text.lower().split("-")
-    words = others if first not in _ABOUT and (not text or _LOCALE.fullmatch(first)) else [first, *others]
-    for word in words:
-        if word not in _ABOUT:
-            known = ", ".join(_ABOUT)
+    specifiers = (
+        others if first not in _GROUP_BY_SPECIFIER and (not text or _LOCALE.fullmatch(first)) else [first, *others]
+    )
+    for specifier in specifiers:
+        if specifier not in _GROUP_BY_SPECIFIER:
+            known = ", ".join(_GROUP_BY_SPECIFIER)
             raise InvalidCollation(
-                f"{text!r} is no collation: {word!r} is neither a locale in front nor one of {known}"
+                f"{text!r} is no collation: {specifier!r} is neither a locale in front nor one of {known}"
             )
-    for about, count in Counter(_ABOUT[word] for word in words).items():
+    for group, count in Counter(_GROUP_BY_SPECIFIER[specifier] for specifier in specifiers).items():
         if count > 1:
-            raise InvalidCollation(f"{text!r} is no collation: keep one of {', '.join(about)}")
+            raise InvalidCollation(f"{text!r} is no collation: keep one of {', '.join(group)}")

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from enum import StrEnum
 
-from freehold.claim_rules import HAND_OVER_ANNOTATION
+from freehold.claim_rules import TRANSFER_ANNOTATION
 from freehold.claims import Claim, Holder
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.resources import CUSTOM_KINDS
 
 
-class Detail(StrEnum):
+class OwnerDetail(StrEnum):
     """How much of an owner is told to others."""
 
     FULL = "full"
@@ -20,42 +20,48 @@ class Detail(StrEnum):
     """That there is one."""
 
 
-def owned(claim: Claim, asker: Holder, detail: Detail) -> str:
+def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for an object that another resource owns, including the possible remedies."""
-    what = f"{_object(claim, asker)} is owned by {_owner(claim, asker, detail)}: choose another name"
-    if not _named(claim, asker, detail):
-        return f"{what}, or ask who runs Freehold to have it given up"
-    what = f"{what}, or delete that resource first (its deletionPolicy says what becomes of the object)"
-    if claim.spec.holder.kind != asker.kind:
-        return what
-    return f"{what}, or annotate it {HAND_OVER_ANNOTATION}={asker.owner} before that, and the object comes over"
+    message = (
+        f"{_format_object(claim, requester)} is owned by {_format_owner(claim, requester, detail)}: choose another name"
+    )
+    if not _may_name_owner(claim, requester, detail):
+        return f"{message}, or ask who runs Freehold to have it given up"
+    message = f"{message}, or delete that resource first (its deletionPolicy says what becomes of the object)"
+    if claim.spec.holder.kind != requester.kind:
+        return message
+    return f"{message}, or annotate it {TRANSFER_ANNOTATION}={requester.namespaced_name} before that, and the object comes over"
 
 
-def awaited(claim: Claim, asker: Holder, detail: Detail) -> str:
+def transfer_pending_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for a transfer target that waits for the current owner to be deleted."""
-    owner = _owner(claim, asker, detail)
-    return f"{_object(claim, asker)} comes over from {owner} when that is deleted: nothing is dropped by it"
+    owner = _format_owner(claim, requester, detail)
+    return f"{_format_object(claim, requester)} comes over from {owner} when that is deleted: nothing is dropped by it"
 
 
-def contested(claim: Claim, asker: Holder, detail: Detail) -> str:
+def holder_unknown_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     """Return the message for a claim whose holder's liveness is unknown."""
-    owner = _owner(claim, asker, detail)
-    return f"{_object(claim, asker)} is claimed by {owner}, and it isn't known whether that still stands for it"
+    owner = _format_owner(claim, requester, detail)
+    return (
+        f"{_format_object(claim, requester)} is claimed by {owner}, and it isn't known whether that still stands for it"
+    )
 
 
-def _object(claim: Claim, asker: Holder) -> str:
-    claimed, utility = claim.spec.identity, UTILITIES.get(asker.kind)
-    if utility and utility.calls:
-        return utility.calls(claimed)
-    return f"{asker.kind} {claimed.fqn} in account {claimed.account.name}"
+def _format_object(claim: Claim, requester: Holder) -> str:
+    claimed, custom_kind = claim.spec.identity, CUSTOM_KINDS.get(requester.kind)
+    if custom_kind and custom_kind.format_identity:
+        return custom_kind.format_identity(claimed)
+    return f"{requester.kind} {claimed.fqn} in account {claimed.account.name}"
 
 
-def _named(claim: Claim, asker: Holder, detail: Detail) -> bool:
-    return detail is Detail.FULL or (detail is Detail.NAMESPACE and claim.spec.holder.namespace == asker.namespace)
+def _may_name_owner(claim: Claim, requester: Holder, detail: OwnerDetail) -> bool:
+    return detail is OwnerDetail.FULL or (
+        detail is OwnerDetail.NAMESPACE and claim.spec.holder.namespace == requester.namespace
+    )
 
 
-def _owner(claim: Claim, asker: Holder, detail: Detail) -> str:
+def _format_owner(claim: Claim, requester: Holder, detail: OwnerDetail) -> str:
     owner = claim.spec.holder
-    if _named(claim, asker, detail):
+    if _may_name_owner(claim, requester, detail):
         return str(owner)
-    return "another resource" if detail is Detail.NONE else f"a {owner.kind} in another namespace"
+    return "another resource" if detail is OwnerDetail.NONE else f"a {owner.kind} in another namespace"

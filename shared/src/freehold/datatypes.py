@@ -19,7 +19,7 @@ class InvalidDataType(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Element:
+class TypeElement:
     """An element of a structured type: an OBJECT field, the ARRAY element, or the MAP key or value.
 
     Attributes:
@@ -31,14 +31,14 @@ class Element:
     nullable: bool = True
 
     def __str__(self) -> str:
-        return self._text(str(self.type))
+        return self._format(str(self.type))
 
     @property
     def ddl(self) -> str:
         """The element as DDL. See `DataType.ddl`."""
-        return self._text(self.type.ddl)
+        return self._format(self.type.ddl)
 
-    def _text(self, type_: str) -> str:
+    def _format(self, type_: str) -> str:
         return f"{self.key} {type_}".lstrip() + ("" if self.nullable else " NOT NULL")
 
 
@@ -57,8 +57,8 @@ class DataType:
 
     base: str
     arguments: tuple[int, ...] = ()
-    elements: tuple[Element, ...] = ()
-    written: bool = field(default=False, compare=False)
+    elements: tuple[TypeElement, ...] = ()
+    explicit: bool = field(default=False, compare=False)
     collation: str | None = field(default=None, compare=False)
     known: bool = field(default=True, compare=False)
 
@@ -70,16 +70,16 @@ class DataType:
     @property
     def ddl(self) -> str:
         """The type as DDL. An unspecified length is left to the account's default."""
-        if self.left_open:
+        if self.has_default_length:
             return self.base
         if self.base in ("OBJECT", "ARRAY", "MAP") and self.elements:
             return f"{self.base}({', '.join(each.ddl for each in self.elements)})"
         return str(self)
 
     @property
-    def left_open(self) -> bool:
+    def has_default_length(self) -> bool:
         """True if the length is unspecified and depends on the account."""
-        return not self.written and self.arguments in _FILLED_IN.get(self.base, ())
+        return not self.explicit and self.arguments in _DEFAULT_LENGTHS.get(self.base, ())
 
     @property
     def signature(self) -> str:
@@ -88,7 +88,7 @@ class DataType:
 
 
 @dataclass(frozen=True, slots=True)
-class _Family:
+class _TypeFamily:
     """A group of synonymous type names.
 
     Attributes:
@@ -102,43 +102,43 @@ class _Family:
     defaults: tuple[int, ...] = ()
 
 
-_VARCHAR = _Family("VARCHAR", ((1, 134_217_728),), (16_777_216,))
-_BINARY = _Family("BINARY", ((1, 67_108_864),), (8_388_608,))
-_NUMBER = _Family("NUMBER", ((1, 38), (0, 37)), (38, 0))
-_FRACTION = ((0, 9),)
+_VARCHAR = _TypeFamily("VARCHAR", ((1, 134_217_728),), (16_777_216,))
+_BINARY = _TypeFamily("BINARY", ((1, 67_108_864),), (8_388_608,))
+_NUMBER = _TypeFamily("NUMBER", ((1, 38), (0, 37)), (38, 0))
+_FRACTIONAL_SECONDS_BOUNDS = ((0, 9),)
 
-_SPELLINGS: Mapping[_Family, Sequence[str]] = {
+_SPELLINGS: Mapping[_TypeFamily, Sequence[str]] = {
     _NUMBER: ("NUMBER", "DECIMAL", "DEC", "NUMERIC"),
-    _Family("NUMBER", (), (38, 0)): ("INT", "INTEGER", "BIGINT", "SMALLINT", "TINYINT", "BYTEINT"),
-    _Family("FLOAT"): ("FLOAT", "FLOAT4", "FLOAT8", "DOUBLE", "DOUBLE PRECISION", "REAL"),
-    _Family("DECFLOAT", ((38, 38),), (38,)): ("DECFLOAT",),
+    _TypeFamily("NUMBER", (), (38, 0)): ("INT", "INTEGER", "BIGINT", "SMALLINT", "TINYINT", "BYTEINT"),
+    _TypeFamily("FLOAT"): ("FLOAT", "FLOAT4", "FLOAT8", "DOUBLE", "DOUBLE PRECISION", "REAL"),
+    _TypeFamily("DECFLOAT", ((38, 38),), (38,)): ("DECFLOAT",),
     _VARCHAR: ("VARCHAR", "STRING", "TEXT", "NVARCHAR", "NVARCHAR2", "CHAR VARYING", "NCHAR VARYING"),
-    _Family("VARCHAR", _VARCHAR.bounds, (1,)): ("CHAR", "CHARACTER", "NCHAR"),
+    _TypeFamily("VARCHAR", _VARCHAR.bounds, (1,)): ("CHAR", "CHARACTER", "NCHAR"),
     _BINARY: ("BINARY", "VARBINARY"),
-    _Family("TIME", _FRACTION, (9,)): ("TIME",),
-    _Family("TIMESTAMP_NTZ", _FRACTION, (9,)): (
+    _TypeFamily("TIME", _FRACTIONAL_SECONDS_BOUNDS, (9,)): ("TIME",),
+    _TypeFamily("TIMESTAMP_NTZ", _FRACTIONAL_SECONDS_BOUNDS, (9,)): (
         "TIMESTAMP_NTZ", "TIMESTAMPNTZ", "DATETIME", "TIMESTAMP WITHOUT TIME ZONE",
     ),
-    _Family("TIMESTAMP_LTZ", _FRACTION, (9,)): (
+    _TypeFamily("TIMESTAMP_LTZ", _FRACTIONAL_SECONDS_BOUNDS, (9,)): (
         "TIMESTAMP_LTZ", "TIMESTAMPLTZ", "TIMESTAMP WITH LOCAL TIME ZONE",
     ),
-    _Family("TIMESTAMP_TZ", _FRACTION, (9,)): ("TIMESTAMP_TZ", "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE"),
-    **{_Family(word): (word,) for word in ("BOOLEAN", "DATE", "VARIANT", "GEOGRAPHY", "GEOMETRY", "UUID", "FILE")},
+    _TypeFamily("TIMESTAMP_TZ", _FRACTIONAL_SECONDS_BOUNDS, (9,)): ("TIMESTAMP_TZ", "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE"),
+    **{_TypeFamily(type_name): (type_name,) for type_name in ("BOOLEAN", "DATE", "VARIANT", "GEOGRAPHY", "GEOMETRY", "UUID", "FILE")},
 }  # fmt: skip
 _FAMILIES = {spelling: family for family, spellings in _SPELLINGS.items() for spelling in spellings}
 
-_FILLED_IN = {"VARCHAR": (_VARCHAR.defaults, (134_217_728,)), "BINARY": (_BINARY.defaults, (67_108_864,))}
+_DEFAULT_LENGTHS = {"VARCHAR": (_VARCHAR.defaults, (134_217_728,)), "BINARY": (_BINARY.defaults, (67_108_864,))}
 """Default lengths that an account may apply, oldest first."""
 
 _VECTOR_ELEMENTS = {"INT": "INT", "INTEGER": "INT", "FLOAT": "FLOAT", "FLOAT4": "FLOAT", "FLOAT8": "FLOAT"}
-_MOST_DIMENSIONS = 4096
-_MOST_WORDS = max(len(spelling.split()) for spelling in _FAMILIES)
-_DEEPEST = 50
+_MAX_VECTOR_DIMENSION = 4096
+_MAX_TYPE_NAME_WORDS = max(len(spelling.split()) for spelling in _FAMILIES)
+_MAX_DEPTH = 50
 """Maximum nesting depth of structured types. It is far above any realistic declaration."""
 
-_REFUSED = {
+_REJECTED_TYPES = {
     "TIMESTAMP": "TIMESTAMP depends on TIMESTAMP_TYPE_MAPPING: write TIMESTAMP_NTZ, TIMESTAMP_LTZ or TIMESTAMP_TZ",
-    **{word: f"Snowflake has no type {word}" for word in ("BLOB", "CLOB", "ENUM")},
+    **{type_name: f"Snowflake has no type {type_name}" for type_name in ("BLOB", "CLOB", "ENUM")},
 }
 
 
@@ -150,10 +150,10 @@ def parse(text: str) -> DataType:
     Raises:
         InvalidDataType: The string is not a data type.
     """
-    return _Reader(text).whole()
+    return _Parser(text).parse()
 
 
-def read(text: str) -> DataType:
+def parse_observed(text: str) -> DataType:
     """Parse a data type returned by Snowflake. A string that cannot be parsed yields an unknown type."""
     try:
         return parse(text)
@@ -161,28 +161,29 @@ def read(text: str) -> DataType:
         return DataType(" ".join(text.upper().split()), known=False)
 
 
-def matches(desired: DataType, live: DataType) -> bool:
+def matches(desired: DataType, observed: DataType) -> bool:
     """Return True if the observed type satisfies the desired one. An unspecified length matches the account defaults."""
-    if desired == live:
+    if desired == observed:
         return True
-    if desired.base != live.base or len(desired.elements) != len(live.elements):
+    if desired.base != observed.base or len(desired.elements) != len(observed.elements):
         return False
-    left_open = desired.left_open and live.arguments in _FILLED_IN[desired.base]
-    return (desired.arguments == live.arguments or left_open) and all(
-        (one.key, one.nullable) == (other.key, other.nullable) and matches(one.type, other.type)
-        for one, other in zip(desired.elements, live.elements, strict=True)
+    default_length = desired.has_default_length and observed.arguments in _DEFAULT_LENGTHS[desired.base]
+    return (desired.arguments == observed.arguments or default_length) and all(
+        (desired_element.key, desired_element.nullable) == (observed_element.key, observed_element.nullable)
+        and matches(desired_element.type, observed_element.type)
+        for desired_element, observed_element in zip(desired.elements, observed.elements, strict=True)
     )
 
 
-def widens(live: DataType, desired: DataType) -> bool:
+def is_widening(observed: DataType, desired: DataType) -> bool:
     """Return True if ALTER TABLE can convert the type without checking rows.
 
     This applies to a longer string or binary, and to a number with higher precision and the same scale ("ALTER TABLE
     ... ALTER COLUMN").
     """
-    if live.base != desired.base or live.base not in ("VARCHAR", "BINARY", "NUMBER"):
+    if observed.base != desired.base or observed.base not in ("VARCHAR", "BINARY", "NUMBER"):
         return False
-    return live.arguments[0] < desired.arguments[0] and live.arguments[1:] == desired.arguments[1:]
+    return observed.arguments[0] < desired.arguments[0] and observed.arguments[1:] == desired.arguments[1:]
 
 
 def signature(types: Sequence[str]) -> tuple[str, ...]:
@@ -194,76 +195,76 @@ def signature(types: Sequence[str]) -> tuple[str, ...]:
     return tuple(parse(each).signature for each in types)
 
 
-def bare(text: str) -> DataType:
+def parse_without_collation(text: str) -> DataType:
     """Parse a data type that must not have a collation at any depth.
 
     Raises:
         InvalidDataType: The string is not a data type or has a collation.
     """
-    found = parse(text)
-    if _collated(found):
+    data_type = parse(text)
+    if _has_collation(data_type):
         raise InvalidDataType(f"no collation can be given here, leave COLLATE out: {text!r}")
-    return found
+    return data_type
 
 
-def _collated(found: DataType) -> bool:
-    return found.collation is not None or any(_collated(each.type) for each in found.elements)
+def _has_collation(data_type: DataType) -> bool:
+    return data_type.collation is not None or any(_has_collation(each.type) for each in data_type.elements)
 
 
-class _Reader:
+class _Parser:
     """Recursive descent parser for one data type."""
 
     def __init__(self, text: str) -> None:
         self._text = text
-        self._tokens = list(_tokens(text))
-        self._at = self._depth = 0
+        self._tokens = list(_tokenize(text))
+        self._position = self._depth = 0
 
-    def whole(self) -> DataType:
+    def parse(self) -> DataType:
         """Parse the whole input as one type."""
-        found = self._type()
-        if self._at != len(self._tokens):
-            raise self._invalid()
-        return found
+        data_type = self._type()
+        if self._position != len(self._tokens):
+            raise self._syntax_error()
+        return data_type
 
     def _type(self) -> DataType:
-        if self._next() == "VECTOR":
+        if self._peek() == "VECTOR":
             return self._vector()
-        if self._next() in ("OBJECT", "ARRAY", "MAP"):
+        if self._peek() in ("OBJECT", "ARRAY", "MAP"):
             return self._structured(self._take().upper())
-        word = self._keyword()
-        if word in _REFUSED:
-            raise InvalidDataType(f"{_REFUSED[word]}: {self._text!r}")
-        written = self._numbers()
-        family = _FAMILIES.get(word)
+        type_name = self._keyword()
+        if type_name in _REJECTED_TYPES:
+            raise InvalidDataType(f"{_REJECTED_TYPES[type_name]}: {self._text!r}")
+        specified = self._numbers()
+        family = _FAMILIES.get(type_name)
         if family is None:
-            return DataType(word, written or (), written=written is not None, known=False)
-        arguments = self._filled(word, family, written)
+            return DataType(type_name, specified or (), explicit=specified is not None, known=False)
+        arguments = self._apply_defaults(type_name, family, specified)
         collation = self._collation() if family.base == "VARCHAR" else None
-        return DataType(family.base, arguments, written=written is not None, collation=collation)
+        return DataType(family.base, arguments, explicit=specified is not None, collation=collation)
 
     def _collation(self) -> str | None:
-        if not self._skip("COLLATE"):
+        if not self._accept("COLLATE"):
             return None
         text = self._take()
         if not text.startswith("'"):
-            raise self._invalid()
+            raise self._syntax_error()
         return text[1:-1]
 
     def _keyword(self) -> str:
         """Consume the longest type name that the next tokens form."""
-        rest = [token.upper() for token in self._tokens[self._at : self._at + _MOST_WORDS]]
+        rest = [token.upper() for token in self._tokens[self._position : self._position + _MAX_TYPE_NAME_WORDS]]
         longest = max((n for n in range(1, len(rest) + 1) if " ".join(rest[:n]) in _FAMILIES), default=1)
         if not rest or not _WORD.fullmatch(rest[0]):
-            raise self._invalid()
-        self._at += longest
+            raise self._syntax_error()
+        self._position += longest
         return " ".join(rest[:longest])
 
     def _numbers(self) -> tuple[int, ...] | None:
         """Consume a parenthesized list of numbers. Return None if there is none."""
-        if not self._skip("("):
+        if not self._accept("("):
             return None
         numbers: list[int] = []
-        while not numbers or self._skip(","):
+        while not numbers or self._accept(","):
             numbers.append(self._number())
         self._expect(")")
         return tuple(numbers)
@@ -271,46 +272,48 @@ class _Reader:
     def _number(self) -> int:
         token = self._take()
         if not re.fullmatch(r"[0-9]{1,9}", token):
-            raise self._invalid()
+            raise self._syntax_error()
         return int(token)
 
-    def _filled(self, word: str, family: _Family, written: tuple[int, ...] | None) -> tuple[int, ...]:
-        if written is None:
+    def _apply_defaults(
+        self, type_name: str, family: _TypeFamily, specified: tuple[int, ...] | None
+    ) -> tuple[int, ...]:
+        if specified is None:
             return family.defaults
-        within = len(written) <= len(family.bounds) and all(
-            low <= number <= high for number, (low, high) in zip(written, family.bounds, strict=False)
+        in_bounds = len(specified) <= len(family.bounds) and all(
+            low <= number <= high for number, (low, high) in zip(specified, family.bounds, strict=False)
         )
-        arguments = (*written, *family.defaults[len(written) :])
-        if not within or (family is _NUMBER and arguments[1] > arguments[0]):
-            raise InvalidDataType(f"{word} doesn't take these arguments: {self._text!r}")
+        arguments = (*specified, *family.defaults[len(specified) :])
+        if not in_bounds or (family is _NUMBER and arguments[1] > arguments[0]):
+            raise InvalidDataType(f"{type_name} doesn't take these arguments: {self._text!r}")
         return arguments
 
     def _structured(self, base: str) -> DataType:
-        if not self._skip("("):
+        if not self._accept("("):
             if base == "MAP":
-                raise self._invalid()
+                raise self._syntax_error()
             return DataType(base)
-        elements: list[Element] = []
+        elements: list[TypeElement] = []
         self._depth += 1
-        while not elements or self._skip(","):
+        while not elements or self._accept(","):
             elements.append(self._element(keyed=base == "OBJECT"))
         self._depth -= 1
         self._expect(")")
         if len(elements) != {"ARRAY": 1, "MAP": 2}.get(base, len(elements)):
-            raise self._invalid()
-        return DataType(base, elements=tuple(elements), written=True)
+            raise self._syntax_error()
+        return DataType(base, elements=tuple(elements), explicit=True)
 
-    def _element(self, *, keyed: bool) -> Element:
-        if self._depth > _DEEPEST:
-            raise InvalidDataType(f"a data type nested more than {_DEEPEST} deep: {self._text[:40]!r}…")
+    def _element(self, *, keyed: bool) -> TypeElement:
+        if self._depth > _MAX_DEPTH:
+            raise InvalidDataType(f"a data type nested more than {_MAX_DEPTH} deep: {self._text[:40]!r}…")
         key = self._take() if keyed else ""
         if key and not _KEY.match(key):
-            raise self._invalid()
-        found = self._type()
-        nullable = not self._skip("NOT")
+            raise self._syntax_error()
+        data_type = self._type()
+        nullable = not self._accept("NOT")
         if not nullable:
             self._expect("NULL")
-        return Element(found, key, nullable)
+        return TypeElement(data_type, key, nullable)
 
     def _vector(self) -> DataType:
         self._expect("VECTOR")
@@ -319,34 +322,34 @@ class _Reader:
         self._expect(",")
         dimension = self._number()
         self._expect(")")
-        if element is None or not 1 <= dimension <= _MOST_DIMENSIONS:
-            raise self._invalid()
-        return DataType("VECTOR", (dimension,), (Element(DataType(element)),), written=True)
+        if element is None or not 1 <= dimension <= _MAX_VECTOR_DIMENSION:
+            raise self._syntax_error()
+        return DataType("VECTOR", (dimension,), (TypeElement(DataType(element)),), explicit=True)
 
-    def _next(self) -> str:
-        return self._tokens[self._at].upper() if self._at < len(self._tokens) else ""
+    def _peek(self) -> str:
+        return self._tokens[self._position].upper() if self._position < len(self._tokens) else ""
 
     def _take(self) -> str:
         """Consume the next token and return it in its original case."""
-        if self._at == len(self._tokens):
-            raise self._invalid()
-        self._at += 1
-        return self._tokens[self._at - 1]
+        if self._position == len(self._tokens):
+            raise self._syntax_error()
+        self._position += 1
+        return self._tokens[self._position - 1]
 
-    def _skip(self, token: str) -> bool:
-        found = self._next() == token
-        self._at += found
-        return found
+    def _accept(self, token: str) -> bool:
+        matched = self._peek() == token
+        self._position += matched
+        return matched
 
     def _expect(self, token: str) -> None:
-        if not self._skip(token):
-            raise self._invalid()
+        if not self._accept(token):
+            raise self._syntax_error()
 
-    def _invalid(self) -> InvalidDataType:
+    def _syntax_error(self) -> InvalidDataType:
         return InvalidDataType(f"not a data type: {self._text!r}")
 
 
-def _tokens(text: str) -> Iterator[str]:
+def _tokenize(text: str) -> Iterator[str]:
     position, end = 0, len(text.rstrip())
     while position < end:
         match = _TOKEN.match(text, position)

@@ -11,10 +11,10 @@ from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.model import Model
 from freehold.kinds.property import Property
-from freehold.kinds.spec_fields import SpecField, sent_values
+from freehold.kinds.spec_fields import SpecField, tracked_values
 from freehold.observation import UNKNOWN, Observation
 
-_SHORT = 8
+_FIELD_HASH_LENGTH = 8
 """Length of a field hash, in characters. 40 bits are enough to distinguish two values of one field."""
 
 
@@ -26,35 +26,37 @@ def spec_hash(kind: Kind, spec: SnowflakeSpec) -> str:
     return _hash({each.name: value for each in kind.fields if (value := getattr(spec, each.attribute)) is not None})
 
 
-def applied(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
+def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
     """Return a short hash for each managed field and list item that the spec sets. References must be resolved."""
-    return dict.fromkeys(unseen(kind, spec).values(), "created") | {
-        name: _hash(part)[:_SHORT]
+    return dict.fromkeys(write_only_markers(kind, spec).values(), "created") | {
+        name: _hash(part)[:_FIELD_HASH_LENGTH]
         for each in kind.fields
-        if each.facts.managed and (value := each.value(spec)) is not None
-        for name, part in sent_values(each, value)
+        if each.property.managed and (value := each.value(spec)) is not None
+        for name, part in tracked_values(each, value)
     }
 
 
-def unseen(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
+def write_only_markers(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
     """Return the tracked name of each write-only field by path, such as `created:start=<short hash>`."""
     values = {
-        place: default if (said := read(spec)) is None else said for place, (read, default) in kind.unseen.items()
+        path: default if (value := read(spec)) is None else value for path, (read, default) in kind.unseen.items()
     }
-    return {place: f"created:{place}={_hash(value)[:_SHORT]}" for place, value in values.items()}
+    return {path: f"created:{path}={_hash(value)[:_FIELD_HASH_LENGTH]}" for path, value in values.items()}
 
 
-def held(kind: Kind, observation: Observation) -> str | None:
+def observed_value_hash(kind: Kind, observation: Observation) -> str | None:
     """Return the hash of a binding's observed value, or None if the kind is identified by its creation time."""
-    return _hash_values([(each.facts, each.facts.read(observation)) for each in _values(kind)])
+    return _hash_values([(each.property, each.property.read(observation)) for each in _value_fields(kind)])
 
 
-def put(kind: Kind, spec: SnowflakeSpec) -> str | None:
+def desired_value_hash(kind: Kind, spec: SnowflakeSpec) -> str | None:
     """Return the hash of a binding's desired value, or None if the kind is identified by its creation time.
 
     The spec's references must be resolved.
     """
-    return _hash_values([(each.facts, each.facts.canonical(getattr(spec, each.attribute))) for each in _values(kind)])
+    return _hash_values(
+        [(each.property, each.property.canonical(getattr(spec, each.attribute))) for each in _value_fields(kind)]
+    )
 
 
 def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
@@ -66,7 +68,7 @@ def _hash_values(values: Sequence[tuple[Property, object]]) -> str | None:
     return _hash(serialized) if values else None
 
 
-def _values(kind: Kind) -> tuple[SpecField, ...]:
+def _value_fields(kind: Kind) -> tuple[SpecField, ...]:
     """Return the fields that define a binding's value."""
     names = kind.filling.value if kind.filling else ()
     return tuple(each for each in kind.fields if each.attribute in names)
@@ -77,7 +79,7 @@ def applied_hash(values: Mapping[str, str]) -> str:
     return _hash(values)
 
 
-def changed(before: Mapping[str, str], after: Mapping[str, str]) -> frozenset[str]:
+def changed_fields(before: Mapping[str, str], after: Mapping[str, str]) -> frozenset[str]:
     """Return the names that were changed, added or removed between two results of `field_hashes`."""
     return frozenset(name for name in before.keys() | after.keys() if before.get(name) != after.get(name))
 

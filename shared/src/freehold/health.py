@@ -18,13 +18,13 @@ from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 
 from freehold.certificates import ServingCertificate
 from freehold.kube import reviews
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.metrics import REGISTRY
 
-METRICS = "/metrics"
+METRICS_PATH = "/metrics"
 
-Check = Callable[[], str | None]
+HealthCheck = Callable[[], str | None]
 """Returns a message that describes the problem, or None if the check passes."""
 
 _log = logging.getLogger(__name__)
@@ -56,7 +56,9 @@ class Endpoints:
 
 
 @asynccontextmanager
-async def serve_health(kube: Kube, endpoints: Endpoints, *, alive: Check, ready: Check) -> AsyncIterator[None]:
+async def serve_health(
+    kube: KubeClient, endpoints: Endpoints, *, alive: HealthCheck, ready: HealthCheck
+) -> AsyncIterator[None]:
     """Serve the endpoints for the duration of the context.
 
     Args:
@@ -67,8 +69,10 @@ async def serve_health(kube: Kube, endpoints: Endpoints, *, alive: Check, ready:
     Raises:
         CertificateError: The metrics certificate is unusable.
     """
-    routes = {"/healthz": _probe(alive), "/readyz": _probe(ready)}
-    metrics = {METRICS: _authenticated(kube) if endpoints.metrics_authentication else _metrics}
+    routes = {"/healthz": _probe_handler(alive), "/readyz": _probe_handler(ready)}
+    metrics = {
+        METRICS_PATH: _authenticated_metrics_handler(kube) if endpoints.metrics_authentication else _serve_metrics
+    }
     async with AsyncExitStack() as stack:
         tls = None
         if endpoints.metrics_certificates:
@@ -94,36 +98,36 @@ async def _listen(
     await web.TCPSite(runner, host, port, ssl_context=tls).start()
 
 
-def _authenticated(kube: Kube) -> Handler:
+def _authenticated_metrics_handler(kube: KubeClient) -> Handler:
     # One review at a time, so that unauthenticated callers cannot use up the API capacity that Claims and Leases need.
-    reviewing = asyncio.Lock()
+    review_lock = asyncio.Lock()
 
-    async def answer(request: web.Request) -> web.Response:
+    async def handle(request: web.Request) -> web.Response:
         scheme, _, token = request.headers.get("Authorization", "").partition(" ")
-        given = scheme.lower() == "bearer" and token and token.isascii()
+        has_token = scheme.lower() == "bearer" and token and token.isascii()
         try:
-            async with reviewing:
-                subject = await reviews.bearer(kube, token) if given else None
-                allowed = subject and await reviews.may(kube, subject, verb="get", path=METRICS)
+            async with review_lock:
+                subject = await reviews.authenticate_token(kube, token) if has_token else None
+                allowed = subject and await reviews.is_authorized(kube, subject, verb="get", path=METRICS_PATH)
         except ApiError as error:
             _log.warning("it can't be told who asks for metrics: %s", error)
             return web.Response(status=503, text="the API server could not review the token\n")
         if subject is None:
             return web.Response(status=401, text="send a valid bearer token\n", headers={"WWW-Authenticate": "Bearer"})
         if not allowed:
-            return web.Response(status=403, text=f"{subject['user']} may not get the non-resource URL {METRICS}\n")
-        return await _metrics(request)
+            return web.Response(status=403, text=f"{subject['user']} may not get the non-resource URL {METRICS_PATH}\n")
+        return await _serve_metrics(request)
 
-    return answer
-
-
-def _probe(check: Check) -> Handler:
-    async def answer(_request: web.Request) -> web.Response:
-        wrong = check()
-        return web.Response(text="ok\n") if wrong is None else web.Response(status=503, text=f"{wrong}\n")
-
-    return answer
+    return handle
 
 
-async def _metrics(_request: web.Request) -> web.Response:
+def _probe_handler(check: HealthCheck) -> Handler:
+    async def handle(_request: web.Request) -> web.Response:
+        problem = check()
+        return web.Response(text="ok\n") if problem is None else web.Response(status=503, text=f"{problem}\n")
+
+    return handle
+
+
+async def _serve_metrics(_request: web.Request) -> web.Response:
     return web.Response(body=generate_latest(REGISTRY), headers={"Content-Type": CONTENT_TYPE_LATEST})

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 MAX_LENGTH = 255
 """Maximum length of a name in Snowflake, in code points, excluding quotes."""
 
-_BARE = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
+_UNQUOTED = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
 _PART = re.compile(r'"((?:[^"]|"")+)"|([A-Za-z_][A-Za-z0-9_$]*)')
 
 
@@ -20,7 +20,7 @@ class InvalidName(ValueError):
     """The string is not a valid name for a Snowflake object."""
 
 
-def check(name: str) -> str:
+def validate_name(name: str) -> str:
     """Return `name` unchanged if it is valid in Snowflake.
 
     Raises:
@@ -59,7 +59,7 @@ def split(text: str) -> tuple[str, ...]:
     position = 0
     while match := _PART.match(text, position):
         quoted, bare = match.groups()
-        parts.append(check(quoted.replace('""', '"')) if quoted is not None else bare.upper())
+        parts.append(validate_name(quoted.replace('""', '"')) if quoted is not None else bare.upper())
         position = match.end()
         if position == len(text):
             return tuple(parts)
@@ -75,7 +75,7 @@ def split_in_database(text: str) -> tuple[str, ...]:
     Raises:
         InvalidName: `text` is not a two-part name.
     """
-    return _split_into(text, "two parts, DATABASE.NAME")
+    return _split_exactly(text, "two parts, DATABASE.NAME")
 
 
 def split_in_schema(text: str) -> tuple[str, ...]:
@@ -84,29 +84,29 @@ def split_in_schema(text: str) -> tuple[str, ...]:
     Raises:
         InvalidName: `text` is not a three-part name.
     """
-    return _split_into(text, "three parts, DATABASE.SCHEMA.NAME")
+    return _split_exactly(text, "three parts, DATABASE.SCHEMA.NAME")
 
 
-def _split_into(text: str, form: str) -> tuple[str, ...]:
+def _split_exactly(text: str, form: str) -> tuple[str, ...]:
     parts = split(text)
     if len(parts) != form.count(".") + 1:
         raise InvalidName(f"a fully-qualified name has {form}: {text!r}")
     return parts
 
 
-def in_list(text: str) -> list[str]:
+def split_name_list(text: str) -> list[str]:
     """Split a comma-separated list of names from Snowflake. Quotes are kept, and quoted commas do not separate."""
     return [name for each in re.findall(r'(?:"[^"]*"|[^,])+', text) if (name := each.strip())]
 
 
-def unquoted(text: str) -> str:
+def unquote(text: str) -> str:
     """Return the exact name from a column value that may or may not be quoted."""
     if len(text) > 1 and text[0] == text[-1] == '"':
         return text[1:-1].replace('""', '"')
     return text
 
 
-def printed(*parts: str) -> tuple[str, ...]:
+def printed_forms(*parts: str) -> tuple[str, ...]:
     """Return every form in which Snowflake may print a name. Accounts quote all parts, none, or only as needed."""
     forms = (".".join(parts), qualified(parts), ".".join(quote(each) if needs_quotes(each) else each for each in parts))
     return tuple(dict.fromkeys(forms))
@@ -114,4 +114,4 @@ def printed(*parts: str) -> tuple[str, ...]:
 
 def needs_quotes(name: str) -> bool:
     """Return True if an exact name must be quoted in SQL. Unquoted identifiers are converted to uppercase."""
-    return not (_BARE.fullmatch(name) and name == name.upper())
+    return not (_UNQUOTED.fullmatch(name) and name == name.upper())

@@ -18,13 +18,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Self
 
-from freehold.identifiers import InvalidName, check, qualified, split
+from freehold.identifiers import InvalidName, qualified, split, validate_name
 
 HASH_LENGTH = 52
 """Length of a hash: 256 bits in unpadded base32."""
 
-_WORDS = re.compile(r"[A-Z][A-Z0-9_.]*(?: [A-Z][A-Z0-9_.]*)*")
-_RELATION = re.compile(r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC )?VIEW)$")
+_KEYWORDS = re.compile(r"[A-Z][A-Z0-9_.]*(?: [A-Z][A-Z0-9_.]*)*")
+_TABLE_LIKE = re.compile(r"\b(?:(?:DYNAMIC|EVENT|EXTERNAL|ICEBERG|INTERACTIVE) TABLE|(?:SEMANTIC )?VIEW)$")
 """Keywords of the object types that share a namespace with tables."""
 _CONSTRAINT = re.compile(r"^(?:PRIMARY KEY|UNIQUE|FOREIGN KEY)$")
 """Constraint types, which share one namespace."""
@@ -51,7 +51,7 @@ class Name:
         if not self.parts:
             raise InvalidName("a name has at least one part")
         for part in self.parts:
-            check(part)
+            validate_name(part)
         for argument in self.arguments or ():
             _check_argument(argument)
 
@@ -62,7 +62,7 @@ class Name:
 
 
 @dataclass(frozen=True, slots=True)
-class Slot:
+class Binding:
     """Name of something that is set rather than created, in SQL syntax: `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`.
 
     Attributes:
@@ -73,19 +73,19 @@ class Slot:
         InvalidName: Keywords and names do not alternate, or a keyword is not uppercase.
     """
 
-    phrase: tuple[str | Name, ...]
+    elements: tuple[str | Name, ...]
 
     def __post_init__(self) -> None:
-        for position, piece in enumerate(self.phrase):
-            if isinstance(piece, str) is bool(position % 2):
+        for position, element in enumerate(self.elements):
+            if isinstance(element, str) is bool(position % 2):
                 raise InvalidName(f"keywords and names take turns in a slot, keywords first: {self}")
-            if isinstance(piece, str) and not _WORDS.fullmatch(piece):
-                raise InvalidName(f"not keywords: {piece!r}")
-        if not self.phrase:
+            if isinstance(element, str) and not _KEYWORDS.fullmatch(element):
+                raise InvalidName(f"not keywords: {element!r}")
+        if not self.elements:
             raise InvalidName("a slot has at least one keyword")
 
     def __str__(self) -> str:
-        return " ".join(map(str, self.phrase))
+        return " ".join(map(str, self.elements))
 
     @property
     def canonical(self) -> tuple[str | Name, ...]:
@@ -93,12 +93,12 @@ class Slot:
 
         GRANT accepts any table-like keyword for any such object, so different spellings denote the same binding.
         """
-        following = (*self.phrase[1:], None)
+        following = (*self.elements[1:], None)
         return tuple(
-            _CONSTRAINT.sub("CONSTRAINT", _RELATION.sub("TABLE", piece))
-            if isinstance(piece, str) and isinstance(name, Name)
-            else piece
-            for piece, name in zip(self.phrase, following, strict=True)
+            _CONSTRAINT.sub("CONSTRAINT", _TABLE_LIKE.sub("TABLE", element))
+            if isinstance(element, str) and isinstance(name, Name)
+            else element
+            for element, name in zip(self.elements, following, strict=True)
         )
 
 
@@ -117,7 +117,7 @@ class Identity:
 
     account: str
     namespace_class: str
-    name: Name | Slot
+    name: Name | Binding
 
     def __lt__(self, other: Identity) -> bool:
         """Order by hash, which is the order in which claims are acquired."""
@@ -133,7 +133,7 @@ class Identity:
         """True if the object can contain other objects."""
         return self.namespace_class in _CONTAINERS
 
-    def holds(self, inner: Identity) -> bool:
+    def contains(self, inner: Identity) -> bool:
         """Return True if `inner` is inside this object."""
         depth = len(self.parts)
         same = self.account == inner.account and self.parts == inner.parts[:depth]
@@ -151,12 +151,12 @@ class Identity:
         Raises:
             InvalidName: `fqn` is malformed.
         """
-        pieces = tuple(_pieces(fqn))
-        match pieces:
+        elements = tuple(_tokenize(fqn))
+        match elements:
             case (Name() as name,):
                 return cls(account, namespace_class, name)
             case _:
-                return cls(account, namespace_class, Slot(pieces))
+                return cls(account, namespace_class, Binding(elements))
 
     @property
     def hash(self) -> str:
@@ -165,9 +165,14 @@ class Identity:
         match self.name:
             case Name(parts, arguments):
                 name = [parts, arguments]
-            case Slot() as slot:
-                pieces = slot.canonical
-                name = [[piece if isinstance(piece, str) else [piece.parts, piece.arguments] for piece in pieces]]
+            case Binding() as binding:
+                elements = binding.canonical
+                name = [
+                    [
+                        element if isinstance(element, str) else [element.parts, element.arguments]
+                        for element in elements
+                    ]
+                ]
         canonical = [self.account, self.namespace_class, *name]
         return digest(json.dumps(canonical, ensure_ascii=False, separators=(",", ":")))
 
@@ -177,18 +182,18 @@ def digest(text: str) -> str:
     return base64.b32encode(hashlib.sha256(text.encode()).digest()).decode().rstrip("=").lower()
 
 
-def _pieces(fqn: str) -> Iterator[str | Name]:
+def _tokenize(fqn: str) -> Iterator[str | Name]:
     """Yield the keywords and names of an FQN."""
     position = 0
     while position < len(fqn):
-        if words := _WORDS.match(fqn, position):
-            yield words[0]
-            position = words.end()
+        if keywords := _KEYWORDS.match(fqn, position):
+            yield keywords[0]
+            position = keywords.end()
         elif quoted := _NAME.match(fqn, position):
             position = quoted.end()
             arguments = None
             if fqn.startswith("(", position):
-                end = _closing(fqn, position)
+                end = _find_closing_parenthesis(fqn, position)
                 arguments = split_arguments(fqn[position + 1 : end])
                 position = end + 1
             yield Name(split(quoted[0]), arguments)
@@ -202,7 +207,7 @@ def _pieces(fqn: str) -> Iterator[str | Name]:
     raise InvalidName(f"not a printed identity: {fqn!r}")
 
 
-def _closing(text: str, opening: int) -> int:
+def _find_closing_parenthesis(text: str, opening: int) -> int:
     """Return the index of the parenthesis that closes the one at `opening`."""
     depth = 0
     for position in range(opening, len(text)):

@@ -37,7 +37,7 @@ class LoginPolicy:
 
 
 @dataclass(frozen=True, slots=True)
-class Forbidden:
+class LoginDenial:
     """A violation of the login policy.
 
     Attributes:
@@ -49,18 +49,18 @@ class Forbidden:
     message: str
 
 
-def check(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -> Forbidden | None:
+def check_login(policy: LoginPolicy, namespace: str, spec: ProviderConfigSpec) -> LoginDenial | None:
     """Return the reason the ProviderConfig in `namespace` may not log in, or None."""
     if spec.authentication_type == "WorkloadIdentity" and namespace not in policy.workload_identity_namespaces:
-        return Forbidden(
+        return LoginDenial(
             "WorkloadIdentityNotAllowed",
             f"spec.authenticationType: namespace {namespace} may not log in by the workload identity of this "
             "installation of Freehold: use a Secret of your own, or ask who runs it to add the namespace to "
             "workloadIdentity.namespaces",
         )
     for field, name, port in _destinations(spec):
-        if why := hosts.check(name, port, policy.allowed_hosts):
-            return Forbidden("HostNotAllowed", f"spec.{field}: {why}")
+        if reason := hosts.check_host(name, port, policy.allowed_hosts):
+            return LoginDenial("HostNotAllowed", f"spec.{field}: {reason}")
     return None
 
 
@@ -69,7 +69,7 @@ def account_name(spec: ProviderConfigSpec) -> str:
     return spec.account or f"{spec.organization_name}-{spec.account_name}"
 
 
-def address(spec: ProviderConfigSpec) -> tuple[str, int]:
+def account_address(spec: ProviderConfigSpec) -> tuple[str, int]:
     """Return the account's host and port. Underscores become hyphens ("Connecting with a URL" in the Snowflake
     documentation).
     """
@@ -83,7 +83,7 @@ def address(spec: ProviderConfigSpec) -> tuple[str, int]:
 
 def _destinations(spec: ProviderConfigSpec) -> Iterator[tuple[str, str, int]]:
     """Yield (field, host, port) for each endpoint that a login would connect to."""
-    yield "host" if spec.host else "account", *address(spec)
+    yield "host" if spec.host else "account", *account_address(spec)
     if spec.oauth:
         url = _URL.fullmatch(spec.oauth.token_request_url)
         # Pass a malformed URL on as the host, so that the host check rejects it.

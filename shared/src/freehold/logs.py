@@ -23,24 +23,24 @@ class Format(StrEnum):
     TEXT = "text"
 
 
-_about: ContextVar[Mapping[str, str]] = ContextVar("freehold_log_fields", default=MappingProxyType({}))
+_context_fields: ContextVar[Mapping[str, str]] = ContextVar("freehold_log_fields", default=MappingProxyType({}))
 
 
 @contextmanager
-def about(**fields: str) -> Iterator[None]:
+def with_fields(**fields: str) -> Iterator[None]:
     """Add fields to every log record of the current task for the duration of the context.
 
     Args:
         fields: Names must not collide with LogRecord attributes, such as `name`.
     """
-    token = _about.set({**_about.get(), **fields})
+    token = _context_fields.set({**_context_fields.get(), **fields})
     try:
         yield
     finally:
-        _about.reset(token)
+        _context_fields.reset(token)
 
 
-def configure(level: str = "info", form: Format = Format.JSON, stream: TextIO = sys.stderr) -> None:
+def configure(level: str = "info", log_format: Format = Format.JSON, stream: TextIO = sys.stderr) -> None:
     """Send the records of all loggers to a stream.
 
     Args:
@@ -48,28 +48,28 @@ def configure(level: str = "info", form: Format = Format.JSON, stream: TextIO = 
     """
     handler = logging.StreamHandler(stream)
     handler.addFilter(_add_fields)
-    handler.setFormatter(_Json("{message}", style="{") if form is Format.JSON else _Text())
+    handler.setFormatter(_JsonFormatter("{message}", style="{") if log_format is Format.JSON else _TextFormatter())
     root = logging.getLogger()
     root.handlers[:] = [handler]
     root.setLevel(level.upper())
 
 
 def _add_fields(record: logging.LogRecord) -> bool:
-    vars(record).update(_about.get())
+    vars(record).update(_context_fields.get())
     return True
 
 
-def _time(record: logging.LogRecord) -> str:
+def _format_time(record: logging.LogRecord) -> str:
     return datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
-class _Json(OrjsonFormatter):
+class _JsonFormatter(OrjsonFormatter):
     def add_fields(self, log_data: dict[str, Any], record: logging.LogRecord, message_dict: dict[str, Any]) -> None:
-        log_data |= {"time": _time(record), "level": record.levelname.lower(), "logger": record.name}
+        log_data |= {"time": _format_time(record), "level": record.levelname.lower(), "logger": record.name}
         super().add_fields(log_data, record, message_dict)
 
 
-class _Text(logging.Formatter):
+class _TextFormatter(logging.Formatter):
     def formatMessage(self, record: logging.LogRecord) -> str:  # noqa: N802  # override
         fields = "".join(f" {name}={value}" for name, value in vars(record).items() if name not in RESERVED_ATTRS)
-        return f"{_time(record)} {record.levelname:<7} {record.name}: {record.message}{fields}"
+        return f"{_format_time(record)} {record.levelname:<7} {record.name}: {record.message}{fields}"

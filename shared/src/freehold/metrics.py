@@ -37,11 +37,11 @@ ProcessCollector(registry=REGISTRY)
 PlatformCollector(registry=REGISTRY)
 GCCollector(registry=REGISTRY)
 
-Series = Iterable[tuple[Sequence[str], float]]
+GaugeSamples = Iterable[tuple[Sequence[str], float]]
 """Pairs of label values and gauge value."""
 
 
-class LiveGauge(Collector):
+class CallbackGauge(Collector):
     """A gauge whose series are computed on each scrape, so that deleted objects leave no stale series."""
 
     def __init__(self, name: str, documentation: str, labels: Sequence[str]) -> None:
@@ -49,18 +49,18 @@ class LiveGauge(Collector):
         self.labels = labels
         self._name = name
         self._documentation = documentation
-        self._read: Callable[[], Series] = tuple
+        self._callback: Callable[[], GaugeSamples] = tuple
         REGISTRY.register(self)
 
-    def read_from(self, read: Callable[[], Series]) -> None:
+    def set_callback(self, callback: Callable[[], GaugeSamples]) -> None:
         """Set the function that returns the series."""
-        self._read = read
+        self._callback = callback
 
     def describe(self) -> Iterable[GaugeMetricFamily]:
         yield GaugeMetricFamily(self._name, self._documentation, labels=self.labels)
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
         for family in self.describe():
-            for values, value in self._read():
+            for values, value in self._callback():
                 family.add_metric(values, value)
             yield family

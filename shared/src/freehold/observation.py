@@ -56,7 +56,7 @@ class Observation:
     details: Mapping[str, tuple[Row, ...]] | None = field(default=None)
     unreadable: str = ""
     broken: str = ""
-    shared: bool = False
+    cached: bool = False
 
     @property
     def created_on(self) -> datetime:
@@ -67,7 +67,7 @@ class Observation:
         return value
 
     @property
-    def dated(self) -> bool:
+    def has_created_on(self) -> bool:
         """True if the row has a creation time. It may be missing if the role cannot read the object."""
         return isinstance(self.row.get("created_on"), datetime)
 

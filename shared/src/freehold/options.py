@@ -11,14 +11,14 @@ from typing import Annotated, Any, get_type_hints
 import typer
 
 from freehold import logs
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.hosts import SNOWFLAKE_HOSTS
 from freehold.kinds import switches
 
 
-def _switchable(text: str) -> str:
+def _validate_disabled_kinds(text: str) -> str:
     try:
-        switches.parse(text)
+        switches.parse_disabled_kinds(text)
     except ValueError as error:
         raise typer.BadParameter(str(error)) from error
     return text
@@ -28,13 +28,13 @@ AllowedHosts = Annotated[str, typer.Option(help="Hosts that ProviderConfigs may 
 WorkloadIdentityNamespaces = Annotated[
     str, typer.Option(help="Namespaces that may log in by our workload identity, separated by commas.")
 ]
-SNOWFLAKE = ",".join(SNOWFLAKE_HOSTS)
+DEFAULT_ALLOWED_HOSTS = ",".join(SNOWFLAKE_HOSTS)
 """Default value of --allowed-hosts."""
 AllowedPrivilegedRoles = Annotated[
     str, typer.Option(help="Privileged roles that resources may work with, separated by commas.")
 ]
 ConflictDetail = Annotated[
-    Detail, typer.Option(help="What is told of the owner of an object that a resource can't have.")
+    OwnerDetail, typer.Option(help="What is told of the owner of an object that a resource can't have.")
 ]
 SqlStatements = Annotated[bool, typer.Option("--sql-statements", help="Run what SQLStatements hold.")]
 SqlStatementWords = Annotated[
@@ -45,19 +45,24 @@ SqlStatementDenied = Annotated[
     str, typer.Option(help='Words that they may not hold one after the other, as in "DROP DATABASE", likewise.')
 ]
 DisabledKinds = Annotated[
-    str, typer.Option(callback=_switchable, help="Kinds that are neither watched nor admitted, separated by commas.")
+    str,
+    typer.Option(
+        callback=_validate_disabled_kinds, help="Kinds that are neither watched nor admitted, separated by commas."
+    ),
 ]
 LogLevel = Annotated[str, typer.Option(help="debug, info, warning or error.")]
 LogFormat = Annotated[logs.Format, typer.Option(help="json or text.")]
 
 
-def grouped(command: Callable[..., None]) -> Callable[..., None]:
+def with_option_groups(command: Callable[..., None]) -> Callable[..., None]:
     """Expand the dataclass parameters of a command into one option per field.
 
     typer has no option groups. Dataclasses let several processes share a set of options.
     """
-    declared = _parameters(command)
-    groups = {name: _parameters(each.annotation) for name, each in declared.items() if is_dataclass(each.annotation)}
+    declared = _keyword_parameters(command)
+    groups = {
+        name: _keyword_parameters(each.annotation) for name, each in declared.items() if is_dataclass(each.annotation)
+    }
     flat = [part for name, each in declared.items() for part in groups.get(name, {name: each}).values()]
 
     @wraps(command)
@@ -71,7 +76,7 @@ def grouped(command: Callable[..., None]) -> Callable[..., None]:
     return run
 
 
-def _parameters(of: Any) -> dict[str, inspect.Parameter]:
-    hints = get_type_hints(of, include_extras=True)
-    declared = inspect.signature(of).parameters
+def _keyword_parameters(target: Any) -> dict[str, inspect.Parameter]:
+    hints = get_type_hints(target, include_extras=True)
+    declared = inspect.signature(target).parameters
     return {name: each.replace(kind=each.KEYWORD_ONLY, annotation=hints[name]) for name, each in declared.items()}

@@ -18,7 +18,7 @@ from pydantic import BaseModel
 
 from freehold.kube.objects import Object
 
-PARTITIONS = 64
+SHARD_COUNT = 64
 """Shards per controller, and therefore the maximum number of replicas that get work."""
 
 CONTROLLER_LABEL = "freehold.dev/controller"
@@ -27,19 +27,19 @@ CONTROLLER_LABEL = "freehold.dev/controller"
 ASSIGNMENT_ANNOTATION = "freehold.dev/assignment"
 """Annotation on the assignment Lease that contains `ShardAssignment.annotation_value`."""
 
-FOLLOWS_ANNOTATION = "freehold.dev/follows"
+ASSIGNMENT_UID_ANNOTATION = "freehold.dev/follows"
 """Annotation on a replica's Lease with the UID of the only assignment it may be using. Empty if there is none."""
 
-LEAVING_ANNOTATION = "freehold.dev/leaving"
+DRAINING_ANNOTATION = "freehold.dev/leaving"
 """Annotation on a replica's Lease. It is `true` once the replica accepts no more shards."""
 
-MEMBERS = "members"
+SHARED_HOLDER = "members"
 """Holder of the assignment Lease while the replicas renew it jointly."""
 
 
-def partition_of(*scope: object) -> int:
+def shard_for(*scope: object) -> int:
     """Return the shard for all keys of a scope. The parts of the scope must be JSON-serializable."""
-    return _hash(scope) % PARTITIONS
+    return _hash(scope) % SHARD_COUNT
 
 
 def _hash(value: object) -> int:
@@ -47,36 +47,36 @@ def _hash(value: object) -> int:
 
 
 @lru_cache(maxsize=4)
-def wanted(members: frozenset[str]) -> Mapping[str, frozenset[int]]:
+def desired_shards(replicas: frozenset[str]) -> Mapping[str, frozenset[int]]:
     """Return the shards that each replica should hold.
 
     This is rendezvous hashing (Thaler and Ravishankar, 1998) with bounded load. Pairs of shard and replica are matched
     in hash order, skipping replicas that have their share. Shares differ by at most one shard.
     """
-    shares: dict[str, set[int]] = {member: set() for member in members}
-    least, spare = divmod(PARTITIONS, len(members) or 1)
-    free = set(range(PARTITIONS))
-    for partition, member in sorted(product(free, members), key=_hash):
-        share = shares[member]
-        if partition in free and len(share) < least + bool(spare):
-            free.remove(partition)
-            share.add(partition)
-            spare -= len(share) > least
-    return {member: frozenset(share) for member, share in shares.items()}
+    shares: dict[str, set[int]] = {replica: set() for replica in replicas}
+    min_share, remainder = divmod(SHARD_COUNT, len(replicas) or 1)
+    free = set(range(SHARD_COUNT))
+    for shard, replica in sorted(product(free, replicas), key=_hash):
+        share = shares[replica]
+        if shard in free and len(share) < min_share + bool(remainder):
+            free.remove(shard)
+            share.add(shard)
+            remainder -= len(share) > min_share
+    return {replica: frozenset(share) for replica, share in shares.items()}
 
 
-def holder_of(lease: Object) -> str:
+def lease_holder(lease: Object) -> str:
     """Return the holder of a Lease, or "" if it was released. A replica is named `<--identity>_<random suffix>`."""
     return str(lease.spec.get("holderIdentity") or "")
 
 
-def is_member(lease: Object, controller: str) -> bool:
+def is_replica_lease(lease: Object, controller: str) -> bool:
     """Return True if a Lease belongs to a replica of the controller, whether or not it is alive."""
     return lease.labels.get(CONTROLLER_LABEL) == controller and lease.name != controller
 
 
 @dataclass(frozen=True, slots=True)
-class Seat:
+class ShardOwner:
     """Owner of a shard.
 
     Attributes:
@@ -84,11 +84,11 @@ class Seat:
         epoch: Epoch of the assignment when the replica took the shard. Higher than that of every earlier owner.
     """
 
-    member: str
+    replica: str
     epoch: int
 
 
-class _Stored(BaseModel):
+class _StoredAssignment(BaseModel):
     """Serialized form of an assignment. `members` maps replica to shard to epoch."""
 
     epoch: int = 0
@@ -96,7 +96,7 @@ class _Stored(BaseModel):
 
 
 @dataclass(frozen=True, slots=True)
-class Assignment:
+class ShardAssignment:
     """Assignment of shards to replicas.
 
     Attributes:
@@ -105,38 +105,40 @@ class Assignment:
     """
 
     epoch: int = 0
-    seats: Mapping[int, Seat] = field(default_factory=dict)
+    owners: Mapping[int, ShardOwner] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, lease: Object) -> Assignment:
+    def from_lease(cls, lease: Object) -> ShardAssignment:
         """Parse the assignment from a controller's Lease. All shards are free if replicas have never held the Lease.
 
         Raises:
             ValueError: The annotation was removed or is corrupt.
         """
-        absent = "" if holder_of(lease) == MEMBERS else "{}"
-        stored = _Stored.model_validate_json(lease.annotations.get(ASSIGNMENT_ANNOTATION, absent))
-        seats = {each: Seat(member, epoch) for member, held in stored.members.items() for each, epoch in held.items()}
-        return cls(stored.epoch, seats)
+        default = "" if lease_holder(lease) == SHARED_HOLDER else "{}"
+        stored = _StoredAssignment.model_validate_json(lease.annotations.get(ASSIGNMENT_ANNOTATION, default))
+        owners = {
+            each: ShardOwner(replica, epoch) for replica, held in stored.members.items() for each, epoch in held.items()
+        }
+        return cls(stored.epoch, owners)
 
     @property
-    def text(self) -> str:
+    def annotation_value(self) -> str:
         """The assignment as JSON."""
-        members = {member: self.held_by(member) for member in sorted(self.members)}
-        return _Stored(epoch=self.epoch, members=members).model_dump_json()
+        replicas = {replica: self.held_by(replica) for replica in sorted(self.replicas)}
+        return _StoredAssignment(epoch=self.epoch, members=replicas).model_dump_json()
 
     @property
-    def members(self) -> frozenset[str]:
+    def replicas(self) -> frozenset[str]:
         """Replicas that hold at least one shard."""
-        return frozenset(seat.member for seat in self.seats.values())
+        return frozenset(owner.replica for owner in self.owners.values())
 
-    def held_by(self, member: str) -> dict[int, int]:
+    def held_by(self, replica: str) -> dict[int, int]:
         """Return the shards of a replica with their epochs."""
-        return {partition: seat.epoch for partition, seat in sorted(self.seats.items()) if seat.member == member}
+        return {shard: owner.epoch for shard, owner in sorted(self.owners.items()) if owner.replica == replica}
 
-    def revised(
-        self, member: str, *, alive: Collection[str], keeps: Collection[int], takes: Collection[int]
-    ) -> Assignment:
+    def rebalance(
+        self, replica: str, *, alive: Collection[str], keeps: Collection[int], takes: Collection[int]
+    ) -> ShardAssignment:
         """Return the assignment that a replica writes next. Shards are never taken from a live replica.
 
         Args:
@@ -144,10 +146,10 @@ class Assignment:
             keeps: Shards that the replica keeps if it holds them. It releases the rest.
             takes: Shards that the replica takes if they are free.
         """
-        seats = {
-            partition: seat
-            for partition, seat in self.seats.items()
-            if (partition in keeps if seat.member == member else seat.member in alive)
+        owners = {
+            shard: owner
+            for shard, owner in self.owners.items()
+            if (shard in keeps if owner.replica == replica else owner.replica in alive)
         }
-        taken = {partition: Seat(member, self.epoch + 1) for partition in takes if partition not in seats}
-        return Assignment(self.epoch + bool(taken), seats | taken)
+        taken = {shard: ShardOwner(replica, self.epoch + 1) for shard in takes if shard not in owners}
+        return ShardAssignment(self.epoch + bool(taken), owners | taken)

@@ -14,19 +14,19 @@ from dataclasses import replace
 from typing import Any
 
 from freehold import sql, unseen
-from freehold.fingerprint import applied
+from freehold.fingerprint import field_hashes
 from freehold.identifiers import InvalidName, needs_quotes
 from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.kind import SHOWN, Kind
-from freehold.kinds.property import NOT_OURS, Change, Place, Target
-from freehold.kinds.spec_fields import SpecField, attributes_of, compared, sent_values, value_name
-from freehold.kinds.steps import Difference
-from freehold.kube.text import shortened
+from freehold.kinds.kind import MAX_STATUS_VALUE_BYTES, Kind
+from freehold.kinds.property import FOREIGN_VALUE_REMEDY, Change, ClausePosition, Target
+from freehold.kinds.spec_fields import SpecField, item_attributes, tracked_value_name, tracked_values, values_to_compare
+from freehold.kinds.steps import FieldDiff
+from freehold.kube.text import truncate_middle
 from freehold.observation import Observation, Row, Unknown
 from freehold.sql import Sql
 
 
-def create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
+def build_create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
     """Build the CREATE statement, or the bind statement for a binding.
 
     OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
@@ -37,30 +37,30 @@ def create(kind: Kind, target: Target, spec: SnowflakeSpec, *, or_alter: bool = 
     Raises:
         InvalidName: A field contains an invalid name.
     """
-    if kind.filling and target.slot:
-        return kind.filling.fill(target.slot, spec)
-    clauses: dict[Place, list[Sql]] = {place: [] for place in Place}
+    if kind.filling and target.binding:
+        return kind.filling.fill(target.binding, spec)
+    clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
     if kind.create_prefix and (prefix := kind.create_prefix(spec)):
-        clauses[Place.BEFORE_TYPE].append(prefix)
-    for each in kind.fields:
-        if clause := _create_clause(each, spec, or_alter=or_alter):
-            clauses[each.facts.place].append(clause)
-    elements = clauses[Place.ELEMENTS]
+        clauses[ClausePosition.BEFORE_TYPE].append(prefix)
+    for field in kind.fields:
+        if clause := _create_clause(field, spec, or_alter=or_alter):
+            clauses[field.property.position].append(clause)
+    elements = clauses[ClausePosition.ELEMENTS]
     if kind.create_words:
-        clauses[Place.AFTER_NAME].append(sql.words(kind.create_words))
-    if kind.introduction and clauses[Place.PROPERTIES]:
-        clauses[Place.AFTER_NAME].append(sql.words(kind.introduction))
+        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.create_words))
+    if kind.introduction and clauses[ClausePosition.PROPERTIES]:
+        clauses[ClausePosition.AFTER_NAME].append(sql.keywords(kind.introduction))
     return sql.join(
         (
-            sql.words("CREATE OR ALTER" if or_alter else "CREATE"),
-            *clauses[Place.BEFORE_TYPE],
+            sql.keywords("CREATE OR ALTER" if or_alter else "CREATE"),
+            *clauses[ClausePosition.BEFORE_TYPE],
             target.type,
             target.bare_name,
             *([sql.sql("({all})", all=sql.join(elements, ", "))] if elements or kind.arguments else ()),
-            *clauses[Place.AFTER_NAME],
-            *clauses[Place.PROPERTIES],
-            *clauses[Place.AFTER_PROPERTIES],
-            *clauses[Place.END],
+            *clauses[ClausePosition.AFTER_NAME],
+            *clauses[ClausePosition.PROPERTIES],
+            *clauses[ClausePosition.AFTER_PROPERTIES],
+            *clauses[ClausePosition.END],
         )
     )
 
@@ -74,22 +74,22 @@ def check_create(kind: Kind, spec: SnowflakeSpec, before: SnowflakeSpec | None =
     Raises:
         InvalidName: A field contains an invalid name.
     """
-    for each in kind.fields:
-        if before is None or each.value(spec) != each.value(before):
-            _create_clause(each, spec)
+    for field in kind.fields:
+        if before is None or field.value(spec) != field.value(before):
+            _create_clause(field, spec)
 
 
-def _create_clause(each: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
-    facts, value = each.facts, each.value(spec)
-    if value is None or not facts.stands_in_create(or_alter=or_alter):
+def _create_clause(field: SpecField, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql | None:
+    prop, value = field.property, field.value(spec)
+    if value is None or not prop.allowed_in_create(or_alter=or_alter):
         return None
     try:
-        return facts.create_clause(value, or_alter=or_alter)
+        return prop.create_clause(value, or_alter=or_alter)
     except InvalidName as error:
-        raise InvalidName(f"spec.{each.name}: {error}") from error
+        raise InvalidName(f"spec.{field.name}: {error}") from error
 
 
-def privilege_to_create(kind: Kind) -> str:
+def create_privilege(kind: Kind) -> str:
     """Return the privilege on the container that is needed to create an object of this kind.
 
     Source: "Access control privileges" in the Snowflake documentation.
@@ -98,17 +98,17 @@ def privilege_to_create(kind: Kind) -> str:
     return f"CREATE {'INTEGRATION' if kind.object_type.endswith(' INTEGRATION') else kind.object_type}"
 
 
-def grant_to_create(kind: Kind, target: Target, role: str) -> Sql:
+def build_create_grant(kind: Kind, target: Target, role: str) -> Sql:
     """Build the GRANT that allows the role to create the object."""
     return sql.sql(
         "GRANT {privilege} ON {container} TO ROLE {role}",
-        privilege=sql.words(privilege_to_create(kind)),
-        container=kind.container(target),
+        privilege=sql.keywords(create_privilege(kind)),
+        container=kind.container_clause(target),
         role=sql.identifier(role),
     )
 
 
-def drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
+def build_drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = False) -> Sql:
     """Build the DROP statement, or the unbind statement for a binding.
 
     IF EXISTS is never used, because its success proves nothing.
@@ -117,184 +117,199 @@ def drop(kind: Kind, target: Target, row: Row | None = None, *, force: bool = Fa
         row: The SHOW row. May be None for a binding that is unbound regardless of its value.
         force: Allow the statement to change dependent objects.
     """
-    if kind.filling and target.slot:
-        slot = kind.filling.named(target.slot, row) if row else target.slot
-        if (emptied := kind.filling.empty(slot, force)) is None:
-            raise ValueError(f"nothing empties {slot}")
-        return emptied
-    restrict = sql.words(" RESTRICT" if kind.restricts and not force else "")
+    if kind.filling and target.binding:
+        binding = kind.filling.named(target.binding, row) if row else target.binding
+        if (statement := kind.filling.empty(binding, force)) is None:
+            raise ValueError(f"nothing empties {binding}")
+        return statement
+    restrict = sql.keywords(" RESTRICT" if kind.restricts and not force else "")
     return sql.sql("DROP {type} {name}{restrict}", type=target.type, name=target.name, restrict=restrict)
 
 
-def left_alone(kind: Kind, spec: SnowflakeSpec, observation: Observation) -> dict[str, str]:
+def unmanaged_values(kind: Kind, spec: SnowflakeSpec, observation: Observation) -> dict[str, str]:
     """Return the formatted effective values of unmanaged fields that only a deep observation reads."""
-    row = Observation(observation.row)
-    found: dict[str, str] = {}
-    for each in kind.fields:
-        facts = each.facts
-        asked = observation.details is not None and observation.details.keys() >= set(facts.details)
-        if not facts.managed or facts.differ or not asked or each.value(spec) is not None:
+    shallow = Observation(observation.row)
+    values: dict[str, str] = {}
+    for field in kind.fields:
+        prop = field.property
+        queried = observation.details is not None and observation.details.keys() >= set(prop.details)
+        if not prop.managed or prop.diff or not queried or field.value(spec) is not None:
             continue
-        value = facts.read(observation)
-        if isinstance(facts.read(row), Unknown) and not isinstance(value, Unknown) and value is not None:
-            text = value if isinstance(value, str) and not facts.secret else facts.shown(value)
-            found[each.name] = shortened(text, SHOWN)
-    return found
+        value = prop.read(observation)
+        if isinstance(prop.read(shallow), Unknown) and not isinstance(value, Unknown) and value is not None:
+            text = value if isinstance(value, str) and not prop.secret else prop.format_value(value)
+            values[field.name] = truncate_middle(text, MAX_STATUS_VALUE_BYTES)
+    return values
 
 
-def outputs(kind: Kind, observation: Observation) -> dict[str, str]:
+def read_outputs(kind: Kind, observation: Observation) -> dict[str, str]:
     """Return the kind's status outputs from a deep observation."""
-    found = {name: read(observation) for name, read in kind.outputs.items()}
-    return {name: str(value) for name, value in found.items() if value and not isinstance(value, Unknown)}
+    values = {name: read(observation) for name, read in kind.outputs.items()}
+    return {name: str(value) for name, value in values.items() if value and not isinstance(value, Unknown)}
 
 
-def details(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
+def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
     """Return the detail queries needed for fields that are set or tracked, and for the adoption check."""
-    wanted = {*applied(kind, spec), *tracked}
-    served = frozenset(detail for each in kind.fields if each.name in wanted for detail in _details(each, wanted))
-    return served | kind.adoption_details if spec.management_policies.adoption_policy == "adopt" else served
+    in_use = {*field_hashes(kind, spec), *tracked}
+    queries = frozenset(
+        detail for field in kind.fields if field.name in in_use for detail in _field_detail_queries(field, in_use)
+    )
+    return queries | kind.adoption_details if spec.management_policies.adoption_policy == "adopt" else queries
 
 
-def _details(field: SpecField, wanted: Collection[str]) -> Iterator[str]:
+def _field_detail_queries(field: SpecField, in_use: Collection[str]) -> Iterator[str]:
     """Yield the field's detail queries, plus those of the item attributes that are in use."""
-    yield from field.facts.details
-    for each in attributes_of(field):
-        ending = f"].{each.name}"
-        if each.facts.details and any(name.startswith(f"{field.name}[") and name.endswith(ending) for name in wanted):
-            yield from each.facts.details
+    yield from field.property.details
+    for attribute in item_attributes(field):
+        suffix = f"].{attribute.name}"
+        if attribute.property.details and any(
+            name.startswith(f"{field.name}[") and name.endswith(suffix) for name in in_use
+        ):
+            yield from attribute.property.details
 
 
-def differences(
+def diff_fields(
     kind: Kind,
     spec: SnowflakeSpec,
     observation: Observation,
     tracked: Collection[str],
     unsent: Collection[str] = (),
-) -> tuple[Difference, ...]:
+) -> tuple[FieldDiff, ...]:
     """Return the diffs of all managed fields. Values that were not observed are not compared.
 
     Args:
         tracked: Names of the fields that have been applied. Those no longer in the spec are reset.
         unsent: Names of the fields whose current value may not have been applied yet.
     """
-    found: list[Difference] = []
-    managed = (each for each in kind.fields if each.facts.managed)
-    for each, value in (pair for field in managed for pair in compared(field, spec, tracked)):
-        facts = each.facts
-        observed = facts.read(observation)
-        if facts.differ is not None:
-            if not isinstance(observed, Unknown) and (value is not None or each.name in tracked):
-                found.extend(Difference.inside(each, deviation) for deviation in facts.differ(spec, observed, tracked))
+    diffs: list[FieldDiff] = []
+    managed = (field for field in kind.fields if field.property.managed)
+    for field, value in (pair for parent in managed for pair in values_to_compare(parent, spec, tracked)):
+        prop = field.property
+        observed = prop.read(observation)
+        if prop.diff is not None:
+            if not isinstance(observed, Unknown) and (value is not None or field.name in tracked):
+                diffs.extend(FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, tracked))
         elif value is not None:
-            desired = facts.codec.canonical(value)
-            if _differs(each, value, observed, tracked, unsent):
-                seen = observed if isinstance(observed, Unknown) else facts.codec.seen(desired, observed)
-                differs = Difference(each, desired, seen, facts.change_between(observed, desired))
-                found.append(_unless_anothers(differs, tracked))
-        elif each.name in tracked and each.name not in kind.void(spec) and _needs_reset(each, observed, tracked):
-            found.append(Difference(each, None, observed, facts.change_between(observed, facts.meaning(None))))
-    return (*found, *unseen.differences(kind, spec, tracked, unsent))
+            desired = prop.codec.canonical(value)
+            if _differs(field, value, observed, tracked, unsent):
+                relevant = observed if isinstance(observed, Unknown) else prop.codec.relevant_part(desired, observed)
+                diff = FieldDiff(field, desired, relevant, prop.change_between(observed, desired))
+                diffs.append(_report_only_if_foreign(diff, tracked))
+        elif field.name in tracked and field.name not in kind.void(spec) and _needs_reset(field, observed, tracked):
+            diffs.append(FieldDiff(field, None, observed, prop.change_between(observed, prop.effective_value(None))))
+    return (*diffs, *unseen.diff_write_only_fields(kind, spec, tracked, unsent))
 
 
 def _needs_reset(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
     """Return True if removing the field from the spec requires a statement."""
-    facts = field.facts
+    prop = field.property
     # UNSET also clears a value that equals the default, but CREATE OR ALTER would change nothing.
-    as_without = facts.change is Change.REDEFINE and facts.unset is not None and observed == facts.unset
-    return not (facts.reset.keep or as_without or _is_anothers(field, observed, tracked))
+    is_default = (
+        prop.change is Change.CREATE_OR_ALTER and prop.server_default is not None and observed == prop.server_default
+    )
+    return not (prop.reset.keep or is_default or _has_foreign_value(field, observed, tracked))
 
 
-def _is_anothers(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
+def _has_foreign_value(field: SpecField, observed: Any, tracked: Collection[str]) -> bool:
     """Return True if a shared field has a value that this resource did not apply."""
-    if not field.facts.shared or observed is None:
+    if not field.property.shared or observed is None:
         return False
-    return isinstance(observed, Unknown) or value_name(field.name, field.facts, observed) not in tracked
+    return isinstance(observed, Unknown) or tracked_value_name(field.name, field.property, observed) not in tracked
 
 
-def _unless_anothers(difference: Difference, tracked: Collection[str]) -> Difference:
-    if not _is_anothers(difference.field, difference.observed, tracked):
-        return difference
-    return replace(difference, change=Change.TOLD, remedy=NOT_OURS)
+def _report_only_if_foreign(diff: FieldDiff, tracked: Collection[str]) -> FieldDiff:
+    if not _has_foreign_value(diff.field, diff.observed, tracked):
+        return diff
+    return replace(diff, change=Change.REPORT_ONLY, remedy=FOREIGN_VALUE_REMEDY)
 
 
-def _gave_up_parts(field: SpecField, value: object, tracked: Collection[str]) -> bool:
+def _has_removed_parts(field: SpecField, value: object, tracked: Collection[str]) -> bool:
     """Return True if an applied part of a still-managed value was removed from the spec."""
     sent = {name for name in tracked if name.startswith(f"{field.name}.")}
-    return bool(sent) and not sent <= {name for name, _ in sent_values(field, value)}
+    return bool(sent) and not sent <= {name for name, _ in tracked_values(field, value)}
 
 
 def _differs(field: SpecField, value: Any, observed: Any, tracked: Collection[str], unsent: Collection[str]) -> bool:
-    codec = field.facts.codec
+    codec = field.property.codec
     if isinstance(observed, Unknown):
-        return field.facts.sent_on_change and field.name in unsent
-    if field.facts.sent_on_change and observed is not None and field.name not in unsent:
+        return field.property.sent_on_change and field.name in unsent
+    if field.property.sent_on_change and observed is not None and field.name not in unsent:
         return False
-    return not codec.matches(codec.canonical(value), observed) or _gave_up_parts(field, value, tracked)
+    return not codec.matches(codec.canonical(value), observed) or _has_removed_parts(field, value, tracked)
 
 
-def untold_by_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
+def fields_not_in_create(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
     """Return the set fields that CREATE omits and that are sent only on spec changes."""
     return frozenset(
-        each.name
-        for each in kind.fields
-        if each.facts.sent_on_change and not each.facts.create and each.value(spec) is not None
+        field.name
+        for field in kind.fields
+        if field.property.sent_on_change and not field.property.create and field.value(spec) is not None
     )
 
 
-def recreated(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[tuple[SpecField, object, object], ...]:
+def changes_requiring_recreate(
+    kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec
+) -> tuple[tuple[SpecField, object, object], ...]:
     """Return (field, old value, new value) for each spec change that requires recreating the object."""
-    found: list[tuple[SpecField, object, object]] = []
+    changes: list[tuple[SpecField, object, object]] = []
     # References are not resolved here, so skip the fields that they resolve to.
-    referred = {
-        each.facts.instead_of
-        for each in kind.fields
+    resolved_fields = {
+        field.property.resolves_to
+        for field in kind.fields
         for spec in (old, new)
-        if getattr(spec, each.attribute) is not None
+        if getattr(spec, field.attribute) is not None
     }
-    for each in kind.fields:
-        facts, before, after = each.facts, each.value(old), each.value(new)
-        if before == after or each.attribute in referred:
+    for field in kind.fields:
+        prop, before, after = field.property, field.value(old), field.value(new)
+        if before == after or field.attribute in resolved_fields:
             continue
-        if facts.differ is not None:
-            found.extend(_recreated_items(each, old, new))
+        if prop.diff is not None:
+            changes.extend(_item_changes_requiring_recreate(field, old, new))
             continue
-        unmanaged = after is None and facts.reset.keep
-        meant = facts.canonical(facts.meaning(before)), facts.canonical(facts.meaning(after))
-        if not unmanaged and meant[0] != meant[1] and facts.change_between(*meant) is Change.RECREATE:
-            found.append((each, before, after))
-    told = {each.name for each, *_ in found}
-    return (*found, *(each for each in unseen.changes(kind, old, new) if each[0].name.partition(".")[0] not in told))
+        unmanaged = after is None and prop.reset.keep
+        effective = prop.canonical(prop.effective_value(before)), prop.canonical(prop.effective_value(after))
+        if not unmanaged and effective[0] != effective[1] and prop.change_between(*effective) is Change.RECREATE:
+            changes.append((field, before, after))
+    reported = {field.name for field, *_ in changes}
+    return (
+        *changes,
+        *(
+            field
+            for field in unseen.write_only_changes(kind, old, new)
+            if field[0].name.partition(".")[0] not in reported
+        ),
+    )
 
 
-def _recreated_items(
+def _item_changes_requiring_recreate(
     field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec
 ) -> Iterator[tuple[SpecField, object, object]]:
-    for each in _between(field, old, new):
-        if each.change is Change.RECREATE:
-            yield replace(field, name=each.name), each.observed, each.desired
+    for diff in _diff_items_between_specs(field, old, new):
+        if diff.change is Change.RECREATE:
+            yield replace(field, name=diff.name), diff.observed, diff.desired
 
 
-def _between(field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[Difference]:
+def _diff_items_between_specs(field: SpecField, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
     """Diff a list field between two specs, treating the old spec as the observed state."""
-    before, facts = field.value(old), field.facts
-    had = frozenset(dict(sent_values(field, before))) if before is not None else frozenset()
-    have = facts.codec.canonical(before if before is not None else ())
-    for each in facts.differ(new, have, had) if facts.differ else ():
-        yield Difference.inside(field, each)
+    before, prop = field.value(old), field.property
+    tracked = frozenset(dict(tracked_values(field, before))) if before is not None else frozenset()
+    observed = prop.codec.canonical(before if before is not None else ())
+    for item in prop.diff(new, observed, tracked) if prop.diff else ():
+        yield FieldDiff.from_item(field, item)
 
 
-def ineffective(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
+def no_op_changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
     """Return a message for each spec change that will not result in a statement."""
     return tuple(
-        each.advised
+        diff.message_with_remedy
         for field in kind.fields
-        if field.facts.differ is not None and field.value(old) != field.value(new)
-        for each in _between(field, old, new)
-        if each.change in (Change.DESTRUCTIVE, Change.TOLD)
+        if field.property.diff is not None and field.value(old) != field.value(new)
+        for diff in _diff_items_between_specs(field, old, new)
+        if diff.change in (Change.DESTRUCTIVE, Change.REPORT_ONLY)
     )
 
 
-def advice(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
+def spec_warnings(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Return warnings about a spec that is valid but probably unintended."""
     name = getattr(spec, "name", None)
     quoting = (

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 
 from freehold.securables import SECURABLES
 
-_ACCOUNTADMINS = frozenset({
+_ACCOUNTADMIN_ONLY = frozenset({
     "BIND SERVICE ENDPOINT", "CREATE ACCOUNT", "CREATE API INTEGRATION", "CREATE APPLICATION",
     "CREATE APPLICATION PACKAGE", "CREATE COMPUTE POOL", "CREATE DATA CONNECTIVITY PROXY", "CREATE DATABASE",
     "CREATE FAILOVER GROUP", "CREATE INTEGRATION", "CREATE LISTING", "CREATE NOTIFICATION INTEGRATION",
@@ -21,7 +21,7 @@ _ACCOUNTADMINS = frozenset({
 })  # fmt: skip
 """Account privileges that "must be granted by the ACCOUNTADMIN role". MANAGE GRANTS is not sufficient."""
 
-_ON_ACCOUNT = frozenset({
+_ACCOUNT_PRIVILEGES = frozenset({
     "APPLY CONTACT", "APPLY PACKAGES POLICY", "APPLY TAG", "ATTACH POLICY", "AUDIT", "CANCEL QUERY",
     "EXECUTE DATA METRIC FUNCTION", "EXECUTE MANAGED ALERT", "IMPERSONATE", "IMPORT LISTING",
     "IMPORT ORGANIZATION LISTING", "MANAGE ACCOUNT SUPPORT CASES", "MANAGE ACCOUNTS",
@@ -39,31 +39,33 @@ _ON_ACCOUNT = frozenset({
             "SESSION", "STORAGE LIFECYCLE",
         )
     ),
-    *(each for each in _ACCOUNTADMINS if not each.startswith("CREATE ")),
+    *(each for each in _ACCOUNTADMIN_ONLY if not each.startswith("CREATE ")),
 })  # fmt: skip
 """Account privileges, excluding CREATE privileges."""
 
-_GRANTABLE: Mapping[str, Collection[str] | None] = {
-    "ACCOUNT": _ON_ACCOUNT,
-    **{each.words: each.privileges for each in SECURABLES.values()},
+_PRIVILEGES_BY_TYPE: Mapping[str, Collection[str] | None] = {
+    "ACCOUNT": _ACCOUNT_PRIVILEGES,
+    **{each.keyword: each.privileges for each in SECURABLES.values()},
 }
 """Privileges by object type, excluding CREATE privileges. None if they are not documented."""
 
-_CREATED_IN: Mapping[str, str] = {
-    **{f"CREATE {each.words}": each.inside.upper() for each in SECURABLES.values()},
-    **{each: "ACCOUNT" for each in _ACCOUNTADMINS if each.startswith("CREATE ")},
+_CONTAINER_BY_CREATE_PRIVILEGE: Mapping[str, str] = {
+    **{f"CREATE {each.keyword}": each.scope.upper() for each in SECURABLES.values()},
+    **{each: "ACCOUNT" for each in _ACCOUNTADMIN_ONLY if each.startswith("CREATE ")},
     **dict.fromkeys(("CREATE ORGANIZATION LISTING", "CREATE ORGANIZATION PROFILE"), "ACCOUNT"),
     "CREATE DATA EXCHANGE LISTING": "ACCOUNT",
     "CREATE TEMPORARY TABLE": "SCHEMA",
 }
 """Container type on which each CREATE privilege is granted."""
 
-_OF_CLASS = "CREATE SNOWFLAKE."
-_CONTAINERS = {"ACCOUNT": "the account", "DATABASE": "a database", "SCHEMA": "a schema"}
-_KNOWN = frozenset(privilege for privileges in _GRANTABLE.values() for privilege in privileges or ())
-_ANYWHERE = frozenset({"ALL", "ALL PRIVILEGES"})
+_CLASS_PRIVILEGE_PREFIX = "CREATE SNOWFLAKE."
+_CONTAINER_DESCRIPTIONS = {"ACCOUNT": "the account", "DATABASE": "a database", "SCHEMA": "a schema"}
+_KNOWN_PRIVILEGES = frozenset(
+    privilege for privileges in _PRIVILEGES_BY_TYPE.values() for privilege in privileges or ()
+)
+_ALL_SPELLINGS = frozenset({"ALL", "ALL PRIVILEGES"})
 _NOT_IN_ALL = frozenset({"IMPORTED PRIVILEGES", "MANAGE GRANTS", "REFERENCE_USAGE"})
-_UNTOLD = {
+_UNEXPANDABLE_TYPES = {
     "ACCOUNT": "MANAGE GRANTS and others among them are the account itself",
     "STAGE": "an internal stage has READ and WRITE, an external one USAGE",
     "TAG": "Snowflake knows no ALL there",
@@ -75,73 +77,75 @@ class InvalidPrivilege(ValueError):
     """The privilege cannot be granted on the object type."""
 
 
-def check(privilege: str, object_type: str) -> None:
+def check_privilege(privilege: str, object_type: str) -> None:
     """Verify that the privilege can be granted on the object type. Both are case-insensitive.
 
     Raises:
         InvalidPrivilege: The privilege cannot be granted on this type.
     """
-    granted, securable = _words(privilege), _words(object_type)
-    if granted == "OWNERSHIP":
+    normalized, securable = _normalize(privilege), _normalize(object_type)
+    if normalized == "OWNERSHIP":
         raise InvalidPrivilege("OWNERSHIP is transferred and not granted: declare who owns the object instead")
-    possible = _GRANTABLE.get(securable)
-    if possible is None or granted in _ANYWHERE or granted in possible:
+    grantable = _PRIVILEGES_BY_TYPE.get(securable)
+    if grantable is None or normalized in _ALL_SPELLINGS or normalized in grantable:
         return
-    if granted.startswith("CREATE "):
-        _check_container(granted, securable)
-    elif granted in _KNOWN:
-        can = f"what can be granted on it is {', '.join(sorted(possible))}" if possible else "nothing can"
-        raise InvalidPrivilege(f"{granted} can't be granted on {securable}: {can}")
+    if normalized.startswith("CREATE "):
+        _check_container(normalized, securable)
+    elif normalized in _KNOWN_PRIVILEGES:
+        hint = f"what can be granted on it is {', '.join(sorted(grantable))}" if grantable else "nothing can"
+        raise InvalidPrivilege(f"{normalized} can't be granted on {securable}: {hint}")
 
 
-def _check_container(granted: str, securable: str) -> None:
+def _check_container(privilege: str, securable: str) -> None:
     """Verify the container type of a CREATE privilege. An unknown one is accepted on any container."""
-    inside = "SCHEMA" if granted.startswith(_OF_CLASS) else _CREATED_IN.get(granted)
-    if securable == inside or (inside is None and securable in _CONTAINERS):
+    container = (
+        "SCHEMA" if privilege.startswith(_CLASS_PRIVILEGE_PREFIX) else _CONTAINER_BY_CREATE_PRIVILEGE.get(privilege)
+    )
+    if securable == container or (container is None and securable in _CONTAINER_DESCRIPTIONS):
         return
-    where = _CONTAINERS[inside] if inside else ", ".join(_CONTAINERS.values())
-    raise InvalidPrivilege(f"{granted} is granted on {where}, not on {securable}")
+    expected = _CONTAINER_DESCRIPTIONS[container] if container else ", ".join(_CONTAINER_DESCRIPTIONS.values())
+    raise InvalidPrivilege(f"{privilege} is granted on {expected}, not on {securable}")
 
 
-def every(object_type: str) -> tuple[str, ...]:
+def expand_all_privileges(object_type: str) -> tuple[str, ...]:
     """Return the sorted known privileges that ALL PRIVILEGES includes on a (case-insensitive) object type.
 
     Raises:
         InvalidPrivilege: ALL PRIVILEGES cannot be expanded for this type.
     """
-    securable = _words(object_type)
-    if why := _UNTOLD.get(securable):
-        raise InvalidPrivilege(f"all privileges on {securable} aren't granted as one, for {why}: name each")
-    possible = _GRANTABLE.get(securable)
-    if not possible:
+    securable = _normalize(object_type)
+    if reason := _UNEXPANDABLE_TYPES.get(securable):
+        raise InvalidPrivilege(f"all privileges on {securable} aren't granted as one, for {reason}: name each")
+    grantable = _PRIVILEGES_BY_TYPE.get(securable)
+    if not grantable:
         raise InvalidPrivilege(f"it isn't known which privileges there are on {securable}: name each")
-    created = (each for each, inside in _CREATED_IN.items() if inside == securable)
-    return tuple(sorted({*possible, *created} - _NOT_IN_ALL))
+    create_privileges = (each for each, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
+    return tuple(sorted({*grantable, *create_privileges} - _NOT_IN_ALL))
 
 
-def only_accountadmin_grants(privilege: str, object_type: str) -> bool:
+def requires_accountadmin(privilege: str, object_type: str) -> bool:
     """Return True if only ACCOUNTADMIN can grant the privilege on the object type. Both are case-insensitive."""
-    return _words(object_type) == "ACCOUNT" and _words(privilege) in _ACCOUNTADMINS
+    return _normalize(object_type) == "ACCOUNT" and _normalize(privilege) in _ACCOUNTADMIN_ONLY
 
 
-def shown(privilege: str) -> tuple[str, ...]:
+def show_grants_names(privilege: str) -> tuple[str, ...]:
     """Return the names under which SHOW GRANTS may list an uppercase privilege.
 
     A built-in class may be listed without its database and schema: CREATE SNOWFLAKE.ML.FORECAST as CREATE FORECAST.
     """
     short = f"CREATE {privilege.rpartition('.')[2]}"
-    if privilege.startswith(_OF_CLASS) and short not in _CREATED_IN:
+    if privilege.startswith(_CLASS_PRIVILEGE_PREFIX) and short not in _CONTAINER_BY_CREATE_PRIVILEGE:
         return privilege, short
     return ("USAGE" if privilege == "IMPORTED PRIVILEGES" else privilege,)
 
 
-def advice(privilege: str, object_type: str) -> tuple[str, ...]:
+def privilege_warnings(privilege: str, object_type: str) -> tuple[str, ...]:
     """Return a warning if a privilege that passed `check_privilege` is unknown to this release."""
-    granted = _words(privilege)
-    if granted in _KNOWN | _ANYWHERE or granted.startswith("CREATE "):
+    normalized = _normalize(privilege)
+    if normalized in _KNOWN_PRIVILEGES | _ALL_SPELLINGS or normalized.startswith("CREATE "):
         return ()
-    return (f"{granted} on {_words(object_type)} isn't a privilege that this release knows: is it spelt right?",)
+    return (f"{normalized} on {_normalize(object_type)} isn't a privilege that this release knows: is it spelt right?",)
 
 
-def _words(text: str) -> str:
+def _normalize(text: str) -> str:
     return " ".join(text.upper().split())

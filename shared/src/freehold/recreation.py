@@ -10,15 +10,15 @@ FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
 """Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
 
 
-def changes(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
+def recreate_errors(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[str, ...]:
     """Return a message for each spec change that requires recreating the object."""
     return tuple(
-        f"spec.{field.name} can't change from {field.facts.shown(before)} to {field.facts.shown(after)}"
-        for field, before, after in planning.recreated(kind, old, new)
+        f"spec.{field.name} can't change from {field.property.format_value(before)} to {field.property.format_value(after)}"
+        for field, before, after in planning.changes_requiring_recreate(kind, old, new)
     )
 
 
-def another(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
+def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
     """Return a message if the argument types changed, which identifies a different object, or None.
 
     All other parts of a name are immutable in the API. The data types of both specs must be valid.
@@ -35,7 +35,7 @@ def another(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:
     )
 
 
-def refusal(what: Iterable[str], spec_hash: str, *, carried_out: bool = False) -> str:
+def format_recreate_denial(changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
     """Format the denial message for changes that require recreation.
 
     Args:
@@ -43,22 +43,22 @@ def refusal(what: Iterable[str], spec_hash: str, *, carried_out: bool = False) -
         spec_hash: Hash of the spec that requests them.
         already_applied: The force-new annotation has already been applied for this spec.
     """
-    way_out = order(spec_hash, carried_out=carried_out)
-    return f"{'; '.join(what)}: the object would have to be dropped and created again. Change it back, or {way_out}"
+    hint = force_new_hint(spec_hash, already_applied=already_applied)
+    return f"{'; '.join(changes)}: the object would have to be dropped and created again. Change it back, or {hint}"
 
 
-def order(spec_hash: str, *, carried_out: bool = False) -> str:
+def force_new_hint(spec_hash: str, *, already_applied: bool = False) -> str:
     """Return instructions for confirming the recreation, and data loss, for exactly this spec.
 
     Args:
         already_applied: The force-new annotation has already been applied for this spec.
     """
-    if carried_out:
+    if already_applied:
         return f"change something else as well: the annotation {FORCE_NEW_ANNOTATION} has had its effect for this spec"
     annotation = f"{FORCE_NEW_ANNOTATION}: {spec_hash}"
     return f"set the annotation {annotation} to have it dropped with all that it holds and created anew"
 
 
-def ordered(annotations: Mapping[str, str], spec_hash: str) -> bool:
+def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:
     """Return True if the force-new annotation matches the spec hash."""
     return annotations.get(FORCE_NEW_ANNOTATION) == spec_hash

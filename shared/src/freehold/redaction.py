@@ -14,35 +14,35 @@ from collections.abc import Collection, Iterator
 from dataclasses import fields, is_dataclass
 
 _MASK = "***"
-_MARK = re.compile(r"['\"`](?=\S)")
+_QUOTE_START = re.compile(r"['\"`](?=\S)")
 """A quote character directly followed by text, which may be the start of a quotation."""
 _STRING = re.compile(r"(?P<mark>['\"`])(?P<text>.+?)(?P=mark)", re.DOTALL)
 _WORD = re.compile(r"[^\s'\"]+")
-_PEM_LINE = 64
-_TELLING = 4
+_PEM_LINE_LENGTH = 64
+_MIN_FRAGMENT_LENGTH = 4
 """Shortest fragment of a secret that is considered revealing."""
-_PROSE = re.compile(r"\w*")
+_SINGLE_WORD = re.compile(r"\w*")
 """A line that is a single word, such as BEGIN or else. It could also be an ordinary word of the message."""
 
 
-def secrets_of(holder: object) -> Iterator[str]:
+def collect_secrets(obj: object) -> Iterator[str]:
     """Yield the secrets in a dataclass and its nested dataclasses, which are the fields excluded from `repr`.
 
     Bytes are yielded as base64 in PEM-length lines (RFC 7468, section 2).
     """
-    if not is_dataclass(holder):
+    if not is_dataclass(obj):
         return
-    for each in fields(holder):
-        value = getattr(holder, each.name)
+    for each in fields(obj):
+        value = getattr(obj, each.name)
         if each.repr:
-            yield from secrets_of(value)
+            yield from collect_secrets(value)
         elif isinstance(value, bytes):
-            yield from textwrap.wrap(base64.b64encode(value).decode(), _PEM_LINE)
+            yield from textwrap.wrap(base64.b64encode(value).decode(), _PEM_LINE_LENGTH)
         elif isinstance(value, str) and value:
             yield value
 
 
-def without(message: str, secrets: Collection[str]) -> str:
+def redact_secrets(message: str, secrets: Collection[str]) -> str:
     """Mask every complete occurrence of a secret in a message.
 
     Args:
@@ -53,7 +53,7 @@ def without(message: str, secrets: Collection[str]) -> str:
     return message
 
 
-def without_quotations(message: str, texts: Collection[str]) -> str:
+def redact_quoted_sources(message: str, sources: Collection[str]) -> str:
     """Mask the parts of a message that quote user-written code, and keep the rest for debugging.
 
     Masked are fragments of the code that follow a quote character, whole lines of the code, and its string literals.
@@ -61,27 +61,29 @@ def without_quotations(message: str, texts: Collection[str]) -> str:
     Args:
         sources: Programs or queries, in any language.
     """
-    lines = {line.strip() for text in texts for line in text.splitlines()}
-    strings = {found["text"] for text in texts for found in _STRING.finditer(text)}
-    whole = {each for each in lines if not _PROSE.fullmatch(each)} | strings
-    told, after = list[str](), 0
-    for mark in _MARK.finditer(message):
-        begin = mark.end()
-        end = begin + _common(message[begin:], texts) if begin > after else begin
-        if end - begin >= _TELLING:
-            told += (message[after:begin], _MASK)
-            after = end
-    return without("".join((*told, message[after:])), {each for each in whole if len(each) >= _TELLING})
+    lines = {line.strip() for text in sources for line in text.splitlines()}
+    strings = {match["text"] for text in sources for match in _STRING.finditer(text)}
+    fragments = {each for each in lines if not _SINGLE_WORD.fullmatch(each)} | strings
+    pieces, position = list[str](), 0
+    for quote in _QUOTE_START.finditer(message):
+        begin = quote.end()
+        end = begin + _quoted_length(message[begin:], sources) if begin > position else begin
+        if end - begin >= _MIN_FRAGMENT_LENGTH:
+            pieces += (message[position:begin], _MASK)
+            position = end
+    return redact_secrets(
+        "".join((*pieces, message[position:])), {each for each in fragments if len(each) >= _MIN_FRAGMENT_LENGTH}
+    )
 
 
-def _common(quoted: str, texts: Collection[str]) -> int:
+def _quoted_length(quoted: str, sources: Collection[str]) -> int:
     """Return the length of the longest prefix of `quoted` that occurs in a source, cut at a word boundary."""
-    too_many = bisect_left(range(1, len(quoted) + 1), True, key=lambda n: all(quoted[:n] not in each for each in texts))
-    rest = re.match(r"\w*", quoted[too_many:])
-    return len(re.sub(r"\w*\Z", "", quoted[:too_many])) if rest and rest[0] else too_many
+    length = bisect_left(range(1, len(quoted) + 1), True, key=lambda n: all(quoted[:n] not in each for each in sources))
+    rest = re.match(r"\w*", quoted[length:])
+    return len(re.sub(r"\w*\Z", "", quoted[:length])) if rest and rest[0] else length
 
 
-def without_parts(message: str, secrets: Collection[str]) -> str:
+def redact_secret_fragments(message: str, secrets: Collection[str]) -> str:
     """Mask the secrets in a message, and also every word that is part of a secret.
 
     Use this only for servers that quote their input truncated. Elsewhere, masking an ordinary word would reveal that
@@ -90,6 +92,6 @@ def without_parts(message: str, secrets: Collection[str]) -> str:
 
     def mask(word: re.Match[str]) -> str:
         part = word[0].strip(".,:;")
-        return _MASK if len(part) >= _TELLING and any(part in each for each in secrets) else word[0]
+        return _MASK if len(part) >= _MIN_FRAGMENT_LENGTH and any(part in each for each in secrets) else word[0]
 
-    return _WORD.sub(mask, without(message, secrets))
+    return _WORD.sub(mask, redact_secrets(message, secrets))

@@ -15,24 +15,24 @@ from pydantic import ValidationError
 from freehold import bulk
 from freehold.claims import Account
 from freehold.identifiers import qualified
-from freehold.identity import Identity, Name, Slot
+from freehold.identity import Binding, Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG, ProviderConfigSpec
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Requested
-from freehold.kinds.references import references_of
+from freehold.kinds.names import ResourceRef
+from freehold.kinds.references import find_references
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
-from freehold.kinds.resources import UTILITIES
-from freehold.kinds.utility.declaration import KUBERNETES, Utility
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.kinds.utility.declaration import KUBERNETES_ACCOUNT_KEY, CustomKind
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
 from freehold.kube.objects import Object
 
 T = TypeVar("T")
 
-Get = Callable[[GroupResource, str, str], Awaitable[Object | None]]
+ResourceGetter = Callable[[ResourceType, str, str], Awaitable[Object | None]]
 """Reads a resource by type, namespace and name. Returns None if it does not exist and raises `ApiError` on failure."""
 
 
@@ -50,16 +50,16 @@ class Provider:
     account: Account | None
 
     @classmethod
-    def of(cls, found: Object) -> Provider:
+    def from_object(cls, obj: Object) -> Provider:
         """Parse a ProviderConfig.
 
         Raises:
             pydantic.ValidationError: This release cannot parse the spec.
         """
-        told = found.status.get("account")
-        account = Account(key=told["key"], name=told["name"]) if told else None
+        status_account = obj.status.get("account")
+        account = Account(key=status_account["key"], name=status_account["name"]) if status_account else None
         # Cache this model, since many resources share it. Parents are too numerous, and their models too large.
-        return cls(found.namespace, found.name, found.parsed(ProviderConfigSpec), account)
+        return cls(obj.namespace, obj.name, obj.parsed(ProviderConfigSpec), account)
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +72,7 @@ class Resolved:
 
     kind: Kind
     provider: Provider
-    names: tuple[Name | Slot, ...]
+    names: tuple[Name | Binding, ...]
 
     @property
     def parts(self) -> tuple[str, ...]:
@@ -97,24 +97,24 @@ class Unresolved:
         provider: The resource's ProviderConfig, if it was found.
     """
 
-    requested: Requested
-    why: str
+    ref: ResourceRef
+    problem: str
     provider: Provider | None = None
 
     def __str__(self) -> str:
-        return f"{self.requested} {self.why}"
+        return f"{self.ref} {self.problem}"
 
 
-class _Stop(Exception):
-    def __init__(self, requested: Requested, why: str) -> None:
-        self.requested = requested
-        self.why = why
+class _ResolveError(Exception):
+    def __init__(self, ref: ResourceRef, problem: str) -> None:
+        self.ref = ref
+        self.problem = problem
 
 
-def live(kube: Kube) -> Get:
+def live_getter(kube: KubeClient) -> ResourceGetter:
     """Return a getter that reads directly from the API server."""
 
-    async def get(path: GroupResource, namespace: str, name: str) -> Object | None:
+    async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
         try:
             return await kube.get(path, name, namespace)
         except NotFound:
@@ -123,7 +123,7 @@ def live(kube: Kube) -> Get:
     return get
 
 
-async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> Resolved | Unresolved:
+async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Resolved | Unresolved:
     """Resolve the ProviderConfig of a resource and the names that it manages.
 
     Raises:
@@ -132,13 +132,13 @@ async def resolve(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> 
     """
     provider = None
     try:
-        provider = await _provider(namespace, spec, get)
-        return Resolved(kind, provider, await _names(kind, namespace, spec, get))
-    except _Stop as stop:
-        return Unresolved(stop.requested, stop.why, provider)
+        provider = await _get_provider(namespace, spec, get)
+        return Resolved(kind, provider, await _resolve_names(kind, namespace, spec, get))
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem, provider)
 
 
-async def astray(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> str | None:
+async def cross_schema_reference(kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> str | None:
     """Return an error message if a reference that must stay in the object's schema points to another schema.
 
     References that cannot be resolved yet are skipped.
@@ -147,35 +147,35 @@ async def astray(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> s
         InvalidName: A name is invalid in Snowflake.
         ApiError: A read failed.
     """
-    asked = [each for each in references_of(spec, namespace) if each.beside]
-    own = await resolve(kind, namespace, spec, get) if asked else None
-    for each in asked:
-        there = KINDS[each.kind]
-        found = await get(there.resource.path, each.namespace, each.name)
-        other = await resolve(there, each.namespace, found.parsed(there.spec), get) if found else None
+    references = [reference for reference in find_references(spec, namespace) if reference.same_schema]
+    own = await resolve(kind, namespace, spec, get) if references else None
+    for reference in references:
+        target_kind = KINDS[reference.kind]
+        obj = await get(target_kind.resource.path, reference.namespace, reference.name)
+        other = await resolve(target_kind, reference.namespace, obj.parsed(target_kind.spec), get) if obj else None
         if not isinstance(own, Resolved) or not isinstance(other, Resolved):
             continue
-        if (lies := other.parts[:-1]) != (here := own.parts[:-1]):
-            return f"{each} lies in schema {qualified(lies)}, and not in {qualified(here)}: refer to one beside it"
+        if (other_schema := other.parts[:-1]) != (own_schema := own.parts[:-1]):
+            return f"{reference} lies in schema {qualified(other_schema)}, and not in {qualified(own_schema)}: refer to one beside it"
     return None
 
 
-async def provider_of_spec(namespace: str, spec: SnowflakeSpec, get: Get) -> Provider | Unresolved:
+async def resolve_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider | Unresolved:
     """Resolve only the ProviderConfig of a resource.
 
     Raises:
         ApiError: A read failed.
     """
     try:
-        return await _provider(namespace, spec, get)
-    except _Stop as stop:
-        return Unresolved(stop.requested, stop.why)
+        return await _get_provider(namespace, spec, get)
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem)
 
 
-async def stands_for(resource: Object, identity: Identity, get: Get) -> bool | None:
+async def resolves_to(resource: Object, identity: Identity, get: ResourceGetter) -> bool | None:
     """Return whether a resource claims an identity, or None if that cannot be determined."""
-    if utility := UTILITIES.get(resource.kind):
-        return await _claims(utility, resource, identity, get)
+    if custom_kind := CUSTOM_KINDS.get(resource.kind):
+        return await _custom_kind_resolves_to(custom_kind, resource, identity, get)
     kind = KINDS.get(resource.key.kind)
     if kind is None:
         return None
@@ -192,87 +192,97 @@ async def stands_for(resource: Object, identity: Identity, get: Get) -> bool | N
 
 
 def _covers(declared: Identity, identity: Identity) -> bool:
-    on_all = bulk.of(declared.name)
-    return on_all is not None and declared.account == identity.account and on_all.covers(identity.name)
+    bulk_grant = bulk.parse_bulk_grant(declared.name)
+    return bulk_grant is not None and declared.account == identity.account and bulk_grant.covers(identity.name)
 
 
-async def account_of(utility: Utility, spec: Model, namespace: str, get: Get) -> Account | Unresolved:
+async def resolve_account(
+    custom_kind: CustomKind, spec: Model, namespace: str, get: ResourceGetter
+) -> Account | Unresolved:
     """Resolve the account that contains the identities of a custom kind's resource.
 
     Raises:
         ApiError: A read failed.
     """
-    if utility.account is None:
-        return Account(key=KUBERNETES, name="Kubernetes")
-    requested = utility.account.of(spec, namespace)
+    if custom_kind.account is None:
+        return Account(key=KUBERNETES_ACCOUNT_KEY, name="Kubernetes")
+    ref = custom_kind.account.get_ref(spec, namespace)
     try:
-        found = await _get(requested, utility.account.path, get)
-    except _Stop as stop:
-        return Unresolved(stop.requested, stop.why)
-    return account_by(found)
+        obj = await _get_required(ref, custom_kind.account.path, get)
+    except _ResolveError as error:
+        return Unresolved(error.ref, error.problem)
+    return account_from_object(obj)
 
 
-def account_by(found: Object) -> Account:
+def account_from_object(obj: Object) -> Account:
     """Return the account that a resource represents. Recreating the resource yields a different account."""
-    name = f"{found.namespace}/{found.name}"
-    return Account(key=f"{name}/{found.uid}", name=name)
+    name = f"{obj.namespace}/{obj.name}"
+    return Account(key=f"{name}/{obj.uid}", name=name)
 
 
-async def _claims(utility: Utility, resource: Object, identity: Identity, get: Get) -> bool | None:
+async def _custom_kind_resolves_to(
+    custom_kind: CustomKind, resource: Object, identity: Identity, get: ResourceGetter
+) -> bool | None:
     try:
-        spec = utility.resource.spec.model_validate(resource.spec)
-        account = await account_of(utility, spec, resource.namespace, get)
+        spec = custom_kind.resource.spec.model_validate(resource.spec)
+        account = await resolve_account(custom_kind, spec, resource.namespace, get)
     except (ApiError, ValidationError):
         return None
     if isinstance(account, Unresolved):
         return None
-    return identity in utility.claims(spec, resource.key, account.key)
+    return identity in custom_kind.claims(spec, resource.key, account.key)
 
 
-async def _provider(namespace: str, spec: SnowflakeSpec, get: Get) -> Provider:
+async def _get_provider(namespace: str, spec: SnowflakeSpec, get: ResourceGetter) -> Provider:
     reference = spec.provider_ref
-    requested = Requested(PROVIDER_CONFIG.kind, reference.namespace or namespace, reference.name, "providerRef")
-    found = await _get(requested, PROVIDER_CONFIG.path, get)
-    return _read(requested, partial(Provider.of, found))
+    ref = ResourceRef(PROVIDER_CONFIG.kind, reference.namespace or namespace, reference.name, "providerRef")
+    obj = await _get_required(ref, PROVIDER_CONFIG.path, get)
+    return _parse_spec(ref, partial(Provider.from_object, obj))
 
 
-async def _names(kind: Kind, namespace: str, spec: SnowflakeSpec, get: Get) -> tuple[Name | Slot, ...]:
-    computation = kind.names(spec, namespace, KINDS)
+async def _resolve_names(
+    kind: Kind, namespace: str, spec: SnowflakeSpec, get: ResourceGetter
+) -> tuple[Name | Binding, ...]:
+    computation = kind.resolve_names(spec, namespace, KINDS)
     try:
-        requested = next(computation)
+        ref = next(computation)
         while True:
-            parent = KINDS[requested.kind]
-            found = await _get(requested, parent.resource.path, get)
-            requested = computation.send(_read(requested, partial(parent.spec.model_validate, found.spec)))
+            parent = KINDS[ref.kind]
+            obj = await _get_required(ref, parent.resource.path, get)
+            ref = computation.send(_parse_spec(ref, partial(parent.spec.model_validate, obj.spec)))
     except StopIteration as finished:
-        names: tuple[Name | Slot, ...] = finished.value
+        names: tuple[Name | Binding, ...] = finished.value
         return names
 
 
-async def _get(requested: Requested, path: GroupResource, get: Get) -> Object:
-    found = await get(path, requested.namespace, requested.name)
-    if found is None:
-        raise _Stop(requested, "doesn't exist")
-    return found
+async def _get_required(ref: ResourceRef, path: ResourceType, get: ResourceGetter) -> Object:
+    obj = await get(path, ref.namespace, ref.name)
+    if obj is None:
+        raise _ResolveError(ref, "doesn't exist")
+    return obj
 
 
-def _read(requested: Requested, parse: Callable[[], T]) -> T:
+def _parse_spec(ref: ResourceRef, parse: Callable[[], T]) -> T:
     try:
         return parse()
     except ValidationError as error:
-        raise _Stop(requested, f"has a spec that this release can't read: {describe(error)}") from error
+        raise _ResolveError(
+            ref, f"has a spec that this release can't read: {format_validation_error(error)}"
+        ) from error
 
 
-_MOST_FAULTS = 5
+_MAX_LISTED_ERRORS = 5
 """Validation errors listed in one message. The rest are only counted."""
-_TOO_MANY = 1000
+_MAX_FORMATTED_ERRORS = 1000
 """Above this count, formatting the errors would take longer than a request may."""
 
 
-def describe(error: ValidationError) -> str:
+def format_validation_error(error: ValidationError) -> str:
     """Format validation errors as one line."""
-    if error.error_count() > _TOO_MANY:
+    if error.error_count() > _MAX_FORMATTED_ERRORS:
         return f"{error.error_count()} faults"
-    faults = error.errors(include_url=False, include_context=False, include_input=False)
-    found = [f"{'.'.join(str(step) for step in each['loc'])}: {each['msg']}" for each in faults[:_MOST_FAULTS]]
-    return "; ".join([*found, f"and {len(faults) - len(found)} more"] if len(faults) > len(found) else found)
+    errors = error.errors(include_url=False, include_context=False, include_input=False)
+    messages = [f"{'.'.join(str(step) for step in each['loc'])}: {each['msg']}" for each in errors[:_MAX_LISTED_ERRORS]]
+    return "; ".join(
+        [*messages, f"and {len(errors) - len(messages)} more"] if len(errors) > len(messages) else messages
+    )

@@ -8,16 +8,16 @@ from dataclasses import dataclass
 
 from freehold import datatypes, sql
 from freehold.datatypes import DataType, InvalidDataType
-from freehold.identifiers import InvalidName, split, unquoted
+from freehold.identifiers import InvalidName, split, unquote
 from freehold.sql import Sql
 
 _TABLE = re.compile(r"\s*TABLE\s*\((.*)\)\s*", re.IGNORECASE | re.DOTALL)
 _COLUMN = re.compile(r'\s*("(?:[^"]|"")+"|[A-Za-z_][\w$]*)\s+(.*)', re.DOTALL)
-_PIECES = re.compile(r'"(?:[^"]|"")*"|[(),]|[^"(),]+|"')
+_LIST_TOKEN = re.compile(r'"(?:[^"]|"")*"|[(),]|[^"(),]+|"')
 
 
 @dataclass(frozen=True, slots=True)
-class Returned:
+class ReturnType:
     """What comes back.
 
     Attributes:
@@ -37,12 +37,12 @@ class Returned:
     def ddl(self) -> Sql:
         """The DDL that follows RETURNS."""
         if self.type is not None:
-            return sql.words(self.type.ddl)
-        columns = (sql.join((sql.identifier(name), sql.words(type_.ddl))) for name, type_ in self.columns)
+            return sql.keywords(self.type.ddl)
+        columns = (sql.join((sql.identifier(name), sql.keywords(type_.ddl))) for name, type_ in self.columns)
         return sql.sql("TABLE ({columns})", columns=sql.join(columns, ", "))
 
 
-def parse(text: str) -> Returned:
+def parse(text: str) -> ReturnType:
     """Parse a user-provided return type. Unquoted column names are converted to uppercase, as in SQL.
 
     Raises:
@@ -50,66 +50,67 @@ def parse(text: str) -> Returned:
     """
     table = _TABLE.fullmatch(text)
     if table is None:
-        return Returned(datatypes.bare(text))
-    columns = tuple(_column(each) for each in _listed(table[1]))
+        return ReturnType(datatypes.parse_without_collation(text))
+    columns = tuple(_parse_column(each) for each in _split_list(table[1]))
     names = [name for name, _ in columns]
-    if twice := next((name for at, name in enumerate(names) if name in names[:at]), None):
-        raise InvalidDataType(f"a column of TABLE is named {twice!r} twice: {text!r}")
-    return Returned(None, columns)
+    if duplicate := next((name for index, name in enumerate(names) if name in names[:index]), None):
+        raise InvalidDataType(f"a column of TABLE is named {duplicate!r} twice: {text!r}")
+    return ReturnType(None, columns)
 
 
-def _column(text: str) -> tuple[str, DataType]:
-    found = _COLUMN.fullmatch(text)
-    if found is None:
+def _parse_column(text: str) -> tuple[str, DataType]:
+    matched = _COLUMN.fullmatch(text)
+    if matched is None:
         raise InvalidDataType(f"a column of TABLE has a name and a data type: {text.strip()!r}")
     try:
-        (name,) = split(found[1])
+        (name,) = split(matched[1])
     except InvalidName as error:
         raise InvalidDataType(str(error)) from error
-    return name, datatypes.bare(found[2])
+    return name, datatypes.parse_without_collation(matched[2])
 
 
-def read(text: str) -> Returned | None:
+def parse_observed(text: str) -> ReturnType | None:
     """Parse a return type reported by Snowflake, keeping the case of column names. Return None on failure."""
     table = _TABLE.fullmatch(text)
     if table is None:
-        return Returned(datatypes.read(text))
-    columns = tuple(_printed(each.strip()) for each in _listed(table[1]))
+        return ReturnType(datatypes.parse_observed(text))
+    columns = tuple(_parse_observed_column(each.strip()) for each in _split_list(table[1]))
     known = tuple(each for each in columns if each is not None)
-    return Returned(None, known) if len(known) == len(columns) else None
+    return ReturnType(None, known) if len(known) == len(columns) else None
 
 
-def _printed(text: str) -> tuple[str, DataType] | None:
+def _parse_observed_column(text: str) -> tuple[str, DataType] | None:
     """Split a column at the longest suffix that is a known type, because the name may contain unquoted spaces."""
-    for at in (each.start() for each in re.finditer(" ", text)):
-        found = datatypes.read(text[at:])
-        if found.known:
-            return unquoted(text[:at]), found
+    for index in (each.start() for each in re.finditer(" ", text)):
+        data_type = datatypes.parse_observed(text[index:])
+        if data_type.known:
+            return unquote(text[:index]), data_type
     return None
 
 
-def matches(desired: Returned, live: Returned) -> bool:
+def matches(desired: ReturnType, observed: ReturnType) -> bool:
     """Return True if the observed return type satisfies the desired one, allowing for account defaults."""
-    if desired.type is not None and live.type is not None:
-        return datatypes.matches(desired.type, live.type)
+    if desired.type is not None and observed.type is not None:
+        return datatypes.matches(desired.type, observed.type)
     return (
-        (desired.type is live.type)
-        and [name for name, _ in desired.columns] == [name for name, _ in live.columns]
+        (desired.type is observed.type)
+        and [name for name, _ in desired.columns] == [name for name, _ in observed.columns]
         and all(
-            datatypes.matches(one, other) for (_, one), (_, other) in zip(desired.columns, live.columns, strict=True)
+            datatypes.matches(desired_type, observed_type)
+            for (_, desired_type), (_, observed_type) in zip(desired.columns, observed.columns, strict=True)
         )
     )
 
 
-def _listed(text: str) -> Iterator[str]:
+def _split_list(text: str) -> Iterator[str]:
     """Split at commas that are outside quotes and parentheses."""
-    item, depth, more = "", 0, False
-    for piece in _PIECES.findall(text):
-        depth += (piece == "(") - (piece == ")")
-        if piece == "," and not depth:
+    item, depth, has_comma = "", 0, False
+    for token in _LIST_TOKEN.findall(text):
+        depth += (token == "(") - (token == ")")
+        if token == "," and not depth:
             yield item
-            item, more = "", True
+            item, has_comma = "", True
         else:
-            item += piece
-    if more or item.strip():
+            item += token
+    if has_comma or item.strip():
         yield item

@@ -12,11 +12,11 @@ from enum import StrEnum
 
 from freehold import planning, sql
 from freehold.kinds.kind import Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.sql import Sql
 
 
-class Absence(StrEnum):
+class AbsenceProof(StrEnum):
     """Method by which the role proves that an object is absent, which is required to finalize a deleted resource."""
 
     RESOLVE_ALL = "resolve-all"
@@ -24,17 +24,17 @@ class Absence(StrEnum):
     NONE = "none"
 
 
-_COSTS = {
-    Absence.RESOLVE_ALL: (
+_TRADE_OFFS = {
+    AbsenceProof.RESOLVE_ALL: (
         "RESOLVE ALL shows the role every object of the account, and nothing in it: what it doesn't see is gone.",
         "It costs that the names of all objects are known to it.",
     ),
-    Absence.MANAGE_GRANTS: (
+    AbsenceProof.MANAGE_GRANTS: (
         "MANAGE GRANTS shows the role every object of the account, and has it grant and revoke anything to and from",
         "anybody. It takes that to declare privileges on the account, on what others own, and who owns what.",
         "It costs that the role is as good as SECURITYADMIN, and that its REVOKE takes away what all have granted.",
     ),
-    Absence.NONE: (
+    AbsenceProof.NONE: (
         "The role sees only what it has a privilege on, so that what is gone looks like what is hidden from it.",
         "It costs that a resource whose object isn't seen stays, as NotVisible, until somebody grants a privilege or",
         "sets freehold.dev/abandon-on-delete, and that a database is dropped by freehold.dev/force-destroy alone.",
@@ -44,7 +44,7 @@ _COSTS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Granting:
+class ScriptGrant:
     """A GRANT statement of the script.
 
     Attributes:
@@ -52,18 +52,18 @@ class Granting:
     """
 
     statement: Sql
-    why: str = ""
+    purpose: str = ""
 
 
-def grants(
+def required_grants(
     kinds: Iterable[Kind],
     role: str,
-    absence: Absence,
+    absence: AbsenceProof,
     *,
     databases: Sequence[str] = (),
     schemas: Sequence[tuple[str, str]] = (),
     warehouse: str | None = None,
-) -> Iterator[Granting]:
+) -> Iterator[ScriptGrant]:
     """Yield the grants that the role needs to manage the given kinds. All names are case-sensitive.
 
     Args:
@@ -71,77 +71,81 @@ def grants(
         schemas: (database, schema) pairs owned by other roles in which the role creates objects.
         warehouse: Warehouse that the role's sessions use.
     """
-    wanted = tuple(kinds)
-    for privilege, why in _reasons(wanted).items():
-        yield Granting(on_account((privilege,), role), why)
-    if absence is not Absence.NONE:
+    selected_kinds = tuple(kinds)
+    for privilege, purpose in _privilege_purposes(selected_kinds).items():
+        yield ScriptGrant(build_account_grant((privilege,), role), purpose)
+    if absence is not AbsenceProof.NONE:
         privilege = absence.value.replace("-", " ").upper()
-        yield Granting(on_account((privilege,), role), "proof that something is gone")
+        yield ScriptGrant(build_account_grant((privilege,), role), "proof that something is gone")
     if warehouse is not None:
-        of = sql.sql("WAREHOUSE {name}", name=sql.identifier(warehouse))
-        yield Granting(_grant(("USAGE",), of, role), "to ask where tags and policies are set")
+        securable = sql.sql("WAREHOUSE {name}", name=sql.identifier(warehouse))
+        yield ScriptGrant(_build_grant(("USAGE",), securable, role), "to ask where tags and policies are set")
     for database in dict.fromkeys((*databases, *(schema[0] for schema in schemas))):
-        creating = _creating(wanted, Level.DATABASE) if database in databases else ()
-        yield Granting(_grant(("USAGE", *creating), sql.sql("DATABASE {name}", name=sql.identifier(database)), role))
+        create_privileges = _create_privileges(selected_kinds, Scope.DATABASE) if database in databases else ()
+        yield ScriptGrant(
+            _build_grant(("USAGE", *create_privileges), sql.sql("DATABASE {name}", name=sql.identifier(database)), role)
+        )
     for schema in schemas:
-        of = sql.sql("SCHEMA {name}", name=sql.identifier(*schema))
-        yield Granting(_grant(("USAGE", *_creating(wanted, Level.SCHEMA)), of, role))
+        securable = sql.sql("SCHEMA {name}", name=sql.identifier(*schema))
+        yield ScriptGrant(_build_grant(("USAGE", *_create_privileges(selected_kinds, Scope.SCHEMA)), securable, role))
 
 
-def text(statements: Iterable[Granting], role: str, absence: Absence, user: str | None = None) -> Iterator[str]:
+def render_script(
+    statements: Iterable[ScriptGrant], role: str, absence: AbsenceProof, user: str | None = None
+) -> Iterator[str]:
     """Yield the lines of the script. If `user` is given, the role is granted to that user."""
-    named = sql.identifier(role)
+    role_name = sql.identifier(role)
     yield "-- The role that Freehold works as. Run this as ACCOUNTADMIN, who alone may grant some of it; again at will."
-    yield from (f"-- {line}" for line in _COSTS[absence])
-    yield f"CREATE ROLE IF NOT EXISTS {named};"
-    for each in statements:
-        yield f"{each.statement};" + (f" -- {each.why}" if each.why else "")
+    yield from (f"-- {line}" for line in _TRADE_OFFS[absence])
+    yield f"CREATE ROLE IF NOT EXISTS {role_name};"
+    for grant in statements:
+        yield f"{grant.statement};" + (f" -- {grant.purpose}" if grant.purpose else "")
     yield "-- Whoever has SYSADMIN may do with what Freehold makes as Freehold may."
-    yield f"GRANT ROLE {named} TO ROLE SYSADMIN;"
+    yield f"GRANT ROLE {role_name} TO ROLE SYSADMIN;"
     if user is not None:
-        yield f"GRANT ROLE {named} TO USER {sql.identifier(user)};"
+        yield f"GRANT ROLE {role_name} TO USER {sql.identifier(user)};"
 
 
-def on_account(privileges: Sequence[str], role: str) -> Sql:
+def build_account_grant(privileges: Sequence[str], role: str) -> Sql:
     """Build the statement that grants account privileges to a role."""
-    return _grant(privileges, sql.words("ACCOUNT"), role)
+    return _build_grant(privileges, sql.keywords("ACCOUNT"), role)
 
 
-def required(kind: Kind) -> frozenset[str]:
+def required_account_privileges(kind: Kind) -> frozenset[str]:
     """Return the account privileges that a kind needs regardless of which fields are set."""
-    return frozenset(privilege for privilege, _ in _needs(kind) if not kind.privileges.get(privilege))
+    return frozenset(privilege for privilege, _ in _account_privileges(kind) if not kind.privileges.get(privilege))
 
 
-def _needs(kind: Kind) -> Iterator[tuple[str, str]]:
-    if kind.level is Level.ACCOUNT and not kind.slots and not kind.created_by:
-        yield planning.privilege_to_create(kind), ""
+def _account_privileges(kind: Kind) -> Iterator[tuple[str, str]]:
+    if kind.level is Scope.ACCOUNT and not kind.slots and not kind.created_by:
+        yield planning.create_privilege(kind), ""
     if kind.shown_with:
         yield kind.shown_with, "to see it:"
     for privilege, fields in kind.privileges.items():
         yield privilege, fields and f"{fields} of"
 
 
-def _reasons(kinds: Iterable[Kind]) -> dict[str, str]:
+def _privilege_purposes(kinds: Iterable[Kind]) -> dict[str, str]:
     """Map each needed account privilege to its purpose."""
-    found: dict[str, dict[str, list[str]]] = {}
+    kinds_by_privilege: dict[str, dict[str, list[str]]] = {}
     for kind in kinds:
-        for privilege, what in _needs(kind):
-            found.setdefault(privilege, {}).setdefault(what, []).append(kind.name)
+        for privilege, purpose in _account_privileges(kind):
+            kinds_by_privilege.setdefault(privilege, {}).setdefault(purpose, []).append(kind.name)
     return {
-        privilege: "; ".join(f"{what} {', '.join(names)}".strip() for what, names in reasons.items())
-        for privilege, reasons in found.items()
+        privilege: "; ".join(f"{purpose} {', '.join(names)}".strip() for purpose, names in purposes.items())
+        for privilege, purposes in kinds_by_privilege.items()
     }
 
 
-def _creating(kinds: Iterable[Kind], level: Level) -> tuple[str, ...]:
-    inside = (planning.privilege_to_create(kind) for kind in kinds if kind.level is level and not kind.slots)
-    return tuple(dict.fromkeys(inside))
+def _create_privileges(kinds: Iterable[Kind], level: Scope) -> tuple[str, ...]:
+    privileges = (planning.create_privilege(kind) for kind in kinds if kind.level is level and not kind.slots)
+    return tuple(dict.fromkeys(privileges))
 
 
-def _grant(privileges: Sequence[str], securable: Sql, role: str) -> Sql:
+def _build_grant(privileges: Sequence[str], securable: Sql, role: str) -> Sql:
     return sql.sql(
         "GRANT {privileges} ON {securable} TO ROLE {role}",
-        privileges=sql.words(", ".join(privileges)),
+        privileges=sql.keywords(", ".join(privileges)),
         securable=securable,
         role=sql.identifier(role),
     )

@@ -13,9 +13,9 @@ _INTERVAL = re.compile(r"\+?(?P<number>[0-9]+)\s(?P<unit>HOURS?|H|MINUTES?|M|SEC
 _CRON = re.compile(
     r"USING\s+CRON\s+(?P<fields>(?:\S+\s+){5})(?P<zone>[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*)\s*", re.IGNORECASE
 )
-_SECONDS = {"H": 3600, "M": 60, "S": 1}
+_SECONDS_PER_UNIT = {"H": 3600, "M": 60, "S": 1}
 
-SHORTEST, LONGEST = 10, 8 * 86_400
+MIN_INTERVAL_SECONDS, MAX_INTERVAL_SECONDS = 10, 8 * 86_400
 """Inclusive bounds of an interval."""
 
 
@@ -44,7 +44,7 @@ class Cron:
 
 
 @dataclass(frozen=True, slots=True)
-class _Field:
+class _CronField:
     """Syntax of one field of a cron expression.
 
     Attributes:
@@ -58,7 +58,7 @@ class _Field:
     name: str
     low: int
     high: int
-    words: Sequence[str] = ()
+    aliases: Sequence[str] = ()
     last: str = ""
 
     def check(self, text: str) -> None:
@@ -76,33 +76,33 @@ class _Field:
         return len(within) == len(numbers) <= 2 and within == sorted(within)
 
     def _number(self, text: str) -> int | None:
-        if text in self.words:
-            return self.low + self.words.index(text)
+        if text in self.aliases:
+            return self.low + self.aliases.index(text)
         return int(text) if re.fullmatch("[0-9]{1,2}", text) else None
 
 
 _MONTHS = ("JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC")
 _DAYS = ("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT")
-_FIELDS = (
-    _Field("minute", 0, 59),
-    _Field("hour", 0, 23),
-    _Field("day of month", 1, 31, last="L"),
-    _Field("month", 1, 12, _MONTHS),
-    _Field("day of week", 0, 6, _DAYS, last=f"([0-6]|{'|'.join(_DAYS)})L"),
+_CRON_FIELDS = (
+    _CronField("minute", 0, 59),
+    _CronField("hour", 0, 23),
+    _CronField("day of month", 1, 31, last="L"),
+    _CronField("month", 1, 12, _MONTHS),
+    _CronField("day of week", 0, 6, _DAYS, last=f"([0-6]|{'|'.join(_DAYS)})L"),
 )
 
 
-def parse(text: str) -> Interval | Cron:
+def parse_schedule(text: str) -> Interval | Cron:
     """Parse a schedule. Equivalent schedules compare equal.
 
     Raises:
         InvalidSchedule: The schedule is malformed or out of range.
     """
     if interval := _INTERVAL.fullmatch(text):
-        return _interval(interval, text)
+        return _parse_interval(interval, text)
     if cron := _CRON.fullmatch(text):
         fields = tuple(cron["fields"].upper().split())
-        for field, each in zip(_FIELDS, fields, strict=True):
+        for field, each in zip(_CRON_FIELDS, fields, strict=True):
             field.check(each)
         return Cron(fields, cron["zone"])
     raise InvalidSchedule(
@@ -111,21 +111,23 @@ def parse(text: str) -> Interval | Cron:
     )
 
 
-def check_fields(text: str) -> None:
+def validate_cron(text: str) -> None:
     """Validate a standard five-field cron expression, which has no "last of the month" syntax.
 
     Raises:
         InvalidSchedule: The expression is malformed.
     """
     fields = text.upper().split()
-    if len(fields) != len(_FIELDS):
-        raise InvalidSchedule(f"{text!r} has {len(fields)} fields instead of {len(_FIELDS)}")
-    for field, each in zip(_FIELDS, fields, strict=True):
+    if len(fields) != len(_CRON_FIELDS):
+        raise InvalidSchedule(f"{text!r} has {len(fields)} fields instead of {len(_CRON_FIELDS)}")
+    for field, each in zip(_CRON_FIELDS, fields, strict=True):
         replace(field, last="").check(each)
 
 
-def _interval(found: re.Match[str], text: str) -> Interval:
-    seconds = int(found["number"][:12]) * _SECONDS[found["unit"][0].upper()]
-    if not SHORTEST <= seconds <= LONGEST:
-        raise InvalidSchedule(f"{text!r} isn't between {SHORTEST} seconds and {LONGEST // 3600} hours")
+def _parse_interval(match: re.Match[str], text: str) -> Interval:
+    seconds = int(match["number"][:12]) * _SECONDS_PER_UNIT[match["unit"][0].upper()]
+    if not MIN_INTERVAL_SECONDS <= seconds <= MAX_INTERVAL_SECONDS:
+        raise InvalidSchedule(
+            f"{text!r} isn't between {MIN_INTERVAL_SECONDS} seconds and {MAX_INTERVAL_SECONDS // 3600} hours"
+        )
     return Interval(seconds)

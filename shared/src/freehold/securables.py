@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class Inside(StrEnum):
+class SecurableScope(StrEnum):
     """The container of an object type."""
 
     ACCOUNT = "account"
@@ -34,143 +34,156 @@ class SecurableType:
         supports_future_ownership: Ownership can be granted with ON FUTURE.
     """
 
-    words: str
+    keyword: str
     privileges: tuple[str, ...] | None
-    inside: Inside = Inside.SCHEMA
-    shown: str = ""
-    granted: bool = True
-    owned: bool = True
-    in_bulk: bool = True
-    in_future: bool = True
-    owned_in_future: bool = False
+    scope: SecurableScope = SecurableScope.SCHEMA
+    show_name: str = ""
+    grantable: bool = True
+    transferable: bool = True
+    supports_all: bool = True
+    supports_future: bool = True
+    supports_future_ownership: bool = False
 
     @property
     def plural(self) -> str:
         """Name of the type in ON ALL and ON FUTURE."""
-        return f"{self.words[:-1]}IES" if self.words.endswith("Y") and self.words[-2] != "A" else f"{self.words}S"
+        return (
+            f"{self.keyword[:-1]}IES" if self.keyword.endswith("Y") and self.keyword[-2] != "A" else f"{self.keyword}S"
+        )
 
 
-_ON_TABLES = (
+_TABLE_PRIVILEGES = (
     "APPLYBUDGET", "DELETE", "DELETE ERROR TABLE", "EVOLVE SCHEMA", "INSERT", "REBUILD", "REFERENCES", "SELECT",
     "SELECT ERROR TABLE", "TRUNCATE", "UPDATE",
 )  # fmt: skip
 """Table privileges. Views also accept them, without effect."""
-_ON_CONTAINERS = ("APPLYBUDGET", "EXECUTE AUTO CLASSIFICATION", "MANAGE GRANTS", "MODIFY", "MONITOR", "USAGE")
-_REPLICATED = ("MODIFY", "MONITOR", "REPLICATE")
-_RUN = ("APPLYBUDGET", "MONITOR", "OPERATE")
-_USED = ("MODIFY", "MONITOR", "USAGE")
+_CONTAINER_PRIVILEGES = ("APPLYBUDGET", "EXECUTE AUTO CLASSIFICATION", "MANAGE GRANTS", "MODIFY", "MONITOR", "USAGE")
+_REPLICATION_PRIVILEGES = ("MODIFY", "MONITOR", "REPLICATE")
+_OPERATION_PRIVILEGES = ("APPLYBUDGET", "MONITOR", "OPERATE")
+_USAGE_PRIVILEGES = ("MODIFY", "MONITOR", "USAGE")
 
-_IN_ACCOUNT = (
-    SecurableType("COMPUTE POOL", ("MODIFY", "MONITOR", "OPERATE", "USAGE"), Inside.ACCOUNT),
-    SecurableType("CONNECTION", ("FAILOVER",), Inside.ACCOUNT, owned=False),
-    SecurableType("DATABASE", (*_ON_CONTAINERS, "IMPORTED PRIVILEGES", "REFERENCE_USAGE"), Inside.ACCOUNT),
-    SecurableType("EXTERNAL VOLUME", ("USAGE",), Inside.ACCOUNT, shown="VOLUME"),
-    SecurableType("FAILOVER GROUP", ("FAILOVER", *_REPLICATED), Inside.ACCOUNT),
-    SecurableType("INTEGRATION", ("USAGE", "USE_ANY_ROLE"), Inside.ACCOUNT),
-    SecurableType("NETWORK POLICY", ("USAGE",), Inside.ACCOUNT, granted=False),
-    SecurableType("REPLICATION GROUP", _REPLICATED, Inside.ACCOUNT),
-    SecurableType("RESOURCE MONITOR", ("MODIFY", "MONITOR"), Inside.ACCOUNT),
-    SecurableType("ROLE", (), Inside.ACCOUNT, granted=False),
-    SecurableType("SHARE", (), Inside.ACCOUNT, granted=False, owned=False),
-    SecurableType("SNOWFLAKE INTELLIGENCE", ("MODIFY", "USAGE"), Inside.ACCOUNT),
+_ACCOUNT_TYPES = (
+    SecurableType("COMPUTE POOL", ("MODIFY", "MONITOR", "OPERATE", "USAGE"), SecurableScope.ACCOUNT),
+    SecurableType("CONNECTION", ("FAILOVER",), SecurableScope.ACCOUNT, transferable=False),
     SecurableType(
-        "USER", ("IMPERSONATE", "MODIFY", "MODIFY PROGRAMMATIC AUTHENTICATION METHODS", "MONITOR"), Inside.ACCOUNT
+        "DATABASE", (*_CONTAINER_PRIVILEGES, "IMPORTED PRIVILEGES", "REFERENCE_USAGE"), SecurableScope.ACCOUNT
     ),
-    SecurableType("WAREHOUSE", (*_RUN, "MANAGE ATTACHED TABLES", "MODIFY", "USAGE"), Inside.ACCOUNT),
+    SecurableType("EXTERNAL VOLUME", ("USAGE",), SecurableScope.ACCOUNT, show_name="VOLUME"),
+    SecurableType("FAILOVER GROUP", ("FAILOVER", *_REPLICATION_PRIVILEGES), SecurableScope.ACCOUNT),
+    SecurableType("INTEGRATION", ("USAGE", "USE_ANY_ROLE"), SecurableScope.ACCOUNT),
+    SecurableType("NETWORK POLICY", ("USAGE",), SecurableScope.ACCOUNT, grantable=False),
+    SecurableType("REPLICATION GROUP", _REPLICATION_PRIVILEGES, SecurableScope.ACCOUNT),
+    SecurableType("RESOURCE MONITOR", ("MODIFY", "MONITOR"), SecurableScope.ACCOUNT),
+    SecurableType("ROLE", (), SecurableScope.ACCOUNT, grantable=False),
+    SecurableType("SHARE", (), SecurableScope.ACCOUNT, grantable=False, transferable=False),
+    SecurableType("SNOWFLAKE INTELLIGENCE", ("MODIFY", "USAGE"), SecurableScope.ACCOUNT),
+    SecurableType(
+        "USER",
+        ("IMPERSONATE", "MODIFY", "MODIFY PROGRAMMATIC AUTHENTICATION METHODS", "MONITOR"),
+        SecurableScope.ACCOUNT,
+    ),
+    SecurableType(
+        "WAREHOUSE", (*_OPERATION_PRIVILEGES, "MANAGE ATTACHED TABLES", "MODIFY", "USAGE"), SecurableScope.ACCOUNT
+    ),
 )
 
-_IN_DATABASES = (
-    SecurableType("DATABASE ROLE", (), Inside.DATABASE, granted=False),
-    SecurableType("SCHEMA", (*_ON_CONTAINERS, "ADD SEARCH OPTIMIZATION"), Inside.DATABASE, owned_in_future=True),
+_DATABASE_TYPES = (
+    SecurableType("DATABASE ROLE", (), SecurableScope.DATABASE, grantable=False),
+    SecurableType(
+        "SCHEMA",
+        (*_CONTAINER_PRIVILEGES, "ADD SEARCH OPTIMIZATION"),
+        SecurableScope.DATABASE,
+        supports_future_ownership=True,
+    ),
 )
 
-_IN_SCHEMAS = (
-    SecurableType("AGENT", _USED, shown="CORTEX AGENT", owned_in_future=True),
-    SecurableType("AGGREGATION POLICY", ("APPLY",), in_future=False),
-    SecurableType("ALERT", ("MONITOR", "OPERATE"), owned_in_future=True),
-    SecurableType("APPLICATION SERVICE", ("MONITOR", "OPERATE", "USAGE"), owned=False),
-    SecurableType("ARTIFACT REPOSITORY", ("READ",), owned=False),
+_SCHEMA_TYPES = (
+    SecurableType("AGENT", _USAGE_PRIVILEGES, show_name="CORTEX AGENT", supports_future_ownership=True),
+    SecurableType("AGGREGATION POLICY", ("APPLY",), supports_future=False),
+    SecurableType("ALERT", ("MONITOR", "OPERATE"), supports_future_ownership=True),
+    SecurableType("APPLICATION SERVICE", ("MONITOR", "OPERATE", "USAGE"), transferable=False),
+    SecurableType("ARTIFACT REPOSITORY", ("READ",), transferable=False),
     SecurableType("AUTHENTICATION POLICY", ("APPLY",)),
-    SecurableType("CONTACT", ("APPLY", "MODIFY"), owned=False, owned_in_future=True),
-    SecurableType("CORTEX EXTENSION", ("READ", "WRITE"), owned=False),
-    SecurableType("CORTEX SEARCH SERVICE", ("MONITOR", "OPERATE", "USAGE"), owned_in_future=True),
-    SecurableType("DATA METRIC FUNCTION", ("MONITOR", "USAGE"), in_bulk=False, owned_in_future=True),
-    SecurableType("DATASET", ("USAGE",), owned=False),
-    SecurableType("DBT PROJECT", ("MONITOR", "USAGE"), owned_in_future=True),
-    SecurableType("DYNAMIC TABLE", ("MONITOR", "OPERATE", "SELECT"), owned_in_future=True),
+    SecurableType("CONTACT", ("APPLY", "MODIFY"), transferable=False, supports_future_ownership=True),
+    SecurableType("CORTEX EXTENSION", ("READ", "WRITE"), transferable=False),
+    SecurableType("CORTEX SEARCH SERVICE", ("MONITOR", "OPERATE", "USAGE"), supports_future_ownership=True),
+    SecurableType("DATA METRIC FUNCTION", ("MONITOR", "USAGE"), supports_all=False, supports_future_ownership=True),
+    SecurableType("DATASET", ("USAGE",), transferable=False),
+    SecurableType("DBT PROJECT", ("MONITOR", "USAGE"), supports_future_ownership=True),
+    SecurableType("DYNAMIC TABLE", ("MONITOR", "OPERATE", "SELECT"), supports_future_ownership=True),
     SecurableType(
         "EVENT TABLE",
         ("APPLYBUDGET", "DELETE", "INGEST TELEMETRY", "INSERT", "REFERENCES", "SELECT", "TRUNCATE"),
-        owned_in_future=True,
+        supports_future_ownership=True,
     ),
-    SecurableType("EXPERIMENT", ("CREATE", "MODIFY", "USAGE"), in_bulk=False, in_future=False),
-    SecurableType("EXTERNAL TABLE", ("REFERENCES", "SELECT"), owned_in_future=True),
-    SecurableType("FILE FORMAT", ("USAGE",), owned_in_future=True),
-    SecurableType("FUNCTION", ("MONITOR", "USAGE"), owned_in_future=True),
-    SecurableType("GATEWAY", ("CREATE", "MODIFY", "USAGE"), in_bulk=False, in_future=False),
-    SecurableType("GIT REPOSITORY", ("READ", "WRITE"), owned_in_future=True),
-    SecurableType("HYBRID TABLE", _ON_TABLES, owned_in_future=True),
-    SecurableType("ICEBERG TABLE", _ON_TABLES, owned_in_future=True),
-    SecurableType("IMAGE REPOSITORY", ("READ", "WRITE"), owned_in_future=True),
-    SecurableType("INTERACTIVE TABLE", ("MONITOR", "REFERENCES", "SELECT"), owned_in_future=True),
-    SecurableType("JOIN POLICY", ("APPLY",), in_bulk=False, in_future=False),
-    SecurableType("MASKING POLICY", ("APPLY",), in_future=False),
-    SecurableType("MATERIALIZED VIEW", _ON_TABLES, owned_in_future=True),
-    SecurableType("MCP SERVER", _USED, shown="CORTEX AGENT SERVER", owned_in_future=True),
-    SecurableType("MODEL", ("USAGE",), shown="MODULE", owned=False, owned_in_future=True),
-    SecurableType("MODEL MONITOR", None, shown="QUALITY MONITOR", owned=False),
-    SecurableType("NETWORK RULE", ("USAGE",), owned_in_future=True),
+    SecurableType("EXPERIMENT", ("CREATE", "MODIFY", "USAGE"), supports_all=False, supports_future=False),
+    SecurableType("EXTERNAL TABLE", ("REFERENCES", "SELECT"), supports_future_ownership=True),
+    SecurableType("FILE FORMAT", ("USAGE",), supports_future_ownership=True),
+    SecurableType("FUNCTION", ("MONITOR", "USAGE"), supports_future_ownership=True),
+    SecurableType("GATEWAY", ("CREATE", "MODIFY", "USAGE"), supports_all=False, supports_future=False),
+    SecurableType("GIT REPOSITORY", ("READ", "WRITE"), supports_future_ownership=True),
+    SecurableType("HYBRID TABLE", _TABLE_PRIVILEGES, supports_future_ownership=True),
+    SecurableType("ICEBERG TABLE", _TABLE_PRIVILEGES, supports_future_ownership=True),
+    SecurableType("IMAGE REPOSITORY", ("READ", "WRITE"), supports_future_ownership=True),
+    SecurableType("INTERACTIVE TABLE", ("MONITOR", "REFERENCES", "SELECT"), supports_future_ownership=True),
+    SecurableType("JOIN POLICY", ("APPLY",), supports_all=False, supports_future=False),
+    SecurableType("MASKING POLICY", ("APPLY",), supports_future=False),
+    SecurableType("MATERIALIZED VIEW", _TABLE_PRIVILEGES, supports_future_ownership=True),
+    SecurableType("MCP SERVER", _USAGE_PRIVILEGES, show_name="CORTEX AGENT SERVER", supports_future_ownership=True),
+    SecurableType("MODEL", ("USAGE",), show_name="MODULE", transferable=False, supports_future_ownership=True),
+    SecurableType("MODEL MONITOR", None, show_name="QUALITY MONITOR", transferable=False),
+    SecurableType("NETWORK RULE", ("USAGE",), supports_future_ownership=True),
     SecurableType("NOTEBOOK", ("USAGE",)),
-    SecurableType("NOTEBOOK PROJECT", None, owned=False, in_bulk=False, in_future=False),
-    SecurableType("ONLINE FEATURE TABLE", ("MONITOR", "SELECT"), owned_in_future=True),
-    SecurableType("PACKAGES POLICY", ("APPLY", "USAGE"), in_future=False),
+    SecurableType("NOTEBOOK PROJECT", None, transferable=False, supports_all=False, supports_future=False),
+    SecurableType("ONLINE FEATURE TABLE", ("MONITOR", "SELECT"), supports_future_ownership=True),
+    SecurableType("PACKAGES POLICY", ("APPLY", "USAGE"), supports_future=False),
     SecurableType("PASSWORD POLICY", ("APPLY",)),
-    SecurableType("PIPE", _RUN, owned_in_future=True),
+    SecurableType("PIPE", _OPERATION_PRIVILEGES, supports_future_ownership=True),
     SecurableType("PRIVACY POLICY", ("APPLY",)),
-    SecurableType("PROCEDURE", ("USAGE",), owned_in_future=True),
-    SecurableType("PROJECTION POLICY", ("APPLY",), in_future=False),
-    SecurableType("RESTRICTED SESSION SCOPE", ("MODIFY", "USAGE"), in_future=False),
-    SecurableType("ROW ACCESS POLICY", ("APPLY",), in_future=False),
-    SecurableType("SECRET", ("MODIFY", "READ", "USAGE"), owned_in_future=True),
-    SecurableType("SEMANTIC VIEW", ("MONITOR", "REFERENCES", "SELECT"), owned_in_future=True),
-    SecurableType("SEQUENCE", ("USAGE",), owned_in_future=True),
-    SecurableType("SERVICE", ("DROP", "MONITOR", "OPERATE", "USAGE"), owned=False),
-    SecurableType("SESSION POLICY", ("APPLY",), in_future=False),
-    SecurableType("SNAPSHOT", ("USAGE",), in_future=False),
+    SecurableType("PROCEDURE", ("USAGE",), supports_future_ownership=True),
+    SecurableType("PROJECTION POLICY", ("APPLY",), supports_future=False),
+    SecurableType("RESTRICTED SESSION SCOPE", ("MODIFY", "USAGE"), supports_future=False),
+    SecurableType("ROW ACCESS POLICY", ("APPLY",), supports_future=False),
+    SecurableType("SECRET", ("MODIFY", "READ", "USAGE"), supports_future_ownership=True),
+    SecurableType("SEMANTIC VIEW", ("MONITOR", "REFERENCES", "SELECT"), supports_future_ownership=True),
+    SecurableType("SEQUENCE", ("USAGE",), supports_future_ownership=True),
+    SecurableType("SERVICE", ("DROP", "MONITOR", "OPERATE", "USAGE"), transferable=False),
+    SecurableType("SESSION POLICY", ("APPLY",), supports_future=False),
+    SecurableType("SNAPSHOT", ("USAGE",), supports_future=False),
     SecurableType("SNAPSHOT POLICY", ("USAGE",)),
     SecurableType("SNAPSHOT SET", ("USAGE",)),
-    SecurableType("STAGE", ("READ", "USAGE", "WRITE"), owned_in_future=True),
-    SecurableType("STORAGE LIFECYCLE POLICY", ("APPLY",), in_bulk=False, in_future=False),
-    SecurableType("STREAM", ("SELECT",), owned_in_future=True),
-    SecurableType("STREAMLIT", ("EMBED", "USAGE"), owned=False),
-    SecurableType("TABLE", _ON_TABLES, owned_in_future=True),
-    SecurableType("TAG", ("APPLY", "APPLYBUDGET", "MODIFY", "MONITOR", "READ"), in_future=False),
-    SecurableType("TASK", _RUN, owned_in_future=True),
-    SecurableType("TYPE", ("USAGE",), owned_in_future=True),
-    SecurableType("VIEW", (*_ON_TABLES, "VIEW EXPANDED QUERY PROFILE"), owned_in_future=True),
-    SecurableType("WORKSPACE", ("READ", "WRITE"), owned_in_future=True),
+    SecurableType("STAGE", ("READ", "USAGE", "WRITE"), supports_future_ownership=True),
+    SecurableType("STORAGE LIFECYCLE POLICY", ("APPLY",), supports_all=False, supports_future=False),
+    SecurableType("STREAM", ("SELECT",), supports_future_ownership=True),
+    SecurableType("STREAMLIT", ("EMBED", "USAGE"), transferable=False),
+    SecurableType("TABLE", _TABLE_PRIVILEGES, supports_future_ownership=True),
+    SecurableType("TAG", ("APPLY", "APPLYBUDGET", "MODIFY", "MONITOR", "READ"), supports_future=False),
+    SecurableType("TASK", _OPERATION_PRIVILEGES, supports_future_ownership=True),
+    SecurableType("TYPE", ("USAGE",), supports_future_ownership=True),
+    SecurableType("VIEW", (*_TABLE_PRIVILEGES, "VIEW EXPANDED QUERY PROFILE"), supports_future_ownership=True),
+    SecurableType("WORKSPACE", ("READ", "WRITE"), supports_future_ownership=True),
 )
 
-SECURABLES = {each.words: each for each in (*_IN_ACCOUNT, *_IN_DATABASES, *_IN_SCHEMAS)}
+SECURABLES = {each.keyword: each for each in (*_ACCOUNT_TYPES, *_DATABASE_TYPES, *_SCHEMA_TYPES)}
 """All securable types by keyword."""
 
-_PLURALS = {each.plural: each for each in SECURABLES.values()}
+_TYPE_BY_PLURAL = {each.plural: each for each in SECURABLES.values()}
 
 
-def of_plural(plural: str) -> SecurableType:
+def type_for_plural(plural: str) -> SecurableType:
     """Return the type with the given ON ALL or ON FUTURE name.
 
     Raises:
         KeyError: There is no such type.
     """
-    return _PLURALS[plural]
+    return _TYPE_BY_PLURAL[plural]
 
 
-def words(found: Iterable[SecurableType]) -> tuple[str, ...]:
+def keywords(types: Iterable[SecurableType]) -> tuple[str, ...]:
     """Return the sorted keywords of the types."""
-    return tuple(sorted(each.words for each in found))
+    return tuple(sorted(each.keyword for each in types))
 
 
-def plurals(found: Iterable[SecurableType]) -> tuple[str, ...]:
+def plurals(types: Iterable[SecurableType]) -> tuple[str, ...]:
     """Return the sorted ON ALL and ON FUTURE names of the types."""
-    return tuple(sorted(each.plural for each in found))
+    return tuple(sorted(each.plural for each in types))

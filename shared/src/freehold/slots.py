@@ -11,30 +11,30 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from freehold.identifiers import InvalidName
-from freehold.identity import Name, Slot
+from freehold.identity import Binding, Name
 
-Phrase = tuple[str | Name, ...]
+BindingPart = tuple[str | Name, ...]
 """A part of a binding, such as a securable (`ON TABLE "T"`) or a grantee (`TO ROLE "R"`)."""
 
-ACCOUNT: Phrase = ("ACCOUNT",)
+ACCOUNT: BindingPart = ("ACCOUNT",)
 """The account itself."""
 INHERITED = "INHERITED"
 """Leading keyword of a grant that objects inherit from their container."""
 
-_SAME_TYPE: Mapping[str, str] = {
+_TYPE_SYNONYMS: Mapping[str, str] = {
     "ICEBERG TABLE": "TABLE",
     "HYBRID TABLE": "TABLE",
     "MATERIALIZED VIEW": "VIEW",
     "VOLUME": "EXTERNAL VOLUME",
 }
 """Object types that GRANT treats as another type. ON ALL and ON FUTURE keep them distinct."""
-_SAME_PRIVILEGE: Mapping[str, str] = {"ALL": "ALL PRIVILEGES", "CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
+_PRIVILEGE_SYNONYMS: Mapping[str, str] = {"ALL": "ALL PRIVILEGES", "CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
 """Canonical names of privileges (for listings, see behavior change 1926 in the Snowflake documentation)."""
-_JOINTS = frozenset({"ON", "TO", "IN", "OF"})
+_CONNECTORS = frozenset({"ON", "TO", "IN", "OF"})
 """Keywords that join the parts of a binding and must not appear inside a part."""
 
 
-def of(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) -> Phrase:
+def object_part(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) -> BindingPart:
     """Build the part for one object: `TABLE "DB"."S"."T"`.
 
     Args:
@@ -45,70 +45,70 @@ def of(object_type: str, *parts: str, arguments: tuple[str, ...] | None = None) 
     Raises:
         InvalidName: The type or name is invalid.
     """
-    words = _type(object_type)
-    return (_SAME_TYPE.get(words, words), Name(parts, arguments))
+    keywords = _normalize_type(object_type)
+    return (_TYPE_SYNONYMS.get(keywords, keywords), Name(parts, arguments))
 
 
-def all_in(plural: str, container: Phrase) -> Phrase:
+def all_in(plural: str, container: BindingPart) -> BindingPart:
     """Build the part for all existing objects of a type: `ALL TABLES IN SCHEMA "DB"."S"`."""
-    return _joined(f"ALL {_type(plural)} IN", container)
+    return _join(f"ALL {_normalize_type(plural)} IN", container)
 
 
-def future_in(plural: str, container: Phrase) -> Phrase:
+def future_in(plural: str, container: BindingPart) -> BindingPart:
     """Build the part for future objects of a type: `FUTURE TABLES IN SCHEMA "DB"."S"`."""
-    return _joined(f"FUTURE {_type(plural)} IN", container)
+    return _join(f"FUTURE {_normalize_type(plural)} IN", container)
 
 
-def future_in_database(slot: Slot) -> tuple[str, str] | None:
+def parse_database_future_grant(binding: Binding) -> tuple[str, str] | None:
     """Return (plural type, database name) for a database-level future grant, or None for other bindings."""
-    match slot.phrase:
-        case (str(words), Name((database,)), *_) if found := re.search(r" ON FUTURE (.+) IN DATABASE$", words):
-            return found[1], database
+    match binding.elements:
+        case (str(keywords), Name((database,)), *_) if matched := re.search(r" ON FUTURE (.+) IN DATABASE$", keywords):
+            return matched[1], database
     return None
 
 
-def inherited_in(plural: str, container: Phrase) -> Phrase:
+def inherited_in(plural: str, container: BindingPart) -> BindingPart:
     """Build the part for all existing and future objects of a type, for use with `grant`."""
-    return _joined(INHERITED, all_in(plural, container))
+    return _join(INHERITED, all_in(plural, container))
 
 
-def is_inherited(name: Name | Slot) -> bool:
+def is_inherited(name: Name | Binding) -> bool:
     """Return True if the name is a grant on a part built by `inherited_in`."""
-    return isinstance(name, Slot) and str(name.phrase[0]).startswith(f"{INHERITED} ")
+    return isinstance(name, Binding) and str(name.elements[0]).startswith(f"{INHERITED} ")
 
 
-def grant(privilege: str, securable: Phrase, grantee: Phrase) -> Slot:
+def grant(privilege: str, securable: BindingPart, grantee: BindingPart) -> Binding:
     """Build `SELECT ON TABLE "DB"."S"."T" TO ROLE "R"`. INHERITED moves in front of the privilege."""
     first, _, rest = str(securable[0]).partition(" ")
     if first == INHERITED:
         privilege, securable = f"{INHERITED} {privilege}", (rest, *securable[1:])
-    return Slot(_joined(f"{privilege_words(privilege)} ON", securable, "TO", grantee))
+    return Binding(_join(f"{normalize_privilege(privilege)} ON", securable, "TO", grantee))
 
 
-def privilege_words(text: str) -> str:
+def normalize_privilege(text: str) -> str:
     """Return the canonical spelling of a privilege."""
-    words = _words(text)
-    return _SAME_PRIVILEGE.get(words, words)
+    keywords = _normalize_keywords(text)
+    return _PRIVILEGE_SYNONYMS.get(keywords, keywords)
 
 
-def ownership(securable: Phrase) -> Slot:
+def ownership(securable: BindingPart) -> Binding:
     """Build `OWNERSHIP ON TABLE "DB"."S"."T"`. The owner is omitted because there is only one at a time."""
-    return Slot(_joined("OWNERSHIP ON", securable))
+    return Binding(_join("OWNERSHIP ON", securable))
 
 
-def owned(slot: Slot) -> Phrase:
+def parse_ownership(binding: Binding) -> BindingPart:
     """Return the securable of a binding built by `ownership`."""
-    first, *rest = slot.phrase
+    first, *rest = binding.elements
     return (str(first).removeprefix("OWNERSHIP ON "), *rest)
 
 
-def assignment(role: Phrase, grantee: Phrase) -> Slot:
+def assignment(role: BindingPart, grantee: BindingPart) -> Binding:
     """Build `ROLE "A" TO USER "U"`."""
-    return Slot(_joined(*role, "TO", grantee))
+    return Binding(_join(*role, "TO", grantee))
 
 
 @dataclass(frozen=True, slots=True)
-class Granted:
+class ParsedGrant:
     """A parsed privilege grant.
 
     Attributes:
@@ -116,7 +116,7 @@ class Granted:
     """
 
     privilege: str
-    securable: Phrase
+    securable: BindingPart
     grantee_type: str
     grantee: Name
 
@@ -126,29 +126,29 @@ class Granted:
         return next((each.parts for each in self.securable if isinstance(each, Name)), ())
 
     @property
-    def on(self) -> tuple[str, Name]:
+    def type_and_name(self) -> tuple[str, Name]:
         """Type and name of the securable. Raises ValueError if it has no name."""
         match self.securable:
-            case (str(words), Name() as name):
-                return words, name
+            case (str(keywords), Name() as name):
+                return keywords, name
         raise ValueError(f"not on an object: {self}")
 
 
-def granted(slot: Slot) -> Granted:
+def parse_grant(binding: Binding) -> ParsedGrant:
     """Parse a binding built by `grant`."""
-    match slot.phrase:
+    match binding.elements:
         case (str(first), Name() as securable, str(to), Name() as grantee):
-            privilege, _, words = first.partition(" ON ")
-            return Granted(privilege, (words, securable), to.removeprefix("TO "), grantee)
+            privilege, _, keywords = first.partition(" ON ")
+            return ParsedGrant(privilege, (keywords, securable), to.removeprefix("TO "), grantee)
         case (str(first), Name() as grantee):
             privilege, _, rest = first.partition(" ON ")
-            words, _, to = rest.rpartition(" TO ")
-            return Granted(privilege, (words,), to, grantee)
-    raise ValueError(f"not the grant of a privilege: {slot}")
+            keywords, _, to = rest.rpartition(" TO ")
+            return ParsedGrant(privilege, (keywords,), to, grantee)
+    raise ValueError(f"not the grant of a privilege: {binding}")
 
 
 @dataclass(frozen=True, slots=True)
-class Assigned:
+class ParsedAssignment:
     """A parsed role assignment.
 
     Attributes:
@@ -158,36 +158,36 @@ class Assigned:
 
     role_type: str
     role: Name
-    holder_type: str
-    holder: Name
+    grantee_type: str
+    grantee: Name
 
 
-def assigned(slot: Slot) -> Assigned:
+def parse_assignment(binding: Binding) -> ParsedAssignment:
     """Parse a binding built by `assignment`."""
-    match slot.phrase:
-        case (str(role_type), Name() as role, str(words), Name() as holder):
-            return Assigned(role_type, role, words.removeprefix("TO "), holder)
-    raise ValueError(f"not the assignment of a role: {slot}")
+    match binding.elements:
+        case (str(role_type), Name() as role, str(keywords), Name() as grantee):
+            return ParsedAssignment(role_type, role, keywords.removeprefix("TO "), grantee)
+    raise ValueError(f"not the assignment of a role: {binding}")
 
 
-def taken_from(slot: Slot) -> Slot:
+def to_revoke_syntax(binding: Binding) -> Binding:
     """Convert a grant or assignment to REVOKE syntax: `SELECT ON TABLE "T" FROM ROLE "R"`."""
-    *before, words, grantee = slot.phrase
-    if not isinstance(words, str):
-        raise TypeError(f"not a slot that ends with a grantee: {slot}")
-    left, to, right = words.rpartition("TO ")
+    *before, keywords, grantee = binding.elements
+    if not isinstance(keywords, str):
+        raise TypeError(f"not a slot that ends with a grantee: {binding}")
+    left, to, right = keywords.rpartition("TO ")
     if not to:
-        raise ValueError(f"not a slot that gives somebody something: {slot}")
-    return Slot((*before, f"{left}FROM {right}", grantee))
+        raise ValueError(f"not a slot that gives somebody something: {binding}")
+    return Binding((*before, f"{left}FROM {right}", grantee))
 
 
-def attachment(policy_type: str, holder: Phrase) -> Slot:
+def attachment(policy_type: str, target: BindingPart) -> Binding:
     """Build a policy attachment: `NETWORK POLICY OF ACCOUNT`, `MASKING POLICY OF TABLE "T" COLUMN "C"`."""
-    return Slot(_joined(f"{_type(policy_type)} OF", holder))
+    return Binding(_join(f"{_normalize_type(policy_type)} OF", target))
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class AttachmentTarget:
     """The object or column that a policy or tag is set on.
 
     Attributes:
@@ -201,49 +201,49 @@ class Place:
     column: str | None = None
 
 
-def holder(slot: Slot) -> Place:
+def parse_attachment_target(binding: Binding) -> AttachmentTarget:
     """Return the object or column that a policy attachment or tag value is set on."""
-    if isinstance(slot.phrase[-1], str):
-        return Place(_after_joint(slot.phrase[-1]))
-    *before, words, name = slot.phrase
-    if words == "COLUMN" and isinstance(name, Name) and isinstance(before[-2], str) and isinstance(before[-1], Name):
-        return Place(_after_joint(before[-2]), before[-1], name.parts[0])
-    if isinstance(words, str) and isinstance(name, Name):
-        return Place(_after_joint(words), name)
-    raise ValueError(f"not something that is set on something else: {slot}")
+    if isinstance(binding.elements[-1], str):
+        return AttachmentTarget(_trailing_type(binding.elements[-1]))
+    *before, keywords, name = binding.elements
+    if keywords == "COLUMN" and isinstance(name, Name) and isinstance(before[-2], str) and isinstance(before[-1], Name):
+        return AttachmentTarget(_trailing_type(before[-2]), before[-1], name.parts[0])
+    if isinstance(keywords, str) and isinstance(name, Name):
+        return AttachmentTarget(_trailing_type(keywords), name)
+    raise ValueError(f"not something that is set on something else: {binding}")
 
 
-def _after_joint(words: str) -> str:
+def _trailing_type(keywords: str) -> str:
     """Return the object type at the end of `MASKING POLICY OF TABLE` or `ON WAREHOUSE`."""
-    kept = words.split()
-    return " ".join(kept[max(at for at, word in enumerate(kept) if word in _JOINTS) + 1 :])
+    tokens = keywords.split()
+    return " ".join(tokens[max(index for index, word in enumerate(tokens) if word in _CONNECTORS) + 1 :])
 
 
-def tag(slot: Slot) -> Name:
+def parse_tag(binding: Binding) -> Name:
     """Return the tag of a binding built by `tag_value`."""
-    match slot.phrase:
+    match binding.elements:
         case ("TAG", Name() as name, *_):
             return name
-    raise ValueError(f"not the value of a tag: {slot}")
+    raise ValueError(f"not the value of a tag: {binding}")
 
 
-def column(relation: Phrase, name: str) -> Phrase:
+def column(relation: BindingPart, name: str) -> BindingPart:
     """Build the part for a column: `TABLE "DB"."S"."T" COLUMN "C"`."""
     return (*relation, "COLUMN", Name((name,)))
 
 
-def tag_value(tag: tuple[str, str, str], holder: Phrase) -> Slot:
+def tag_value(tag: tuple[str, str, str], target: BindingPart) -> Binding:
     """Build `TAG "DB"."S"."T" ON TABLE "DB"."S"."X" COLUMN "C"`."""
-    return Slot(_joined("TAG", Name(tag), "ON", holder))
+    return Binding(_join("TAG", Name(tag), "ON", target))
 
 
-def constraint(type_: str, name: str, table: Phrase) -> Slot:
+def constraint(type_: str, name: str, table: BindingPart) -> Binding:
     """Build `PRIMARY KEY "PK" ON TABLE "DB"."S"."T"`. Constraints of all types share one namespace per table."""
-    return Slot(_joined(_words(type_), Name((name,)), "ON", table))
+    return Binding(_join(_normalize_keywords(type_), Name((name,)), "ON", table))
 
 
 @dataclass(frozen=True, slots=True)
-class Constrained:
+class ParsedConstraint:
     """A parsed table constraint.
 
     Attributes:
@@ -255,15 +255,15 @@ class Constrained:
     table: Name
 
 
-def constrained(slot: Slot) -> Constrained:
+def parse_constraint(binding: Binding) -> ParsedConstraint:
     """Parse a binding built by `constraint`."""
-    match slot.phrase:
-        case (str(words), Name((name,)), "ON TABLE", Name() as table):
-            return Constrained(words, name, table)
-    raise ValueError(f"not a constraint: {slot}")
+    match binding.elements:
+        case (str(keywords), Name((name,)), "ON TABLE", Name() as table):
+            return ParsedConstraint(keywords, name, table)
+    raise ValueError(f"not a constraint: {binding}")
 
 
-def _joined(*pieces: str | Name | Phrase) -> Phrase:
+def _join(*pieces: str | Name | BindingPart) -> BindingPart:
     """Concatenate parts, merging adjacent keywords into one string."""
     joined: list[str | Name] = []
     for piece in pieces:
@@ -275,14 +275,14 @@ def _joined(*pieces: str | Name | Phrase) -> Phrase:
     return tuple(joined)
 
 
-def _type(text: str) -> str:
+def _normalize_type(text: str) -> str:
     """Normalize an object type, which SHOW returns with underscores."""
-    return _words(text.replace("_", " "))
+    return _normalize_keywords(text.replace("_", " "))
 
 
-def _words(text: str) -> str:
+def _normalize_keywords(text: str) -> str:
     """Convert keywords to uppercase with single spaces. Raises InvalidName if they are empty or contain a connector."""
-    words = text.upper().split()
-    if not words or not _JOINTS.isdisjoint(words):
+    keywords = text.upper().split()
+    if not keywords or not _CONNECTORS.isdisjoint(keywords):
         raise InvalidName(f"not a privilege or type of object: {text!r}")
-    return " ".join(words)
+    return " ".join(keywords)

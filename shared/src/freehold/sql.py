@@ -12,7 +12,7 @@ from typing import LiteralString
 
 from freehold import redaction
 from freehold.identifiers import qualified
-from freehold.identity import Name, Slot
+from freehold.identity import Binding, Name
 
 MASK = "'***'"
 
@@ -29,46 +29,46 @@ class Sql:
     """
 
     text: str = field(repr=False)
-    shown: str
+    redacted: str
     secrets: tuple[str, ...] = field(default=(), repr=False)
-    unquotable: tuple[str, ...] = field(default=(), repr=False)
+    sensitive_sources: tuple[str, ...] = field(default=(), repr=False)
 
     def __str__(self) -> str:
-        return self.shown
+        return self.redacted
 
     def redact(self, message: str) -> str:
         """Remove this statement's secrets from a server message, which may quote them in full or truncated."""
-        message = redaction.without_parts(
-            message, {form for value in self.secrets for form in (value, _escaped(value))}
+        message = redaction.redact_secret_fragments(
+            message, {form for value in self.secrets for form in (value, _escape(value))}
         )
-        return redaction.without_quotations(message, self.unquotable)
+        return redaction.redact_quoted_sources(message, self.sensitive_sources)
 
 
-def words(text: LiteralString | str) -> Sql:
+def keywords(text: LiteralString | str) -> Sql:
     """Return unescaped SQL, such as keywords, operators or property names. The text must come from code."""
     return Sql(text, text)
 
 
 def identifier(*parts: str) -> Sql:
     """Return a double-quoted name from its parts, outermost first."""
-    return words(qualified(parts))
+    return keywords(qualified(parts))
 
 
-def named(name: Name | Slot) -> Sql:
+def name_sql(name: Name | Binding) -> Sql:
     """Return the SQL form of an identity's name or binding, with all names double-quoted."""
-    return words(str(name))
+    return keywords(str(name))
 
 
 def literal(value: str, *, secret: bool = False) -> Sql:
     """Return a single-quoted string literal. Snowflake treats backslashes in it as escapes ("String constants")."""
-    text = f"'{_escaped(value)}'"
-    return Sql(text, MASK, (value,) if value else ()) if secret else words(text)
+    text = f"'{_escape(value)}'"
+    return Sql(text, MASK, (value,) if value else ()) if secret else keywords(text)
 
 
-def literal_in_line(value: str) -> Sql:
+def single_line_literal(value: str) -> Sql:
     """Return a string literal with line breaks and tabs written as escape sequences."""
     text = literal(value).text
-    return words(text.replace("\r", r"\r").replace("\n", r"\n").replace("\t", r"\t"))
+    return keywords(text.replace("\r", r"\r").replace("\n", r"\n").replace("\t", r"\t"))
 
 
 def dollar_quoted(value: str) -> Sql:
@@ -79,22 +79,22 @@ def dollar_quoted(value: str) -> Sql:
     """
     if "$$" in value or value.endswith("$"):
         raise ValueError("a text in $$ can't hold $$")
-    return words(f"$${value}$$")
+    return keywords(f"$${value}$$")
 
 
-def source(text: str) -> Sql:
+def source_literal(text: str) -> Sql:
     """Return the body of a function or procedure as a literal. It is masked, because users put secrets in code."""
-    ends = "$$" in text or text.startswith("$") or text.endswith("$")
-    return Sql((literal(text) if ends else dollar_quoted(text)).text, MASK, unquotable=(text,))
+    needs_escaping = "$$" in text or text.startswith("$") or text.endswith("$")
+    return Sql((literal(text) if needs_escaping else dollar_quoted(text)).text, MASK, sensitive_sources=(text,))
 
 
-def unquotable(fragment: Sql, *, shown: bool = True) -> Sql:
+def mark_sensitive(fragment: Sql, *, visible: bool = True) -> Sql:
     """Mark a user-written fragment so that it is masked where the server quotes it.
 
     Args:
         visible: False to mask the fragment in the redacted form too.
     """
-    return replace(fragment, shown=fragment.shown if shown else MASK, unquotable=(fragment.text,))
+    return replace(fragment, redacted=fragment.redacted if visible else MASK, sensitive_sources=(fragment.text,))
 
 
 def masked(fragment: Sql, value: str) -> Sql:
@@ -109,33 +109,33 @@ def like(name: str) -> Sql:
 
 
 def number(value: int) -> Sql:
-    return words(str(value))
+    return keywords(str(value))
 
 
 def boolean(value: bool) -> Sql:
-    return words("TRUE" if value else "FALSE")
+    return keywords("TRUE" if value else "FALSE")
 
 
 def join(parts: Iterable[Sql], separator: LiteralString | str = " ") -> Sql:
     """Concatenate fragments with a separator."""
     pieces = tuple(parts)
-    text, shown = separator.join([p.text for p in pieces]), separator.join([p.shown for p in pieces])
-    return Sql(text, shown, *_withheld(pieces))
+    text, redacted = separator.join([p.text for p in pieces]), separator.join([p.redacted for p in pieces])
+    return Sql(text, redacted, *_collect_sensitive(pieces))
 
 
 def sql(template: LiteralString, **parts: Sql) -> Sql:
     """Fill a template written in code: `sql("DROP {type} {name}", type=keywords("TABLE"), name=identifier("T"))`."""
     return Sql(
         template.format(**{key: part.text for key, part in parts.items()}),
-        template.format(**{key: part.shown for key, part in parts.items()}),
-        *_withheld(parts.values()),
+        template.format(**{key: part.redacted for key, part in parts.items()}),
+        *_collect_sensitive(parts.values()),
     )
 
 
-def _escaped(value: str) -> str:
+def _escape(value: str) -> str:
     return value.replace("\\", "\\\\").replace("'", "''")
 
 
-def _withheld(parts: Collection[Sql]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def _collect_sensitive(parts: Collection[Sql]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     secrets = tuple(value for part in parts for value in part.secrets)
-    return secrets, tuple(text for part in parts for text in part.unquotable)
+    return secrets, tuple(text for part in parts for text in part.sensitive_sources)

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Tenure:
+class FencingToken:
     """One replica's uninterrupted ownership of a shard.
 
     Attributes:
@@ -25,19 +25,19 @@ class Tenure:
     epoch: int
 
 
-_present: ContextVar[Tenure | None] = ContextVar("freehold_tenure", default=None)
+_fencing_token: ContextVar[FencingToken | None] = ContextVar("freehold_tenure", default=None)
 
 
-def present() -> Tenure | None:
+def current_fencing_token() -> FencingToken | None:
     """Return the fencing token of the current task, or None if the task is not tied to a shard."""
-    return _present.get()
+    return _fencing_token.get()
 
 
 @contextmanager
-def under(tenure: Tenure) -> Iterator[None]:
+def use_fencing_token(fencing_token: FencingToken) -> Iterator[None]:
     """Set the fencing token of the current task for the duration of the context."""
-    token = _present.set(tenure)
+    token = _fencing_token.set(fencing_token)
     try:
         yield
     finally:
-        _present.reset(token)
+        _fencing_token.reset(token)

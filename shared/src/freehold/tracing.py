@@ -15,9 +15,9 @@ from typing import TYPE_CHECKING, Protocol
 if TYPE_CHECKING:
     from opentelemetry.trace import Tracer
 
-_ENDPOINTS = ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT")
+_ENDPOINT_VARIABLES = ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT")
 
-_GOODBYE = 3.0
+_SHUTDOWN_TIMEOUT_SECONDS = 3.0
 """Time allowed for exporting the remaining spans at exit."""
 
 _log = logging.getLogger(__name__)
@@ -31,34 +31,34 @@ class Span(Protocol):
         """Set an attribute that was not known when the span started."""
 
 
-class _Untraced:
+class _NoopSpan:
     def set_attribute(self, key: str, value: str) -> None:
         """Do nothing."""
 
 
-_UNTRACED = nullcontext(_Untraced())
+_NOOP_SPAN = nullcontext(_NoopSpan())
 
 
-def wanted(environment: Mapping[str, str]) -> bool:
+def is_enabled(environment: Mapping[str, str]) -> bool:
     """Return True if a collector is configured and tracing is not disabled.
 
     See "Environment Variable Specification" in the OpenTelemetry specification.
     """
-    off = (
+    disabled = (
         environment.get("OTEL_SDK_DISABLED", "").lower() == "true" or environment.get("OTEL_TRACES_EXPORTER") == "none"
     )
-    return not off and any(environment.get(each) for each in _ENDPOINTS)
+    return not disabled and any(environment.get(each) for each in _ENDPOINT_VARIABLES)
 
 
 @contextmanager
-def exported(service: str) -> Iterator[None]:
+def export_spans(service: str) -> Iterator[None]:
     """Export spans to the configured collector, if any, for the duration of the context.
 
     Args:
         service: Service name. OTEL_SERVICE_NAME overrides it.
     """
     global _tracer  # noqa: PLW0603  # process-wide, like the environment
-    if not wanted(os.environ):
+    if not is_enabled(os.environ):
         yield
         return
     try:
@@ -79,9 +79,9 @@ def exported(service: str) -> Iterator[None]:
     finally:
         _tracer = None
         # Shutdown would block for 30 seconds if the collector is unreachable.
-        end = threading.Thread(target=provider.shutdown, daemon=True)
-        end.start()
-        end.join(_GOODBYE)
+        shutdown = threading.Thread(target=provider.shutdown, daemon=True)
+        shutdown.start()
+        shutdown.join(_SHUTDOWN_TIMEOUT_SECONDS)
 
 
 def span(name: str, attributes: Mapping[str, str]) -> AbstractContextManager[Span]:
@@ -92,7 +92,7 @@ def span(name: str, attributes: Mapping[str, str]) -> AbstractContextManager[Spa
         attributes: Keys should follow the OpenTelemetry semantic conventions where those apply.
     """
     if _tracer is None:
-        return _UNTRACED
+        return _NOOP_SPAN
     # Exception messages may contain sensitive data.
     return _tracer.start_as_current_span(
         name, attributes=attributes, record_exception=False, set_status_on_exception=False

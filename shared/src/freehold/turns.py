@@ -10,29 +10,29 @@ from datetime import UTC, datetime
 from typing import Protocol
 from weakref import WeakValueDictionary
 
-Heed = Callable[[str], None]
+AnnotationCheck = Callable[[str], None]
 """Called with the annotation each time it is read. It raises to stop waiting for the lock."""
 
 
 @dataclass(slots=True)
-class Turn:
+class HeldLock:
     """An acquired lock.
 
     Attributes:
         annotation: Value left by the previous holder. Its value at release is stored for the next holder.
     """
 
-    note: str
+    annotation: str
 
 
-class Turns(Protocol):
+class Locks(Protocol):
     """A provider of named locks."""
 
     @property
     def now(self) -> datetime:
         """The current time, on a clock shared by all users of these locks."""
 
-    def turn(self, name: str, heed: Heed) -> AbstractAsyncContextManager[Turn]:
+    def lock(self, name: str, check: AnnotationCheck) -> AbstractAsyncContextManager[HeldLock]:
         """Wait for a lock and hold it for the duration of the context.
 
         Args:
@@ -40,20 +40,20 @@ class Turns(Protocol):
             check: If it raises, the exception propagates and the lock is not acquired.
         """
 
-    async def note(self, name: str) -> str:
+    async def read_annotation(self, name: str) -> str:
         """Return the current annotation of a lock without waiting for the lock, or "" if there is none."""
 
 
-def _local_time() -> datetime:
+def _utc_now() -> datetime:
     return datetime.now(UTC)
 
 
-class LocalTurns:
+class LocalLocks:
     """Locks shared by the tasks of one process."""
 
-    def __init__(self, clock: Callable[[], datetime] = _local_time) -> None:
+    def __init__(self, clock: Callable[[], datetime] = _utc_now) -> None:
         self._clock = clock
-        self._notes: dict[str, str] = {}
+        self._annotations: dict[str, str] = {}
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
     @property
@@ -62,18 +62,18 @@ class LocalTurns:
         return self._clock()
 
     @asynccontextmanager
-    async def turn(self, name: str, heed: Heed) -> AsyncIterator[Turn]:
+    async def lock(self, name: str, check: AnnotationCheck) -> AsyncIterator[HeldLock]:
         """See `Locks.lock`."""
         async with self._locks.setdefault(name, asyncio.Lock()):
-            turn = Turn(await self.note(name))
-            heed(turn.note)
+            held = HeldLock(await self.read_annotation(name))
+            check(held.annotation)
             try:
-                yield turn
+                yield held
             finally:
-                self._notes.pop(name, None)
-                if turn.note:
-                    self._notes[name] = turn.note
+                self._annotations.pop(name, None)
+                if held.annotation:
+                    self._annotations[name] = held.annotation
 
-    async def note(self, name: str) -> str:
+    async def read_annotation(self, name: str) -> str:
         """See `Locks.read_annotation`."""
-        return self._notes.get(name, "")
+        return self._annotations.get(name, "")

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 
 @dataclass(slots=True, eq=False)
-class Urgency:
+class PriorityContext:
     """Priority and tenant of a unit of work.
 
     Attributes:
@@ -19,33 +19,33 @@ class Urgency:
     rank: float = 0
     tenant: str = ""
 
-    def raise_to(self, other: Urgency) -> None:
+    def raise_to(self, other: PriorityContext) -> None:
         """Adopt the rank and tenant of `other` if it has a higher priority."""
         if other.rank < self.rank:
             self.rank, self.tenant = other.rank, other.tenant
 
 
-_UNKNOWN = Urgency()
-_present: ContextVar[Urgency] = ContextVar("freehold_urgency")
+_DEFAULT_PRIORITY = PriorityContext()
+_priority: ContextVar[PriorityContext] = ContextVar("freehold_urgency")
 
 
-def present() -> Urgency:
+def current_priority() -> PriorityContext:
     """Return the priority of the current task."""
-    return _present.get(_UNKNOWN)
+    return _priority.get(_DEFAULT_PRIORITY)
 
 
 @contextmanager
-def ranked(rank: float, tenant: str = "") -> Iterator[None]:
+def use_priority(rank: float, tenant: str = "") -> Iterator[None]:
     """Set the rank and tenant of the current task for the duration of the context."""
-    token = _present.set(Urgency(rank, tenant))
+    token = _priority.set(PriorityContext(rank, tenant))
     try:
         yield
     finally:
-        _present.reset(token)
+        _priority.reset(token)
 
 
-def shared() -> tuple[Urgency, Context]:
+def new_shared_priority() -> tuple[PriorityContext, Context]:
     """Return the lowest priority and a task context that uses it. Tasks that wait for the shared work raise it."""
-    urgency, context = Urgency(math.inf), Context()
-    context.run(_present.set, urgency)
-    return urgency, context
+    priority, context = PriorityContext(math.inf), Context()
+    context.run(_priority.set, priority)
+    return priority, context

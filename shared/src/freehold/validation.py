@@ -8,74 +8,76 @@ from typing import Any
 
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
-from freehold.kinds.model import Model, model_in
-from freehold.kinds.spec_fields import properties
+from freehold.kinds.model import Model, nested_model
+from freehold.kinds.spec_fields import spec_fields
 
 
-def faults(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
+def validate_spec(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Return the spec's validation errors, one message each."""
-    return (*_of_fields("spec", spec), *kind.faults(spec)) or tuple(_with_nul("spec", spec))
+    return (*_model_errors("spec", spec), *kind.faults(spec)) or tuple(_nul_errors("spec", spec))
 
 
-def _with_nul(place: str, value: object) -> Iterator[str]:
+def _nul_errors(path: str, value: object) -> Iterator[str]:
     """Yield an error for each string that contains NUL, which a parser could take as the end of the statement."""
     if isinstance(value, str):
         if "\0" in value:
-            yield f"{place}: it holds a NUL character: take that out"
+            yield f"{path}: it holds a NUL character: take that out"
     elif isinstance(value, Model):
         fields = type(value).model_fields
         for attribute in sorted(value.model_fields_set):
-            yield from _with_nul(f"{place}.{fields[attribute].alias or attribute}", getattr(value, attribute))
+            yield from _nul_errors(f"{path}.{fields[attribute].alias or attribute}", getattr(value, attribute))
     elif isinstance(value, list | dict):
-        for key, each in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from _with_nul(f"{place}[{key}]", each)
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _nul_errors(f"{path}[{key}]", item)
 
 
-def faults_of_referred(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
+def validate_resolved_references(kind: Kind, spec: SnowflakeSpec) -> tuple[str, ...]:
     """Validate the names that references resolved to, as if the spec contained them directly."""
-    referring = {each.facts.instead_of: each for each in kind.fields if getattr(spec, each.attribute) is not None}
-    found: list[str] = []
-    for each in kind.fields:
-        if each.facts.managed and each.facts.check and (reference := referring.get(each.attribute)):
-            for at, value in _values(f"spec.{reference.name}", getattr(spec, each.attribute)):
-                found += _of_value(at, value, each.facts.check)
-    return tuple(found)
+    references = {
+        field.property.resolves_to: field for field in kind.fields if getattr(spec, field.attribute) is not None
+    }
+    errors: list[str] = []
+    for field in kind.fields:
+        if field.property.managed and field.property.check and (reference := references.get(field.attribute)):
+            for item_path, value in _iter_values(f"spec.{reference.name}", getattr(spec, field.attribute)):
+                errors += _value_errors(item_path, value, field.property.check)
+    return tuple(errors)
 
 
-def _of_fields(place: str, model: Model) -> Iterator[str]:
-    for attribute, name, check in _fields(type(model)):
-        given = getattr(model, attribute)
-        if given is None:
+def _model_errors(path: str, model: Model) -> Iterator[str]:
+    for attribute, name, check in _fields_to_validate(type(model)):
+        field_value = getattr(model, attribute)
+        if field_value is None:
             continue
-        for at, value in _values(f"{place}.{name}", given):
-            yield from _of_value(at, value, check)
+        for item_path, value in _iter_values(f"{path}.{name}", field_value):
+            yield from _value_errors(item_path, value, check)
 
 
-def _of_value(place: str, value: object, check: Callable[[Any], object] | None) -> Iterator[str]:
+def _value_errors(path: str, value: object, check: Callable[[Any], object] | None) -> Iterator[str]:
     if isinstance(value, Model):
-        yield from _of_fields(place, value)
+        yield from _model_errors(path, value)
     elif check is not None and value is not None:
         try:
             check(value)
         except ValueError as error:
-            yield f"{place}: {error}"
+            yield f"{path}: {error}"
 
 
 @cache
-def _fields(model: type[Model]) -> tuple[tuple[str, str, Callable[[Any], object] | None], ...]:
+def _fields_to_validate(model: type[Model]) -> tuple[tuple[str, str, Callable[[Any], object] | None], ...]:
     """Return (attribute, manifest name, check) for each field that has a check or can hold models."""
-    checks = {each.attribute: each.facts.check for each in properties(model)}
-    found = []
+    checks = {each.attribute: each.property.check for each in spec_fields(model)}
+    fields = []
     for attribute, info in model.model_fields.items():
         check = checks.get(attribute)
-        if check or model_in(info.annotation):
-            found.append((attribute, info.alias or attribute, check))
-    return tuple(found)
+        if check or nested_model(info.annotation):
+            fields.append((attribute, info.alias or attribute, check))
+    return tuple(fields)
 
 
-def _values(place: str, value: object) -> Iterator[tuple[str, object]]:
+def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
     """Yield (path, value) for the value, or for each element if it is a list."""
     if isinstance(value, list):
-        yield from ((f"{place}[{index}]", each) for index, each in enumerate(value))
+        yield from ((f"{path}[{index}]", each) for index, each in enumerate(value))
     else:
-        yield place, value
+        yield path, value

@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from freehold_devstack.pki import Authority
-from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfig
+from freehold_devstack.snowflake.pod import ApiServer, PendingError, ProviderConfigManager
 from tests.harness.chart import CHART, NAMESPACE, REGISTRY, parsed
 from tests.integration.chart.release import Release
 from tests.integration.chart.test_rendering import containers, of_kind
@@ -97,8 +97,8 @@ class Pod:
     api: ApiServer
     manifest: dict[str, Any]
 
-    def config(self, name: str) -> ProviderConfig:
-        return ProviderConfig(self.api, self.manifest | {"metadata": {"name": name, "namespace": TEAM}})
+    def config(self, name: str) -> ProviderConfigManager:
+        return ProviderConfigManager(self.api, self.manifest | {"metadata": {"name": name, "namespace": TEAM}})
 
     def create(self, kind: str, name: str, spec: dict[str, Any]) -> None:
         path = f"/apis/{self.manifest['apiVersion']}/namespaces/{TEAM}/{kind.lower()}s/{name}"

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.generate.dashboards import DASHBOARDS, WANTED
-from freehold.placement import PARTITIONS
+from freehold.generate.dashboards import DASHBOARDS, NON_FAILURE_REASONS
+from freehold.placement import SHARD_COUNT
 from freehold_devstack import prerequisites
 from tests.harness.chart import CHART
 from tests.integration.chart.release import ROOT
@@ -109,9 +109,9 @@ def test_alerts_and_the_guide_name_the_same_ones() -> None:
 
 def test_nobody_is_woken_for_what_somebody_wants_so() -> None:
     [excluded] = re.findall(r'reason!~"([^"]+)"', ALERTS.read_text())
-    assert set(excluded.split("|")) == WANTED
+    assert set(excluded.split("|")) == NON_FAILURE_REASONS
 
 
 def test_all_partitions_are_expected_to_be_held() -> None:
     [rule] = (each for each in RULES if each["alert"] == "FreeholdPartitionsUnheld")
-    assert rule["expr"].endswith(f"< {PARTITIONS}")
+    assert rule["expr"].endswith(f"< {SHARD_COUNT}")

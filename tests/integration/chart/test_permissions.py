@@ -8,7 +8,7 @@ from itertools import product
 import pytest
 
 from freehold.kinds.kind import Domain
-from freehold.kinds.resources import DECLARED, RESOURCES
+from freehold.kinds.resources import DECLARED_KINDS, RESOURCES
 from freehold.postgres.common import POSTGRES_GROUP
 from freehold_devstack.processes import until
 from tests.harness.apiserver import refusal
@@ -39,7 +39,7 @@ def definitions(domain: Domain) -> set[Permission]:
     return."""
     foreign = () if domain is Domain.ACCOUNT else (POSTGRES_GROUP,)
     return {
-        ("apiextensions.k8s.io", f"customresourcedefinitions/{resource.path.definition}", verb)
+        ("apiextensions.k8s.io", f"customresourcedefinitions/{resource.path.crd_name}", verb)
         for resource in RESOURCES
         for verb in READ
         if resource.path.group not in foreign
@@ -130,7 +130,7 @@ def test_of_our_own_resources_a_process_may_do_exactly(
 
 @pytest.mark.parametrize("component", ["webhook", "account", "schema"])
 def test_a_process_writes_claims_and_its_own_domain_and_is_denied_all_else(release: Release, component: str) -> None:
-    own = {each.resource.path.plural for each in DECLARED.values() if each.domain.value == component}
+    own = {each.resource.path.plural for each in DECLARED_KINDS.values() if each.domain.value == component}
     shared = {
         "webhook": (),
         "account": ("providerconfigs", "providerconfigs/status"),

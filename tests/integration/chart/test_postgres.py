@@ -30,7 +30,7 @@ MADE = {
     for group, resource in (
         ("", "secrets"),
         ("", "configmaps"),
-        *((path.group, path.plural) for path in (*CLUSTER.makes, *DATABASE.makes)),
+        *((path.group, path.plural) for path in (*CLUSTER.child_types, *DATABASE.child_types)),
     )
     for verb in (*READ, "create", "patch", "delete")
 } | {("postgresql.cnpg.io", "clusters/status", "patch")}
@@ -39,7 +39,7 @@ DISCOVERY = {
     *(("apiextensions.k8s.io", "customresourcedefinitions", verb) for verb in ("list", "watch")),
     *(
         ("apiextensions.k8s.io", f"customresourcedefinitions/{definition}", verb)
-        for definition in ("claims.freehold.dev", *(each.definition for each in (CLUSTER_CLASSES, CLUSTERS, DATABASES)))
+        for definition in ("claims.freehold.dev", *(each.crd_name for each in (CLUSTER_CLASSES, CLUSTERS, DATABASES)))
         for verb in READ
     ),
 }

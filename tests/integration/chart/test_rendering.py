@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.claim_contest import ROLLBACK
-from freehold_webhook.admission import BUDGET
+from freehold.claim_contest import ROLLBACK_TIMEOUT_SECONDS
+from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
 from tests.harness.apiserver import refusal
 from tests.harness.chart import CHART, NAMESPACE, parsed
 from tests.integration.chart.release import ROOT, WITH_CRDS, WITHOUT_CRDS, Release, built_in
@@ -190,7 +190,7 @@ def test_the_api_server_waits_for_a_decision_longer_than_one_takes_and_asks_abou
     [configuration] = of_kind(release.manifests(), "ValidatingWebhookConfiguration")
     for webhook in configuration["webhooks"]:
         # Beside the decision: giving claims back, the way there and back.
-        assert webhook["timeoutSeconds"] > BUDGET + ROLLBACK
+        assert webhook["timeoutSeconds"] > DECISION_TIMEOUT_SECONDS + ROLLBACK_TIMEOUT_SECONDS
         assert webhook["sideEffects"] == "NoneOnDryRun"
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from freehold.kinds.registry import KINDS
-from freehold.role_script import Absence, grants
+from freehold.role_script import AbsenceProof, required_grants
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.snowflake.issuer import Issuer
 from tests.harness.chart import install_without_pods
@@ -42,7 +42,10 @@ SEED = {
             | {"ANNA": {"password": PASSWORD, "roles": ["FREEHOLD", "ACCOUNTADMIN"], "default_role": "FREEHOLD"}}
             | {"WALTER": {"roles": ["FREEHOLD"], "default_role": "FREEHOLD", "workload_identity": WORKLOAD}},
             "statements": [
-                *(each.statement.text for each in grants(KINDS.values(), "FREEHOLD", Absence.RESOLVE_ALL)),
+                *(
+                    each.statement.text
+                    for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.RESOLVE_ALL)
+                ),
                 "GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE SHORTSIGHTED",
                 # Of the samples.
                 "CREATE WAREHOUSE READING",

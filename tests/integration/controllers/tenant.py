@@ -10,7 +10,7 @@ from http import HTTPStatus
 from typing import Any, Self
 
 from freehold.kinds.resources import RESOURCES
-from freehold.kube.transport import url_of
+from freehold.kube.transport import build_url
 from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
@@ -65,7 +65,7 @@ class Tenant:
         """
         api = self.control_plane.api
         for resource in reversed(RESOURCES):  # ProviderConfigs last
-            path = url_of(resource.path, self.namespace)
+            path = build_url(resource.path, self.namespace)
             # Version 0 is served from the API server's cache.
             listed = api.get(path, resourceVersion="0") if resource.path.namespaced else None
             for each in listed["items"] if listed else ():

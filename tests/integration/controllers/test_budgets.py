@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.transport import url_of
-from freehold.placement import is_member
-from freehold.snowflake.shares import WHOLE, Announcement
+from freehold.kube.transport import build_url
+from freehold.placement import is_replica_lease
+from freehold.snowflake.shares import FULL_SHARE, DemandReport
 from freehold_controllers.sharing import SHARES_ANNOTATION
 from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
@@ -40,8 +40,10 @@ def test_no_more_is_sent_than_the_budget_allows_until_it_allows_more(newcomer: T
 
 def test_every_process_tells_the_others_by_its_lease_what_it_may_use(tenant: Tenant) -> None:
     def told() -> list[int]:
-        leases = [Object(each) for each in tenant.control_plane.api.items(url_of(LEASES, NAMESPACE))]
-        members = [each for domain in ("account", "schema") for each in leases if is_member(each, f"freehold-{domain}")]
-        return [Announcement.model_validate_json(each.annotations[SHARES_ANNOTATION]).equal for each in members]
+        leases = [Object(each) for each in tenant.control_plane.api.items(build_url(LEASES, NAMESPACE))]
+        members = [
+            each for domain in ("account", "schema") for each in leases if is_replica_lease(each, f"freehold-{domain}")
+        ]
+        return [DemandReport.model_validate_json(each.annotations[SHARES_ANNOTATION]).equal for each in members]
 
-    until(lambda: told() == [WHOLE // 3] * 2, DEADLINE, "equal shares")
+    until(lambda: told() == [FULL_SHARE // 3] * 2, DEADLINE, "equal shares")

@@ -83,7 +83,7 @@ def test_resources_that_are_as_declared_cost_reads_and_nothing_else(tenant: Tena
     until(lambda: looked_at(LOOKS), DEADLINE, "each object to be looked at again")
     assert writes(tenant) == before
     statements = [each for each in tenant.endpoint.since(mark) if each.kind == "statement"]
-    assert [each.text for each in statements if not each.reads] == []
+    assert [each.text for each in statements if not each.is_read_only] == []
     shown = [each.text for each in statements if re.match("SHOW (DATABASES|WAREHOUSES|ROLES)", each.text)]
     alone = [text for text in shown if " LIKE " in text]
     assert 2 * len(alone) < len(shown)

@@ -11,12 +11,12 @@ from datetime import timedelta
 
 import pytest
 
-from freehold.kube.client import Kube
-from freehold.kube.turns import LeaseTurns
-from freehold.snowflake.client import Snowflake
+from freehold.kube.client import KubeClient
+from freehold.kube.turns import LeaseLock
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.errors import CredentialsRefused
-from freehold.snowflake.guard import Guard
+from freehold.snowflake.guard import LoginGuard
 from freehold.snowflake.settings import ConnectionSettings
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
@@ -90,20 +90,20 @@ def look(tenant: Tenant) -> None:
 
 
 @pytest.fixture
-async def processes(control_plane: ControlPlane) -> AsyncIterator[list[Snowflake]]:
+async def processes(control_plane: ControlPlane) -> AsyncIterator[list[SnowflakeClient]]:
     """What five processes of an installation log in by."""
     async with AsyncExitStack() as stack:
         clients = []
         for number in range(5):
             config = control_plane.kubeconfig_for(NAMESPACE, "freehold-schema")
-            kube = await stack.enter_async_context(Kube.from_kubeconfig(config))
-            turns = LeaseTurns(kube, NAMESPACE, f"process-{number}", timedelta(seconds=6))
-            clients.append(await stack.enter_async_context(Snowflake("test", guard=Guard(turns))))
+            kube = await stack.enter_async_context(KubeClient.from_kubeconfig(config))
+            turns = LeaseLock(kube, NAMESPACE, f"process-{number}", timedelta(seconds=6))
+            clients.append(await stack.enter_async_context(SnowflakeClient("test", login_guard=LoginGuard(turns))))
         yield clients
 
 
 async def test_five_processes_with_a_wrong_password_make_one_attempt_and_one_more_when_it_changes(
-    processes: list[Snowflake], endpoint: Endpoint, user: str
+    processes: list[SnowflakeClient], endpoint: Endpoint, user: str
 ) -> None:
     wrong = ConnectionSettings(
         provider="team/default",
@@ -119,7 +119,7 @@ async def test_five_processes_with_a_wrong_password_make_one_attempt_and_one_mor
     )
     for attempts, settings in enumerate((wrong, replace(wrong, revision="2")), start=1):
         for _ in range(2):
-            asked = (each.verify(settings.acting_as(role)) for each in processes for role in (None, "FREEHOLD"))
+            asked = (each.verify(settings.with_role(role)) for each in processes for role in (None, "FREEHOLD"))
             answers = await asyncio.gather(*asked, return_exceptions=True)
             assert {type(each) for each in answers} == {CredentialsRefused}
             assert {str(each).count("Secret team/default") for each in answers} == {1}

@@ -7,10 +7,10 @@ from typing import Any
 
 import yaml
 
-from freehold.identity import Identity, Slot
+from freehold.identity import Binding, Identity
 from freehold.kinds.kind import Domain
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.resources import CUSTOM_KINDS
 from tests.integration.controllers.tenant import Tenant
 
 SAMPLES = Path(__file__).parents[3] / "docs/samples"
@@ -54,7 +54,7 @@ def test_the_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None
 
 def _utilities_do_their_work(tenant: Tenant) -> None:
     """They work on what the other samples declare, and go before it."""
-    samples = {kind: _sample(kind) for kind, each in UTILITIES.items() if each.domain is not Domain.POSTGRES}
+    samples = {kind: _sample(kind) for kind, each in CUSTOM_KINDS.items() if each.domain is not Domain.POSTGRES}
     since = tenant.endpoint.sequence
     for kind, sample in samples.items():
         tenant.apply(kind, sample["metadata"]["name"], api=sample["apiVersion"], spec=sample["spec"])
@@ -82,7 +82,7 @@ def _lives(kind: str, name: str) -> list[tuple[str, str | None]]:
     lives: list[tuple[str, str | None]] = []
     for fqn in name.split(", "):
         slot = Identity.parse("A", declared.object_class, fqn).name
-        assert isinstance(slot, Slot)
+        assert isinstance(slot, Binding)
         end = declared.filling.empty(slot, False)
         lives.append((_beginning(end.text), end.text) if end else (f"GRANT {fqn} ", None))
     return lives

@@ -9,7 +9,7 @@ import pytest
 
 from freehold_devstack.api import ApiError
 from freehold_devstack.processes import until
-from freehold_devstack.snowflake.control_client import RefusedError
+from freehold_devstack.snowflake.control_client import ControlApiError
 from tests.integration.controllers.tenant import API, DEADLINE, Tenant
 
 ID = {"name": "ID", "type": "NUMBER", "nullable": False}
@@ -147,7 +147,7 @@ def test_policies_are_put_on_kept_on_and_taken_off_as_the_manifest_says(orders: 
 
     orders.ready(ID, masked, rowAccessPolicy={"policy": f'{schema}."ROWS"', "columns": ["ID"]})
     assert "MASK" in mask()
-    with pytest.raises(RefusedError):
+    with pytest.raises(ControlApiError):
         sql(f'DROP ROW ACCESS POLICY {schema}."ROWS"')
     sql(f'ALTER TABLE {orders.name} MODIFY COLUMN "NOTE" UNSET MASKING POLICY')
     orders.tenant.annotate("table", "t", reconcile_now="1")

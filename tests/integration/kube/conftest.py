@@ -4,12 +4,12 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold_devstack.controlplane import ControlPlane
 
 
 @pytest.fixture
-async def kube(control_plane: ControlPlane) -> AsyncIterator[Kube]:
+async def kube(control_plane: ControlPlane) -> AsyncIterator[KubeClient]:
     """The API server, as an administrator."""
-    async with Kube.from_kubeconfig(control_plane.kubeconfig) as client:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as client:
         yield client

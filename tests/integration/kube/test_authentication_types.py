@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
 
 CREDENTIALS = {"secretRef": {"name": "snowflake", "key": "private_key.pem"}}
@@ -87,7 +87,7 @@ ILLEGAL = {
 GUIDE = Path(__file__).parents[3] / "docs/guides/authentication.md"
 
 
-async def create(kube: Kube, spec: dict[str, Any]) -> None:
+async def create(kube: KubeClient, spec: dict[str, Any]) -> None:
     path = PROVIDER_CONFIG.path
     manifest = {
         "apiVersion": path.api_version,
@@ -99,13 +99,13 @@ async def create(kube: Kube, spec: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("spec", LEGAL.values(), ids=LEGAL)
-async def test_each_type_is_admitted_with_its_fields(kube: Kube, spec: dict[str, Any]) -> None:
+async def test_each_type_is_admitted_with_its_fields(kube: KubeClient, spec: dict[str, Any]) -> None:
     await create(kube, spec)
 
 
 @pytest.mark.parametrize(("spec", "message"), ILLEGAL.values(), ids=ILLEGAL)
 async def test_a_field_too_few_or_too_many_is_refused_with_its_name(
-    kube: Kube, spec: dict[str, Any], message: str
+    kube: KubeClient, spec: dict[str, Any], message: str
 ) -> None:
     with pytest.raises(Invalid) as refusal:
         await create(kube, spec)
@@ -113,7 +113,7 @@ async def test_a_field_too_few_or_too_many_is_refused_with_its_name(
     assert message in str(refusal.value)
 
 
-async def test_the_manifests_of_the_guide_are_admitted(kube: Kube) -> None:
+async def test_the_manifests_of_the_guide_are_admitted(kube: KubeClient) -> None:
     manifests = [yaml.safe_load(each) for each in re.findall(r"```yaml\n(.*?)```", GUIDE.read_text(), re.DOTALL)]
     assert manifests
     for manifest in manifests:

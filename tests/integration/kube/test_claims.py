@@ -6,14 +6,14 @@ from datetime import UTC, datetime
 
 import pytest
 
-from freehold.claim_contest import Held, acquire, acquire_all
+from freehold.claim_contest import Acquired, acquire, acquire_all
 from freehold.claim_store import ClaimStore
-from freehold.claims import Evidence, Holder, new_claim
+from freehold.claims import Holder, OwnershipProof, new_claim
 from freehold.datatypes import signature
-from freehold.identity import Identity, Name, Slot
+from freehold.identity import Binding, Identity, Name
 from freehold.kube import errors
-from freehold.kube.client import Kube
-from freehold.slots import grant, of
+from freehold.kube.client import KubeClient
+from freehold.slots import grant, object_part
 from freehold_devstack.controlplane import ControlPlane
 
 LONG = "\U0001f9ca" * 255
@@ -23,13 +23,13 @@ def holder(namespace: str) -> Holder:
     return Holder(group="snowflake.freehold.dev", kind="Table", namespace=namespace, name="orders", uid="1")
 
 
-async def test_kubectl_shows_whose_an_object_is(control_plane: ControlPlane, kube: Kube, namespace: str) -> None:
+async def test_kubectl_shows_whose_an_object_is(control_plane: ControlPlane, kube: KubeClient, namespace: str) -> None:
     store = ClaimStore(kube)
     identity = Identity(f"R.{namespace}", "TABLE", Name(("D", "S", "orders")))
     held = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
-    assert isinstance(held, Held)
+    assert isinstance(held, Acquired)
     now = datetime(2026, 11, 30, tzinfo=UTC)
-    evidence = Evidence(how="adopted", created_on=now, role="R", time=now)
+    evidence = OwnershipProof(how="adopted", created_on=now, role="R", time=now)
     await store.replace(held.claim, held.claim.spec.model_copy(update={"evidence": evidence}))
     heading, row = control_plane.kubectl("get", "cl", identity.hash).stdout.splitlines()
     assert heading.split() == ["NAME", "KIND", "OWNER", "ACCOUNT", "FQN", "EVIDENCE", "AGE"]
@@ -41,22 +41,24 @@ async def test_kubectl_shows_whose_an_object_is(control_plane: ControlPlane, kub
     "name",
     [
         Name((LONG,) * 3, signature(["NUMBER"] * 200)),
-        grant("SELECT", of("TABLE", LONG, LONG, LONG), of("DATABASE ROLE", LONG, LONG)),
+        grant("SELECT", object_part("TABLE", LONG, LONG, LONG), object_part("DATABASE ROLE", LONG, LONG)),
         Name(('a"b.c', "\n", "é")),
         Name(("A",)),
     ],
 )
-async def test_every_identity_can_be_stored_and_is_read_back(kube: Kube, namespace: str, name: Name | Slot) -> None:
+async def test_every_identity_can_be_stored_and_is_read_back(
+    kube: KubeClient, namespace: str, name: Name | Binding
+) -> None:
     store = ClaimStore(kube)
     identity = Identity(f"R.{namespace}", "X", name)
     await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
     read = await store.read(identity.hash)
     assert read is not None
     assert read.spec.identity.identity == identity
-    assert [each.name for each in await store.of_holder(holder(namespace))] == [identity.hash]
+    assert [each.name for each in await store.list_by_holder(holder(namespace))] == [identity.hash]
 
 
-async def test_an_identity_stays_with_its_claim(kube: Kube, namespace: str) -> None:
+async def test_an_identity_stays_with_its_claim(kube: KubeClient, namespace: str) -> None:
     store = ClaimStore(kube)
     one, other = (Identity(f"R.{namespace}", "X", Name((name,))) for name in ("A", "B"))
     outcome = await acquire_all(store, [new_claim(one, "ACME.PROD", holder(namespace))])

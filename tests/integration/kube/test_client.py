@@ -17,9 +17,9 @@ from yarl import URL
 
 from freehold.claims import CLAIM
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube import errors
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES, SECRETS
 from freehold_devstack.controlplane import ControlPlane
 
@@ -39,7 +39,7 @@ def warehouse(name: str) -> dict[str, Any]:
     }
 
 
-async def test_a_name_is_taken_once_and_a_stale_replacement_refused(kube: Kube, namespace: str) -> None:
+async def test_a_name_is_taken_once_and_a_stale_replacement_refused(kube: KubeClient, namespace: str) -> None:
     first = await kube.create(SECRETS, secret("a"), namespace)
     with pytest.raises(errors.AlreadyExists):
         await kube.create(SECRETS, secret("a"), namespace)
@@ -49,13 +49,13 @@ async def test_a_name_is_taken_once_and_a_stale_replacement_refused(kube: Kube, 
         await kube.replace(SECRETS, first.raw)
 
 
-async def test_a_dry_run_creates_nothing(kube: Kube, namespace: str) -> None:
+async def test_a_dry_run_creates_nothing(kube: KubeClient, namespace: str) -> None:
     await kube.create(SECRETS, secret("a"), namespace, dry_run=True)
     with pytest.raises(errors.NotFound):
         await kube.get(SECRETS, "a", namespace)
 
 
-async def test_a_deletion_holds_only_for_the_incarnation_and_version_meant(kube: Kube, namespace: str) -> None:
+async def test_a_deletion_holds_only_for_the_incarnation_and_version_meant(kube: KubeClient, namespace: str) -> None:
     made = await kube.create(SECRETS, secret("a"), namespace)
     with pytest.raises(errors.Conflict):
         await kube.delete(SECRETS, "a", namespace, uid="somebody-else")
@@ -66,14 +66,14 @@ async def test_a_deletion_holds_only_for_the_incarnation_and_version_meant(kube:
         await kube.delete(SECRETS, "a", namespace)
 
 
-async def test_an_unknown_type_is_no_absent_object(kube: Kube, namespace: str) -> None:
+async def test_an_unknown_type_is_no_absent_object(kube: KubeClient, namespace: str) -> None:
     with pytest.raises(errors.NotServed):
-        await kube.get(GroupResource("nowhere.dev", "v1", "things", "Thing"), "a", namespace)
+        await kube.get(ResourceType("nowhere.dev", "v1", "things", "Thing"), "a", namespace)
     with pytest.raises(errors.NotServed):
-        await kube.get(GroupResource(WAREHOUSES.group, WAREHOUSES.version, "things", "Thing"), "a", namespace)
+        await kube.get(ResourceType(WAREHOUSES.group, WAREHOUSES.version, "things", "Thing"), "a", namespace)
 
 
-async def test_a_broken_rule_names_itself(kube: Kube, namespace: str) -> None:
+async def test_a_broken_rule_names_itself(kube: KubeClient, namespace: str) -> None:
     body = warehouse("w")
     body["spec"]["autoSuspend"] = -1
     with pytest.raises(errors.Invalid, match="autoSuspend"):
@@ -82,7 +82,7 @@ async def test_a_broken_rule_names_itself(kube: Kube, namespace: str) -> None:
 
 async def test_an_account_without_rights_is_told_so(namespace: str, control_plane: ControlPlane) -> None:
     control_plane.kubectl("create", "serviceaccount", "nobody", "-n", namespace)
-    async with Kube.from_kubeconfig(control_plane.kubeconfig_for(namespace, "nobody")) as nobody:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for(namespace, "nobody")) as nobody:
         with pytest.raises(errors.Forbidden, match="nobody"):
             await nobody.get(SECRETS, "a", namespace)
 
@@ -97,7 +97,7 @@ async def test_a_token_that_is_no_longer_accepted_is_read_again_from_its_file(
     monkeypatch.setattr(incluster_config, "SERVICE_TOKEN_FILENAME", str(token))
     monkeypatch.setattr(incluster_config, "SERVICE_CERT_FILENAME", str(control_plane.ca))
     token.write_text("expired")
-    async with Kube.from_environment() as kube:
+    async with KubeClient.from_environment() as kube:
         with pytest.raises(errors.Unauthorized):
             await kube.get(SECRETS, "a", namespace)
         token.write_text(control_plane.kubectl("create", "token", "default", "-n", namespace).stdout.strip())
@@ -105,7 +105,7 @@ async def test_a_token_that_is_no_longer_accepted_is_read_again_from_its_file(
             await kube.get(SECRETS, "a", namespace)
 
 
-async def test_status_is_applied_by_its_own_manager_and_spec_left_alone(kube: Kube, namespace: str) -> None:
+async def test_status_is_applied_by_its_own_manager_and_spec_left_alone(kube: KubeClient, namespace: str) -> None:
     made = await kube.create(WAREHOUSES, warehouse("w"), namespace)
     head = {"apiVersion": made.raw["apiVersion"], "kind": made.kind}
     for status, expected in (
@@ -125,14 +125,14 @@ async def test_status_is_applied_by_its_own_manager_and_spec_left_alone(kube: Ku
 
 
 async def test_a_field_that_the_schema_lacks_is_warned_of(
-    kube: Kube, namespace: str, caplog: pytest.LogCaptureFixture
+    kube: KubeClient, namespace: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     await kube.create(WAREHOUSES, warehouse("w"), namespace)
     await kube.patch(WAREHOUSES, "w", namespace, {"status": {"novelty": 1}}, subresource="status")
     assert 'unknown field \\"status.novelty\\"' in caplog.text
 
 
-async def test_a_list_comes_in_pages_of_one_moment(kube: Kube, namespace: str) -> None:
+async def test_a_list_comes_in_pages_of_one_moment(kube: KubeClient, namespace: str) -> None:
     for name in "abcde":
         await kube.create(SECRETS, secret(name, labels={"odd": str(name in "ace")}), namespace)
     pages = [page async for page in kube.list(SECRETS, namespace, limit=2)]
@@ -142,7 +142,7 @@ async def test_a_list_comes_in_pages_of_one_moment(kube: Kube, namespace: str) -
     assert [each.name for page in odd for each in page.objects] == ["a", "c", "e"]
 
 
-async def test_a_watch_begins_where_the_list_ended(kube: Kube, namespace: str) -> None:
+async def test_a_watch_begins_where_the_list_ended(kube: KubeClient, namespace: str) -> None:
     [page] = [page async for page in kube.list(SECRETS, namespace)]
     await kube.create(SECRETS, secret("a"), namespace)
     await kube.delete(SECRETS, "a", namespace)
@@ -156,12 +156,12 @@ async def test_a_watch_begins_where_the_list_ended(kube: Kube, namespace: str) -
     assert seen == [("ADDED", "a"), ("DELETED", "a")]
 
 
-async def test_the_servers_clock_is_known(kube: Kube) -> None:
+async def test_the_servers_clock_is_known(kube: KubeClient) -> None:
     await kube.get(NAMESPACES, "default")
     assert abs(kube.server_time - datetime.now(UTC)) < timedelta(seconds=5)
 
 
-async def test_claims_are_cluster_scoped(kube: Kube) -> None:
+async def test_claims_are_cluster_scoped(kube: KubeClient) -> None:
     with pytest.raises(errors.NotFound):
         await kube.get(CLAIM.path, "absent")
 
@@ -174,7 +174,7 @@ def test_a_watch_that_was_given_up_just_before_the_end_leaves_no_socket_open(
     control_plane.api.request("POST", secrets, secret("a"))
 
     async def give_up() -> None:
-        async with Kube.from_kubeconfig(control_plane.kubeconfig) as kube:
+        async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as kube:
             events = kube.watch(SECRETS, namespace, resource_version=before)
             await anext(events)
             await events.aclose()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
 from tests.integration.kube.test_authentication_types import KEY_PAIR, create
 
@@ -27,11 +27,13 @@ SENSELESS = [
 
 
 @pytest.mark.parametrize("spec", SENSIBLE, ids=str)
-async def test_what_makes_sense_is_admitted(kube: Kube, spec: dict[str, object]) -> None:
+async def test_what_makes_sense_is_admitted(kube: KubeClient, spec: dict[str, object]) -> None:
     await create(kube, KEY_PAIR | spec)
 
 
 @pytest.mark.parametrize(("spec", "message"), SENSELESS, ids=str)
-async def test_what_makes_none_is_refused_with_what_does(kube: Kube, spec: dict[str, object], message: str) -> None:
+async def test_what_makes_none_is_refused_with_what_does(
+    kube: KubeClient, spec: dict[str, object], message: str
+) -> None:
     with pytest.raises(Invalid, match=message):
         await create(kube, KEY_PAIR | spec)

@@ -8,14 +8,14 @@ from pathlib import Path
 import aiohttp
 
 from freehold.health import Endpoints, serve_health
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
 from freehold_devstack.ports import free_ports
 
 
 async def test_metrics_are_for_those_who_may_get_them_and_probes_for_all(
-    control_plane: ControlPlane, kube: Kube, namespace: str, tmp_path: Path
+    control_plane: ControlPlane, kube: KubeClient, namespace: str, tmp_path: Path
 ) -> None:
     kubectl = control_plane.kubectl
     kubectl("create", "clusterrole", namespace, "--verb=get", "--non-resource-url=/metrics")

@@ -8,9 +8,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from freehold.kube import lease
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound
-from freehold.kube.events import Recorder
+from freehold.kube.events import EventRecorder
 from freehold.kube.objects import EVENTS, LEASES, SECRETS
 from freehold.kube.reflector import Reflector
 from freehold_devstack.controlplane import ControlPlane
@@ -19,10 +19,10 @@ from tests.unit.kube.script import until
 DEADLINE = 30.0
 
 
-async def test_events_and_their_series_are_accepted(kube: Kube, namespace: str) -> None:
+async def test_events_and_their_series_are_accepted(kube: KubeClient, namespace: str) -> None:
     about = await kube.create(SECRETS, {"metadata": {"name": "s"}}, namespace)
     now = [datetime.now(UTC)]
-    recorder = Recorder(kube, "freehold-test", "pod-1", clock=lambda: now[0])
+    recorder = EventRecorder(kube, "freehold-test", "pod-1", clock=lambda: now[0])
     writing = asyncio.create_task(recorder.run())
     for _ in range(3):
         recorder.record(about, "Warning", "Failed", "x" * 5000)
@@ -34,37 +34,44 @@ async def test_events_and_their_series_are_accepted(kube: Kube, namespace: str) 
     assert events[0].raw["regarding"]["uid"] == about.uid
 
 
-async def test_a_lease_is_made_anew_when_it_was_deleted_and_goes_with_its_release(kube: Kube, namespace: str) -> None:
+async def test_a_lease_is_made_anew_when_it_was_deleted_and_goes_with_its_release(
+    kube: KubeClient, namespace: str
+) -> None:
     mine = lease.Lease(kube, namespace, "member", "a", timedelta(seconds=15))
     await mine.renew()
     await kube.delete(LEASES, "member", namespace)
     await mine.renew()
-    assert (await kube.get(LEASES, "member", namespace)).resource_version == mine.renewed
+    assert (await kube.get(LEASES, "member", namespace)).resource_version == mine.renewed_version
     await mine.release()
     with pytest.raises(NotFound):
         await kube.get(LEASES, "member", namespace)
 
 
-async def test_fifty_writers_of_a_lease_and_one_winner(kube: Kube, namespace: str) -> None:
-    read = await lease.write(kube, None, {"name": "domain", "namespace": namespace}, "", 15)
-    writes = (lease.write(kube, read, {}, str(number), 15) for number in range(50))
-    assert sum(isinstance(each, lease.OUTDATED) for each in await asyncio.gather(*writes, return_exceptions=True)) == 49
+async def test_fifty_writers_of_a_lease_and_one_winner(kube: KubeClient, namespace: str) -> None:
+    read = await lease.write_lease(kube, None, {"name": "domain", "namespace": namespace}, "", 15)
+    writes = (lease.write_lease(kube, read, {}, str(number), 15) for number in range(50))
+    assert (
+        sum(
+            isinstance(each, lease.STALE_WRITE_ERRORS) for each in await asyncio.gather(*writes, return_exceptions=True)
+        )
+        == 49
+    )
 
 
-async def test_a_write_does_not_bring_a_deleted_lease_back(kube: Kube, namespace: str) -> None:
-    read = await lease.write(kube, None, {"name": "domain", "namespace": namespace}, "a", 15)
-    await lease.remove(kube, read)
-    with pytest.raises(lease.OUTDATED):
-        await lease.write(kube, read, {}, "a", 15)
+async def test_a_write_does_not_bring_a_deleted_lease_back(kube: KubeClient, namespace: str) -> None:
+    read = await lease.write_lease(kube, None, {"name": "domain", "namespace": namespace}, "a", 15)
+    await lease.delete_lease(kube, read)
+    with pytest.raises(lease.STALE_WRITE_ERRORS):
+        await lease.write_lease(kube, read, {}, "a", 15)
 
 
 async def test_a_named_secret_is_watched_from_the_moment_that_it_may_be_read(
-    kube: Kube, namespace: str, control_plane: ControlPlane
+    kube: KubeClient, namespace: str, control_plane: ControlPlane
 ) -> None:
     control_plane.kubectl("create", "serviceaccount", "reader", "-n", namespace)
     await kube.create(SECRETS, {"metadata": {"name": "other"}}, namespace)
     await kube.create(SECRETS, {"metadata": {"name": "mine"}}, namespace)
-    async with Kube.from_kubeconfig(control_plane.kubeconfig_for(namespace, "reader")) as reader:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for(namespace, "reader")) as reader:
         reflector = Reflector(reader, SECRETS, namespace=namespace, field_selector="metadata.name=mine")
         running = asyncio.create_task(reflector.run())
         await until(lambda: reflector.failure is not None, DEADLINE)

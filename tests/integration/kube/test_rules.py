@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Invalid
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
@@ -112,7 +112,7 @@ ILLEGAL = [
 ]
 
 
-async def _create(kube: Kube, kind: str, fields: dict[str, Any]) -> None:
+async def _create(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
     path = KINDS[kind].resource.path
     manifest = {
         "apiVersion": path.api_version,
@@ -124,13 +124,13 @@ async def _create(kube: Kube, kind: str, fields: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize(("kind", "fields"), LEGAL, ids=str)
-async def test_what_goes_together_is_admitted(kube: Kube, kind: str, fields: dict[str, Any]) -> None:
+async def test_what_goes_together_is_admitted(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
     await _create(kube, kind, fields)
 
 
 @pytest.mark.parametrize(("kind", "fields", "message"), ILLEGAL, ids=str)
 async def test_what_does_not_is_refused_with_what_would(
-    kube: Kube, kind: str, fields: dict[str, Any], message: str
+    kube: KubeClient, kind: str, fields: dict[str, Any], message: str
 ) -> None:
     with pytest.raises(Invalid) as refusal:
         await _create(kube, kind, fields)

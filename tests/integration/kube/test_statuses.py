@@ -10,10 +10,10 @@ import pytest
 import yaml
 
 from freehold.kinds.common import Status
-from freehold.kinds.model import Model, model_in
+from freehold.kinds.model import Model, nested_model
 from freehold.kinds.resource import Resource
 from freehold.kinds.resources import RESOURCES
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.postgres.recovery import RecoveryTarget
 from freehold_controllers.reconciler.status import write
 
@@ -43,14 +43,14 @@ def _value(annotation: Any) -> Any:
         return [_value(inside[0])]
     if get_origin(annotation) is dict:
         return {"key": _value(inside[1])}
-    if isinstance(annotation, type) and (model := model_in(annotation)):
+    if isinstance(annotation, type) and (model := nested_model(annotation)):
         return filled(model)
     return _value(inside[0])
 
 
 @pytest.mark.parametrize("resource", [each for each in RESOURCES if each.status], ids=lambda each: each.kind)
 async def test_whatever_a_status_can_hold_comes_back_as_it_was_written(
-    kube: Kube, namespace: str, resource: Resource
+    kube: KubeClient, namespace: str, resource: Resource
 ) -> None:
     model = resource.status
     assert model is not None

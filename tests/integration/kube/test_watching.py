@@ -12,13 +12,13 @@ from contextlib import ExitStack, aclosing, asynccontextmanager
 import pytest
 from yarl import URL
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.backoff import Backoff
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Gone, NotServed, TooManyRequests
-from freehold.kube.objects import DEFINITIONS, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
 from freehold.kube.reflector import Reflector
-from freehold.kube.transport import url_of
+from freehold.kube.transport import build_url
 from freehold.metrics import REGISTRY
 from freehold_devstack.controlplane import ControlPlane
 from tests.harness.etcd import Etcd
@@ -27,11 +27,9 @@ from tests.unit.kube.test_reflector import Seen
 
 DEADLINE = 90.0
 FLOW_CONTROL = "flowcontrol.apiserver.k8s.io"
-LEVELS = GroupResource(
-    FLOW_CONTROL, "v1", "prioritylevelconfigurations", "PriorityLevelConfiguration", namespaced=False
-)
-FLOWS = GroupResource(FLOW_CONTROL, "v1", "flowschemas", "FlowSchema", namespaced=False)
-UNCACHED = GroupResource("", "v1", "events", "Event")
+LEVELS = ResourceType(FLOW_CONTROL, "v1", "prioritylevelconfigurations", "PriorityLevelConfiguration", namespaced=False)
+FLOWS = ResourceType(FLOW_CONTROL, "v1", "flowschemas", "FlowSchema", namespaced=False)
+UNCACHED = ResourceType("", "v1", "events", "Event")
 """The type that an API server lists and watches in etcd itself, so that a compaction shows at once."""
 
 
@@ -49,12 +47,12 @@ def control_plane() -> Iterator[ControlPlane]:
 class Things:
     """A custom resource type of one test, which an administrator writes and a reflector watches."""
 
-    def __init__(self, kube: Kube, watcher: Kube) -> None:
-        self.path = GroupResource(f"g{secrets.token_hex(3)}.example.com", "v1", "things", "Thing", namespaced=False)
+    def __init__(self, kube: KubeClient, watcher: KubeClient) -> None:
+        self.path = ResourceType(f"g{secrets.token_hex(3)}.example.com", "v1", "things", "Thing", namespaced=False)
         self.watcher = watcher
         self._kube, self._seen = kube, Seen()
-        backoff = Backoff(first=0.1, most=0.5)
-        self.reflector = Reflector(watcher, self.path, packed=True, on_change=self._seen.change, backoff=backoff)
+        backoff = Backoff(initial=0.1, maximum=0.5)
+        self.reflector = Reflector(watcher, self.path, compressed=True, on_change=self._seen.change, backoff=backoff)
         self.resume()
 
     def resume(self) -> None:
@@ -72,7 +70,7 @@ class Things:
             "names": {"plural": self.path.plural, "kind": self.path.kind},
             "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
         }
-        await self._kube.create(DEFINITIONS, {"metadata": {"name": self.path.definition}, "spec": spec})
+        await self._kube.create(CUSTOM_RESOURCE_DEFINITIONS, {"metadata": {"name": self.path.crd_name}, "spec": spec})
         await until(
             lambda: self.reflector.synced.is_set() and not isinstance(self.reflector.failure, NotServed), DEADLINE
         )
@@ -81,7 +79,7 @@ class Things:
         metadata = {"name": name, "annotations": {"note": note}}
         return {"apiVersion": self.path.api_version, "kind": self.path.kind, "metadata": metadata}
 
-    async def put(self, name: str, note: str = "", by: Kube | None = None) -> None:
+    async def put(self, name: str, note: str = "", by: KubeClient | None = None) -> None:
         await (by or self._kube).apply(self.path, name, None, self.body(name, note), field_manager="test")
 
     async def change(self) -> tuple[str, ...]:
@@ -99,9 +97,9 @@ class Things:
 
 
 @pytest.fixture
-async def things(kube: Kube, control_plane: ControlPlane) -> AsyncIterator[Things]:
+async def things(kube: KubeClient, control_plane: ControlPlane) -> AsyncIterator[Things]:
     """With the objects a and b."""
-    async with Kube.from_kubeconfig(control_plane.kubeconfig_for("default", "watcher")) as watcher:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for("default", "watcher")) as watcher:
         things = Things(kube, watcher)
         await things.define()
         for name in "ab":
@@ -111,12 +109,16 @@ async def things(kube: Kube, control_plane: ControlPlane) -> AsyncIterator[Thing
         await things.disconnect()
 
 
-async def test_changes_whose_history_the_server_has_forgotten_are_found_by_a_list(things: Things, kube: Kube) -> None:
+async def test_changes_whose_history_the_server_has_forgotten_are_found_by_a_list(
+    things: Things, kube: KubeClient
+) -> None:
     await things.disconnect()
     version = things.reflector.store["", "b"].resource_version
     changes = await things.change()
     # Watches are served from a cache, which begins anew with each definition: as after a compaction, but at once.
-    await kube.patch(DEFINITIONS, things.path.definition, None, {"spec": {"names": {"shortNames": ["th"]}}})
+    await kube.patch(
+        CUSTOM_RESOURCE_DEFINITIONS, things.path.crd_name, None, {"spec": {"names": {"shortNames": ["th"]}}}
+    )
 
     async def forgotten() -> bool:
         try:
@@ -133,7 +135,7 @@ async def test_changes_whose_history_the_server_has_forgotten_are_found_by_a_lis
     await things.told(*changes)
 
 
-async def record(kube: Kube, namespace: str, names: str) -> None:
+async def record(kube: KubeClient, namespace: str, names: str) -> None:
     for name in names:
         await kube.create(UNCACHED, {"metadata": {"name": name}, "involvedObject": {"namespace": namespace}}, namespace)
 
@@ -145,7 +147,9 @@ async def run_until(reflector: Reflector, condition: Callable[[], bool]) -> None
         running.cancel()
 
 
-async def test_a_compaction_of_etcd_loses_no_change(kube: Kube, control_plane: ControlPlane, namespace: str) -> None:
+async def test_a_compaction_of_etcd_loses_no_change(
+    kube: KubeClient, control_plane: ControlPlane, namespace: str
+) -> None:
     seen = Seen()
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=seen.change)
     await record(kube, namespace, "abc")
@@ -162,7 +166,7 @@ async def test_a_compaction_of_etcd_loses_no_change(kube: Kube, control_plane: C
 
 
 async def test_a_list_whose_continue_token_expires_begins_anew(
-    kube: Kube, control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch
+    kube: KubeClient, control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def compact_after_first_page(before: Object | None, after: Object | None) -> None:
         if not seen.changes:
@@ -170,7 +174,7 @@ async def test_a_list_whose_continue_token_expires_begins_anew(
             Etcd(control_plane).compact()
         seen.change(before, after)
 
-    monkeypatch.setattr("freehold.kube.reflector._PAGE", 1)
+    monkeypatch.setattr("freehold.kube.reflector._PAGE_SIZE", 1)
     seen = Seen()
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=compact_after_first_page)
     await record(kube, namespace, "abc")
@@ -179,8 +183,8 @@ async def test_a_list_whose_continue_token_expires_begins_anew(
     assert seen.changes == ["added a", "added c", "deleted a"]
 
 
-async def test_a_definition_that_is_removed_and_added_loses_no_change(things: Things, kube: Kube) -> None:
-    await kube.delete(DEFINITIONS, things.path.definition)
+async def test_a_definition_that_is_removed_and_added_loses_no_change(things: Things, kube: KubeClient) -> None:
+    await kube.delete(CUSTOM_RESOURCE_DEFINITIONS, things.path.crd_name)
     await things.told("deleted a", "deleted b")
     await until(lambda: isinstance(things.reflector.failure, NotServed), DEADLINE)
     await things.define()
@@ -189,12 +193,12 @@ async def test_a_definition_that_is_removed_and_added_loses_no_change(things: Th
 
 
 @asynccontextmanager
-async def seats_taken(control_plane: ControlPlane, path: GroupResource) -> AsyncIterator[None]:
+async def seats_taken(control_plane: ControlPlane, path: ResourceType) -> AsyncIterator[None]:
     """Make requests as the watcher whose bodies never come, until the next one is turned away."""
     server, trust = URL(control_plane.server), ssl.create_default_context(cafile=control_plane.ca)
     token = control_plane.kubectl("create", "token", "watcher", "-n", "default").stdout.strip()
     head = (
-        f"POST {url_of(path, None)} HTTP/1.1\r\nHost: {server.host}\r\nAuthorization: Bearer {token}\r\n"
+        f"POST {build_url(path, None)} HTTP/1.1\r\nHost: {server.host}\r\nAuthorization: Bearer {token}\r\n"
         "Content-Type: application/json\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n"
     )
     with ExitStack() as connections:
@@ -209,7 +213,7 @@ async def seats_taken(control_plane: ControlPlane, path: GroupResource) -> Async
 
 
 async def test_what_priority_and_fairness_turns_away_is_asked_again_and_loses_no_change(
-    things: Things, kube: Kube, control_plane: ControlPlane
+    things: Things, kube: KubeClient, control_plane: ControlPlane
 ) -> None:
     def refused() -> float:
         labels = {"method": "PATCH", "resource": things.path.plural, "status": "429"}
@@ -256,7 +260,7 @@ async def test_a_watch_that_is_ended_for_being_slow_loses_no_change(
     async def flood() -> list[str]:
         names: list[str] = []
         ended = f'apiserver_terminated_watchers_total{{group="{things.path.group}"'
-        async with asyncio.timeout(DEADLINE), Kube.from_kubeconfig(control_plane.kubeconfig) as writer:
+        async with asyncio.timeout(DEADLINE), KubeClient.from_kubeconfig(control_plane.kubeconfig) as writer:
             while not names or ended not in control_plane.api.request("GET", "/metrics").data.decode():
                 for _ in range(60):
                     names.append(f"large-{len(names)}")

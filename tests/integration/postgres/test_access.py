@@ -9,11 +9,11 @@ from dataclasses import replace
 import psycopg
 import pytest
 
-from freehold.postgres.access import Access, leaving, locking_out
-from freehold.postgres.catalogue import METRICS_ROLE, Catalogue, Row, query
-from freehold.postgres.removal import dropping, dropping_role
-from freehold.postgres.sweep import QUERY as LOGINS
-from freehold.postgres.sweep import Login, statements
+from freehold.postgres.access import DatabaseAccess, revoke_connect_statement, role_cleanup_statements
+from freehold.postgres.catalogue import METRICS_ROLE, Catalog, PrivilegeRow, build_privileges_query
+from freehold.postgres.removal import drop_database_statements, drop_role_statement
+from freehold.postgres.sweep import LOGIN_ROLES_QUERY as LOGINS
+from freehold.postgres.sweep import LoginRole, sweep_statements
 from tests.harness.postgres import DONE, NO_SESSION, Refused, Server, quoted, server
 
 NAMES = {"plain": "{}", "quotes": "x\"{}'; --", "unicode": "Ünïcode 😀 {}", "longest": "{:x<63}"}
@@ -26,26 +26,26 @@ def postgres() -> Iterator[Server]:
         yield found
 
 
-def declare(postgres: Server, pattern: str = "{}") -> Access:
+def declare(postgres: Server, pattern: str = "{}") -> DatabaseAccess:
     """A database with its roles and a schema of its own, as CloudNativePG makes them, before anything is granted."""
     mark = secrets.token_hex(4)
     database, admin, rw, ro, schema = (
         pattern.format(f"{name}{mark}") for name in ("database", "admin", "rw", "ro", "schema")
     )
     quoted_database, quoted_schema, *roles = quoted((database, schema, admin, rw, ro))
-    postgres.run(*(f"CREATE ROLE {role} LOGIN" for role in roles))
+    postgres.execute(*(f"CREATE ROLE {role} LOGIN" for role in roles))
     _alone(postgres, f"CREATE DATABASE {quoted_database} OWNER {roles[0]}")
-    postgres.run(f"CREATE SCHEMA {quoted_schema} AUTHORIZATION {roles[0]}", database=database)
-    return Access(database, admin, rw, ro, (schema,))
+    postgres.execute(f"CREATE SCHEMA {quoted_schema} AUTHORIZATION {roles[0]}", database=database)
+    return DatabaseAccess(database, admin, rw, ro, (schema,))
 
 
 @pytest.fixture(scope="module")
-def mended_once(postgres: Server) -> Access:
+def mended_once(postgres: Server) -> DatabaseAccess:
     """A database as declared, with a table that was made since."""
     access = declare(postgres)
     assert mend(postgres, access)
     made = MAKING.format(schema=quoted(access.schemas)[0])
-    postgres.run(made, database=access.database, role=access.admin)
+    postgres.execute(made, database=access.database, role=access.admin)
     assert mend(postgres, access) == []
     return access
 
@@ -55,19 +55,21 @@ def _alone(postgres: Server, statement: str) -> None:
     assert postgres.attempt(statement, database="postgres", role="postgres") == {statement: DONE}
 
 
-def look(postgres: Server, access: Access) -> Catalogue:
-    return Catalogue(Row(*each) for each in postgres.rows(query(access.schemas), access.database))
+def look(postgres: Server, access: DatabaseAccess) -> Catalog:
+    return Catalog(
+        PrivilegeRow(*each) for each in postgres.query(build_privileges_query(access.schemas), access.database)
+    )
 
 
-def mend(postgres: Server, access: Access) -> list[str]:
+def mend(postgres: Server, access: DatabaseAccess) -> list[str]:
     """Send what differs; afterwards nothing does."""
-    sent = access.mending(look(postgres, access))
-    postgres.run(*sent, database=access.database)
-    assert access.mending(look(postgres, access)) == ()
+    sent = access.corrective_statements(look(postgres, access))
+    postgres.execute(*sent, database=access.database)
+    assert access.corrective_statements(look(postgres, access)) == ()
     return [each.text for each in sent]
 
 
-def done(postgres: Server, access: Access, role: str | None, *statements: str) -> set[str]:
+def done(postgres: Server, access: DatabaseAccess, role: str | None, *statements: str) -> set[str]:
     """Those of some statements that a role is let do; the others fail for no other reason."""
     assert role is not None
     states = postgres.attempt(*statements, database=access.database, role=role)
@@ -75,7 +77,7 @@ def done(postgres: Server, access: Access, role: str | None, *statements: str) -
     return {statement for statement, state in states.items() if state == DONE}
 
 
-def may(postgres: Server, access: Access, role: str | None, statement: str) -> bool:
+def may(postgres: Server, access: DatabaseAccess, role: str | None, statement: str) -> bool:
     """Whether a role is let do something."""
     return bool(done(postgres, access, role, statement))
 
@@ -114,7 +116,7 @@ def test_nobody_else_may_connect(postgres: Server) -> None:
 def test_tables_that_were_there_before_are_granted_and_views_with_them(postgres: Server) -> None:
     access = declare(postgres)
     made = ("CREATE TABLE t (id serial)", "CREATE VIEW v AS TABLE t", "CREATE MATERIALIZED VIEW m AS TABLE t")
-    postgres.run(*made, database=access.database, role=access.admin)
+    postgres.execute(*made, database=access.database, role=access.admin)
     mend(postgres, access)
     assert len(done(postgres, access, access.ro, "TABLE t", "TABLE v", "TABLE m")) == 3
     assert may(postgres, access, access.rw, "INSERT INTO t DEFAULT VALUES")
@@ -146,11 +148,13 @@ def test_tables_that_were_there_before_are_granted_and_views_with_them(postgres:
         ("CREATE SCHEMA other AUTHORIZATION {rw}", None),
     ],
 )
-def test_only_what_differs_is_sent(postgres: Server, mended_once: Access, drift: str, mended: str | None) -> None:
+def test_only_what_differs_is_sent(
+    postgres: Server, mended_once: DatabaseAccess, drift: str, mended: str | None
+) -> None:
     access = mended_once
     made = {"database": access.database, "admin": access.admin, "rw": access.rw, "schema": access.schemas[0]}
     names = dict(zip((*made, "ro"), quoted((*made.values(), access.ro or "")), strict=True))
-    postgres.run(drift.format(**names).replace(" s.t", f" {names['schema']}.t"), database=access.database)
+    postgres.execute(drift.format(**names).replace(" s.t", f" {names['schema']}.t"), database=access.database)
     assert mend(postgres, access) == ([mended.format(**names)] if mended else [])
 
 
@@ -163,22 +167,22 @@ def test_a_schema_that_isnt_there_yet_is_waited_for(postgres: Server) -> None:
     access = declare(postgres)
     later = replace(access, schemas=(*access.schemas, "later"))
     mend(postgres, later)
-    assert later.awaited(look(postgres, later)) == ("later",)
-    postgres.run(f"CREATE SCHEMA later AUTHORIZATION {access.admin}", database=access.database)
-    assert later.awaited(look(postgres, later)) == ()
+    assert later.missing_schemas(look(postgres, later)) == ("later",)
+    postgres.execute(f"CREATE SCHEMA later AUTHORIZATION {access.admin}", database=access.database)
+    assert later.missing_schemas(look(postgres, later)) == ()
     assert mend(postgres, later)
 
 
 def test_a_database_without_schema_public_is_as_declared(postgres: Server) -> None:
     access = declare(postgres)
-    postgres.run("DROP SCHEMA public", database=access.database)
+    postgres.execute("DROP SCHEMA public", database=access.database)
     mend(postgres, access)
 
 
 def test_a_schema_public_of_before_postgresql_15_is_closed_to_all_but_the_owner(postgres: Server) -> None:
     access = declare(postgres)
     old = ("ALTER SCHEMA public OWNER TO postgres", "GRANT CREATE ON SCHEMA public TO PUBLIC")
-    postgres.run(*old, database=access.database)
+    postgres.execute(*old, database=access.database)
     mend(postgres, access)
     assert may(postgres, access, access.admin, "CREATE TABLE t (id int)")
     assert not may(postgres, access, access.rw, "CREATE TABLE u (id int)")
@@ -186,22 +190,22 @@ def test_a_schema_public_of_before_postgresql_15_is_closed_to_all_but_the_owner(
 
 def test_cloudnativepgs_metrics_can_still_be_read(postgres: Server) -> None:
     access = declare(postgres)
-    postgres.run(f"CREATE ROLE {METRICS_ROLE} LOGIN")
+    postgres.execute(f"CREATE ROLE {METRICS_ROLE} LOGIN")
     try:
         sent = mend(postgres, access)
         assert f'GRANT CONNECT ON DATABASE "{access.database}" TO "{METRICS_ROLE}"' in sent
         assert may(postgres, access, METRICS_ROLE, "SELECT 1")
     finally:
-        postgres.run(f"REVOKE CONNECT ON DATABASE {access.database} FROM {METRICS_ROLE}")
-        postgres.run(f"DROP ROLE {METRICS_ROLE}")
+        postgres.execute(f"REVOKE CONNECT ON DATABASE {access.database} FROM {METRICS_ROLE}")
+        postgres.execute(f"DROP ROLE {METRICS_ROLE}")
 
 
 def test_what_others_have_granted_isnt_revoked_in_vain(postgres: Server) -> None:
     access = declare(postgres)
     mend(postgres, access)
     granting = ("CREATE TABLE t (id int)", f"GRANT INSERT ON t TO {access.rw} WITH GRANT OPTION")
-    postgres.run(*granting, database=access.database, role=access.admin)
-    postgres.run(f"GRANT INSERT ON t TO {access.ro}", database=access.database, role=access.rw)
+    postgres.execute(*granting, database=access.database, role=access.admin)
+    postgres.execute(f"GRANT INSERT ON t TO {access.ro}", database=access.database, role=access.rw)
     assert mend(postgres, access) == []
 
 
@@ -210,51 +214,51 @@ def test_a_role_can_be_dropped_while_its_database_stays(postgres: Server, patter
     access = declare(postgres, pattern)
     mend(postgres, access)
     (role,) = quoted([access.rw])
-    postgres.run(f"CREATE SCHEMA kept AUTHORIZATION {role}", database=access.database)
-    postgres.run("CREATE TABLE kept.t (id int)", database=access.database, role=access.rw)
+    postgres.execute(f"CREATE SCHEMA kept AUTHORIZATION {role}", database=access.database)
+    postgres.execute("CREATE TABLE kept.t (id int)", database=access.database, role=access.rw)
     with pytest.raises(Refused, match="2BP01"):
-        postgres.run(f"DROP ROLE {role}")
-    postgres.run(*leaving(access.rw, access.admin), database=access.database)
-    postgres.run(dropping_role(access.rw))
+        postgres.execute(f"DROP ROLE {role}")
+    postgres.execute(*role_cleanup_statements(access.rw, access.admin), database=access.database)
+    postgres.execute(drop_role_statement(access.rw))
     assert may(postgres, access, access.admin, "TABLE kept.t")
 
 
 @pytest.mark.parametrize("pattern", [*NAMES.values(), "back\\{}"], ids=[*NAMES, "backslash"])
 def test_a_database_is_dropped_although_it_is_a_template_and_has_sessions(postgres: Server, pattern: str) -> None:
     access = declare(postgres, pattern)
-    postgres.run(f"ALTER DATABASE {quoted([access.database])[0]} IS_TEMPLATE true")
+    postgres.execute(f"ALTER DATABASE {quoted([access.database])[0]} IS_TEMPLATE true")
     with psycopg.connect(host=str(postgres.folder), dbname=access.database, user=access.rw):
-        for statement in dropping(access.database, template=True):
+        for statement in drop_database_statements(access.database, template=True):
             _alone(postgres, statement.text)
-    assert [access.database] not in postgres.rows("SELECT datname FROM pg_database")
+    assert [access.database] not in postgres.query("SELECT datname FROM pg_database")
 
 
 def test_roles_that_came_with_the_data_lose_log_in_and_password() -> None:
     with server() as restored:
         stale = {f"{name} role": pattern.format("stale") for name, pattern in NAMES.items()}
-        restored.run(*(f"CREATE ROLE {each} LOGIN PASSWORD 'known'" for each in quoted(stale.values())))
-        restored.run("CREATE ROLE resting NOLOGIN PASSWORD 'known'", "CREATE ROLE team NOLOGIN")
-        restored.run("CREATE ROLE streaming_replica LOGIN REPLICATION PASSWORD 'known'")
-        restored.run("CREATE ROLE cnpg_pooler_pgbouncer LOGIN", "ALTER ROLE postgres PASSWORD 'ours'")
-        swept = statements([Login(*each) for each in restored.rows(LOGINS)])
-        restored.run(*swept)
-        assert restored.rows(LOGINS) == [
+        restored.execute(*(f"CREATE ROLE {each} LOGIN PASSWORD 'known'" for each in quoted(stale.values())))
+        restored.execute("CREATE ROLE resting NOLOGIN PASSWORD 'known'", "CREATE ROLE team NOLOGIN")
+        restored.execute("CREATE ROLE streaming_replica LOGIN REPLICATION PASSWORD 'known'")
+        restored.execute("CREATE ROLE cnpg_pooler_pgbouncer LOGIN", "ALTER ROLE postgres PASSWORD 'ours'")
+        swept = sweep_statements([LoginRole(*each) for each in restored.query(LOGINS)])
+        restored.execute(*swept)
+        assert restored.query(LOGINS) == [
             ["cnpg_pooler_pgbouncer", False],
             ["postgres", True],
             ["streaming_replica", False],
         ]
-        assert statements([Login(*each) for each in restored.rows(LOGINS)]) == ()
-        restored.run("SELECT 1", role="streaming_replica")
+        assert sweep_statements([LoginRole(*each) for each in restored.query(LOGINS)]) == ()
+        restored.execute("SELECT 1", role="streaming_replica")
 
 
 def test_a_role_that_leaves_doesnt_become_the_owner_by_a_function_of_its_session(postgres: Server) -> None:
     access = declare(postgres)
     mend(postgres, access)
-    postgres.run("CREATE TABLE t (id int)", database=access.database, role=access.admin)
+    postgres.execute("CREATE TABLE t (id int)", database=access.database, role=access.admin)
     with psycopg.connect(host=str(postgres.folder), dbname=access.database, user=access.ro, autocommit=True) as reader:
         reader.execute("CREATE FUNCTION pg_temp.f() RETURNS void SECURITY DEFINER LANGUAGE sql AS 'DROP TABLE t'")
-        postgres.run(locking_out(reader.info.user, access.database))
-        postgres.run(*leaving(reader.info.user, access.admin), database=access.database)
+        postgres.execute(revoke_connect_statement(reader.info.user, access.database))
+        postgres.execute(*role_cleanup_statements(reader.info.user, access.admin), database=access.database)
         with pytest.raises(psycopg.OperationalError):
             reader.execute("SELECT pg_temp.f()")
     assert may(postgres, access, access.admin, "TABLE t")

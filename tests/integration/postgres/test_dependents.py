@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.postgres.common import CLUSTERS, DATABASES
-from freehold_controllers.postgres.dependents import databases_on
+from freehold_controllers.postgres.dependents import list_cluster_databases
 from freehold_devstack.controlplane import ControlPlane
 
 
@@ -18,7 +18,7 @@ from freehold_devstack.controlplane import ControlPlane
 async def test_the_databases_of_a_cluster_are_found_and_no_others_read_where_the_api_server_selects(
     control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch, selectable: bool
 ) -> None:
-    async with Kube.from_kubeconfig(control_plane.kubeconfig) as kube:
+    async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as kube:
         guest = (await kube.create(NAMESPACES, {"metadata": {"name": f"{namespace}-guest"}})).name
         for where, name, reference in (
             (namespace, "beside", {"name": "orders"}),
@@ -39,6 +39,6 @@ async def test_the_databases_of_a_cluster_are_found_and_no_others_read_where_the
             return listed
 
         monkeypatch.setattr(kube, "list_all", listing)
-        found = await databases_on(kube, Key(CLUSTERS.kind, namespace, "orders"))
+        found = await list_cluster_databases(kube, Key(CLUSTERS.kind, namespace, "orders"))
     assert sorted(each.name for each in found) == ["beside", "explicit", "guest"]
     assert (read == {each.name for each in found}) == selectable

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from freehold.postgres.phases import PHASES
+from freehold.postgres.phases import PHASE_MAPPINGS
 from freehold_devstack import cnpg
 
 CONSTANT = re.compile(r'^\s*(Phase\w+) = ("[^"]*")$', re.MULTILINE)
@@ -24,7 +24,7 @@ HANDED_ON = "phase"
 @pytest.mark.go
 def test_every_phase_of_the_installed_release_has_a_meaning() -> None:
     found = set(phases(cnpg.MODULE.source()))
-    assert found == PHASES.keys() - {""}
+    assert found == PHASE_MAPPINGS.keys() - {""}
 
 
 def phases(source: Path) -> Iterator[str]:

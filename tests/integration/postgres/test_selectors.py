@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from freehold.kube.objects import CONFIG_MAPS, SECRETS
-from freehold_controllers.postgres.routing import SELECTORS
+from freehold_controllers.postgres.routing import LABEL_SELECTORS
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
 
@@ -53,7 +53,7 @@ def test_secrets_and_config_maps_of_others_are_not_watched(
         for name in "foreign", "ours":
             control_plane.kubectl("create", *command, name, "-n", namespace)
         control_plane.kubectl("label", path.plural, "foreign", "cnpg.io/reload=true", "-n", namespace)
-        control_plane.kubectl("label", path.plural, "ours", *SELECTORS[path].split(","), "-n", namespace)
+        control_plane.kubectl("label", path.plural, "ours", *LABEL_SELECTORS[path].split(","), "-n", namespace)
     heard = heard_until({"Secret ours", "ConfigMap ours"}, control_plane, tmp_path, namespace)
     assert not {"Secret foreign", "ConfigMap foreign"} & heard
 
@@ -63,6 +63,6 @@ def test_what_no_page_of_a_new_list_has_is_told_as_gone(
 ) -> None:
     for name in "ac":
         control_plane.kubectl("create", "secret", "generic", name, "-n", namespace)
-    control_plane.kubectl("label", "secrets", "a", "c", SELECTORS[SECRETS], "-n", namespace)
+    control_plane.kubectl("label", "secrets", "a", "c", LABEL_SELECTORS[SECRETS], "-n", namespace)
     heard = heard_until({"Secret a", "gone Secret b", "Secret c"}, control_plane, tmp_path, namespace, *"abc")
     assert {each for each in heard if each.startswith("gone Secret")} == {"gone Secret b"}

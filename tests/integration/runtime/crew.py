@@ -14,8 +14,8 @@ from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from freehold.kube.client import Kube
-from freehold.placement import PARTITIONS, Assignment
+from freehold.kube.client import KubeClient
+from freehold.placement import SHARD_COUNT, ShardAssignment
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.ports import free_ports
 from freehold_devstack.processes import until
@@ -79,7 +79,7 @@ class Crew:
             each.begin()
 
     @property
-    def assignment(self) -> Assignment:
+    def assignment(self) -> ShardAssignment:
         """The latest."""
         return latest(self.history, "freehold-account")
 
@@ -99,19 +99,19 @@ class Crew:
 
     def share(self, member: Member) -> int:
         """How many partitions the assignment gives a member."""
-        return sum(seat.member.startswith(f"{member.name}_") for seat in self.assignment.seats.values())
+        return sum(seat.replica.startswith(f"{member.name}_") for seat in self.assignment.owners.values())
 
     def whole(self) -> None:
         """Mend all, and wait until each member has its share."""
         for each in self.members:
             each.cut = False
             each.send(signal.SIGCONT) if each.exit_code is None else each.begin()
-        share = PARTITIONS // len(self.members)
+        share = SHARD_COUNT // len(self.members)
         self.until(lambda: all(self.share(each) == share for each in self.members), "equal shares")
 
     async def _serve(self) -> None:
         async with AsyncExitStack() as stack:
-            kube = await stack.enter_async_context(Kube.from_kubeconfig(self._control_plane.kubeconfig))
+            kube = await stack.enter_async_context(KubeClient.from_kubeconfig(self._control_plane.kubeconfig))
             self.history = await stack.enter_async_context(recorded(kube, NAMESPACE))
             for each in self.members:
                 stack.callback((await asyncio.start_server(partial(self._relay, each), "127.0.0.1", each.cable)).close)

@@ -19,13 +19,13 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import PropertyMock, patch
 
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.traffic import Traffic
+from freehold.snowflake.traffic import Executor
 from freehold.sql import Sql
-from freehold_controllers.runtime.settings import Settings
+from freehold_controllers.runtime.settings import ManagerSettings
 
-_SEND, _TIME = Traffic.send, time.time
+_SEND, _TIME = Executor.send, time.time
 
 
 class Clock:
@@ -60,17 +60,19 @@ def _hooked(fence: Callable[[], None], folder: Path) -> Callable[[], None]:
 
 
 def main(folder: Path, clock: Clock) -> None:
-    async def send(traffic: Traffic, settings: ConnectionSettings, statement: Sql, tag: Any, **options: Any) -> Result:
+    async def send(
+        traffic: Executor, settings: ConnectionSettings, statement: Sql, tag: Any, **options: Any
+    ) -> StatementResult:
         if statement.text.startswith("ALTER"):
-            options["require"] = _hooked(options["require"], folder)
+            options["precondition"] = _hooked(options["require"], folder)
         return await _SEND(traffic, settings, statement, tag, **options)
 
-    patch.object(Traffic, "send", send).start()
-    patch.object(Settings, "grace", PropertyMock(return_value=timedelta(seconds=1))).start()
+    patch.object(Executor, "send", send).start()
+    patch.object(ManagerSettings, "grace", PropertyMock(return_value=timedelta(seconds=1))).start()
     patch("time.time", clock.time).start()
     patch("freehold.kube.lease.datetime", clock).start()
     signal.signal(signal.SIGUSR1, clock.jump)
-    importlib.import_module("freehold_controllers.account.main").main()
+    importlib.import_module("freehold_controllers.account.main").account_main()
 
 
 if __name__ == "__main__":

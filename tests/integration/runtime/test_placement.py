@@ -12,15 +12,15 @@ from pathlib import Path
 import pytest
 
 from freehold.kube.objects import LEASES, Object
-from freehold.kube.transport import url_of
-from freehold.placement import PARTITIONS, is_member
-from freehold.snowflake.shares import WHOLE, Announcement, Part
-from freehold_controllers.reconciler.attempts import ARRIVAL
-from freehold_controllers.reconciler.placing import place
+from freehold.kube.transport import build_url
+from freehold.placement import SHARD_COUNT, is_replica_lease
+from freehold.snowflake.shares import FULL_SHARE, AccountShare, DemandReport
+from freehold_controllers.reconciler.attempts import MAX_TRANSIT_TIME
+from freehold_controllers.reconciler.placing import shard_key
 from freehold_controllers.sharing import SHARES_ANNOTATION
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.processes import until
-from freehold_devstack.snowflake.journal import Entry
+from freehold_devstack.snowflake.journal import JournalEntry
 from tests.harness.chart import NAMESPACE, install_without_pods, only
 from tests.harness.controllers import Controller
 from tests.harness.endpoint import Endpoint
@@ -63,10 +63,10 @@ class Site:
     def holder(self, name: str) -> str:
         """The member that a role of this name would fall to."""
         role = {"kind": "DatabaseRole", "metadata": {"namespace": self.team.namespace}, "spec": {"databaseName": name}}
-        seat = self.crew.assignment.seats.get(place(Object(role)))
-        return seat.member.partition("_")[0] if seat else ""
+        seat = self.crew.assignment.owners.get(shard_key(Object(role)))
+        return seat.replica.partition("_")[0] if seat else ""
 
-    def statements(self, verb: str, name: str) -> list[Entry]:
+    def statements(self, verb: str, name: str) -> list[JournalEntry]:
         return self.endpoint.statements(f'^{verb} DATABASE ROLE "{name}"')
 
     def sender(self, verb: str, name: str) -> Member:
@@ -135,7 +135,7 @@ def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is
     team: Tenant, tmp_path: Path
 ) -> None:
     plane = team.control_plane
-    short = Announcement(accounts={"WANTED": Part(demand=WHOLE, share=0)})
+    short = DemandReport(accounts={"WANTED": AccountShare(demand=FULL_SHARE, share=0)})
     lease = {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
@@ -148,16 +148,18 @@ def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is
     }
 
     def answered() -> bool:
-        leases = map(Object, plane.api.items(url_of(LEASES, NAMESPACE)))
+        leases = map(Object, plane.api.items(build_url(LEASES, NAMESPACE)))
         return any(
-            "WANTED" in each.annotations[SHARES_ANNOTATION] for each in leases if is_member(each, "freehold-schema")
+            "WANTED" in each.annotations[SHARES_ANNOTATION]
+            for each in leases
+            if is_replica_lease(each, "freehold-schema")
         )
 
     member = Controller(plane, "schema", tmp_path, "--lease-duration=3600", DISABLED)
     member.begin()
     try:
         member.ready()
-        until(lambda: f"freehold_partitions {PARTITIONS}" in member.metrics(), DEADLINE, "it to hold all")
+        until(lambda: f"freehold_partitions {SHARD_COUNT}" in member.metrics(), DEADLINE, "it to hold all")
         plane.api.create(lease)
         until(answered, DEADLINE, "its answer")
     finally:
@@ -175,7 +177,7 @@ def test_each_member_works_on_its_own_partitions(site: Site) -> None:
             site.settle(name, "made")
             senders.add(site.sender("CREATE", name))
     site.crew.until(
-        lambda: all(f"freehold_partitions {PARTITIONS / 2}" in each.metrics() for each in senders), "gauges"
+        lambda: all(f"freehold_partitions {SHARD_COUNT / 2}" in each.metrics() for each in senders), "gauges"
     )
     assert not site.violations()
 
@@ -257,7 +259,7 @@ def test_after_a_kill_only_a_create_of_unknown_outcome_is_waited_for(site: Site)
     site.settle("killed", "first")
     lost, neighbour, *_, again = site.statements("CREATE", "killed")
     assert "NEIGHBOUR" in neighbour.text
-    assert again.time - lost.time >= 1000 * (STATEMENT_LIMIT + ARRIVAL.total_seconds())
+    assert again.time - lost.time >= 1000 * (STATEMENT_LIMIT + MAX_TRANSIT_TIME.total_seconds())
     assert not site.violations()
 
 

@@ -11,11 +11,11 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.credentials import KeyPair, Password, key_pair
+from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.credentials import KeyPair, Password, parse_key_pair
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser
 from freehold_devstack.snowflake.tls import Certificate, issue
 
@@ -45,7 +45,7 @@ def new_key(source: str) -> tuple[KeyPair, str]:
     key = rsa.generate_private_key(65537, 2048)
     private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
     public = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
-    return key_pair(private, None, source), public.decode()
+    return parse_key_pair(private, None, source), public.decode()
 
 
 @pytest.fixture(scope="session")
@@ -66,7 +66,7 @@ def clock() -> Clock:
 @pytest.fixture
 async def endpoint(
     registered: tuple[KeyPair, str], certificate: Certificate, clock: Clock
-) -> AsyncIterator[SnowflakeEndpoint]:
+) -> AsyncIterator[SnowflakeEmulator]:
     roles = ["OPERATOR", "DEPUTY", "seer above", "SEER"]
     operator = SeedUser(password=PASSWORD, rsa_public_key=registered[1], default_role="OPERATOR", roles=roles)
     account = SeedAccount(
@@ -74,12 +74,12 @@ async def endpoint(
         roles={name: SeedRole() for name in (*roles, "OTHER")},
         statements=STATEMENTS,
     )
-    async with SnowflakeEndpoint(Seed(accounts=[account]), certificate, clock=clock, answer_within=0.2) as endpoint:
+    async with SnowflakeEmulator(Seed(accounts=[account]), certificate, clock=clock, answer_within=0.2) as endpoint:
         yield endpoint
 
 
 @pytest.fixture
-def settings(endpoint: SnowflakeEndpoint, registered: tuple[KeyPair, str]) -> ConnectionSettings:
+def settings(endpoint: SnowflakeEmulator, registered: tuple[KeyPair, str]) -> ConnectionSettings:
     """OPERATOR, with its key."""
     return ConnectionSettings(
         provider="team/default",
@@ -100,6 +100,6 @@ def password_settings(settings: ConnectionSettings) -> ConnectionSettings:
 
 
 @pytest.fixture
-async def snowflake(endpoint: SnowflakeEndpoint) -> AsyncIterator[Snowflake]:  # noqa: ARG001 - closed before it
-    async with Snowflake("prod") as client:
+async def snowflake(endpoint: SnowflakeEmulator) -> AsyncIterator[SnowflakeClient]:  # noqa: ARG001 - closed before it
+    async with SnowflakeClient("prod") as client:
         yield client

@@ -23,26 +23,25 @@ from cryptography.hazmat.primitives.serialization import (
 from freehold.kinds.account.authentication import secret_name
 from freehold.kinds.account.providerconfig import ProviderConfigSpec
 from freehold.login_policy import LoginPolicy
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import (
     CredentialsRefused,
     HostNotAllowed,
-    NotTried,
+    LoginNotAttempted,
     OutcomeUnknown,
     RoleNotGranted,
     Unreachable,
     WorkloadIdentityNotAllowed,
 )
-from freehold.snowflake.settings import ConnectionSettings, settings_from
-from freehold.sql import words
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold.snowflake.settings import ConnectionSettings, build_connection_settings
+from freehold.sql import keywords
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
-from freehold_devstack.snowflake.issuer import PATH, Issuer
+from freehold_devstack.snowflake.issuer import ISSUER_PATH, Issuer
 from freehold_devstack.snowflake.seed import Seed
 from freehold_devstack.snowflake.tls import Certificate
-
-from .conftest import TAG, Clock
+from tests.integration.snowflake.conftest import TAG, Clock
 
 ISSUER = "https://issuer.test"
 AUDIENCE = "https://freehold-devstack.test"
@@ -97,13 +96,13 @@ SEED = {
 
 
 @pytest.fixture
-async def endpoint(certificate: Certificate, clock: Clock) -> AsyncIterator[SnowflakeEndpoint]:
-    async with SnowflakeEndpoint(Seed.model_validate(SEED), certificate, clock=clock, answer_within=0.2) as started:
+async def endpoint(certificate: Certificate, clock: Clock) -> AsyncIterator[SnowflakeEmulator]:
+    async with SnowflakeEmulator(Seed.model_validate(SEED), certificate, clock=clock, answer_within=0.2) as started:
         yield started
 
 
 @pytest.fixture
-def issuer(endpoint: SnowflakeEndpoint) -> Issuer:
+def issuer(endpoint: SnowflakeEmulator) -> Issuer:
     assert endpoint.issuer is not None
     return endpoint.issuer
 
@@ -116,14 +115,14 @@ def token_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 @pytest.fixture
-def team(endpoint: SnowflakeEndpoint, token_file: Path) -> Team:
+def team(endpoint: SnowflakeEmulator, token_file: Path) -> Team:
     return Team(endpoint, token_file)
 
 
 class Team:
     """A namespace that may do all that the installation lets it."""
 
-    def __init__(self, endpoint: SnowflakeEndpoint, token_file: Path) -> None:
+    def __init__(self, endpoint: SnowflakeEmulator, token_file: Path) -> None:
         self.endpoint = endpoint
         self.token_file = token_file
         self.allowed: tuple[str, ...] = (f"127.0.0.1:{endpoint.port}",)
@@ -156,7 +155,7 @@ class Team:
         oauth = {
             "clientId": "freehold",
             "clientSecretRef": CREDENTIALS["secretRef"],
-            "tokenRequestURL": f"https://127.0.0.1:{self.endpoint.port}{PATH}/token",
+            "tokenRequestURL": f"https://127.0.0.1:{self.endpoint.port}{ISSUER_PATH}/token",
         }
         return {
             "KeyPair": ({"value": private(RSA)}, user),
@@ -169,7 +168,7 @@ class Team:
 
     def settings(self, as_of: float = 0) -> ConnectionSettings:
         """What Freehold makes of it, as it was read at a time."""
-        return settings_from(
+        return build_connection_settings(
             ProviderConfigSpec.model_validate(self.spec),
             namespace="team",
             name="default",
@@ -194,7 +193,7 @@ every_type = pytest.mark.parametrize("kind", TYPES)
 
 
 @every_type
-async def test_each_type_logs_in(kind: str, team: Team, issuer: Issuer, snowflake: Snowflake) -> None:
+async def test_each_type_logs_in(kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient) -> None:
     team.credential(kind, issuer)
     facts = await snowflake.verify(team.settings())
 
@@ -209,7 +208,7 @@ async def test_each_type_logs_in(kind: str, team: Team, issuer: Issuer, snowflak
     ids=["EC", "encrypted"],
 )
 async def test_a_key_of_either_kind_logs_in_encrypted_or_not(
-    secret: dict[str, bytes], team: Team, snowflake: Snowflake
+    secret: dict[str, bytes], team: Team, snowflake: SnowflakeClient
 ) -> None:
     passphrase = {"passphraseKey": "passphrase"} if "passphrase" in secret else {}
     team.uses(secret, authenticationType="KeyPair", user="ROBOT", credentials=CREDENTIALS | passphrase)
@@ -234,7 +233,7 @@ def tail(secret: str) -> str:
 
 @every_type
 async def test_a_refused_credential_is_tried_once_and_shown_nowhere(
-    kind: str, team: Team, issuer: Issuer, snowflake: Snowflake, caplog: pytest.LogCaptureFixture
+    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient, caplog: pytest.LogCaptureFixture
 ) -> None:
     team.credential(kind, issuer, WRONG[kind])
     settings = team.settings()
@@ -244,7 +243,7 @@ async def test_a_refused_credential_is_tried_once_and_shown_nowhere(
             await snowflake.verify(settings)
         for role in (None, "OTHER"):
             with pytest.raises(CredentialsRefused):
-                await snowflake.execute(settings.acting_as(role), words("SELECT 1"), TAG)
+                await snowflake.execute(settings.with_role(role), keywords("SELECT 1"), TAG)
 
     assert first.value.error_class in (ErrorClass.AUTHENTICATION, ErrorClass.UNKNOWN)
     assert settings.credential.source in str(first.value)
@@ -254,14 +253,16 @@ async def test_a_refused_credential_is_tried_once_and_shown_nowhere(
 
 
 @pytest.mark.parametrize("kind", ["OAuthToken", "WorkloadIdentity"])
-async def test_an_expired_token_is_tried_once(kind: str, team: Team, issuer: Issuer, snowflake: Snowflake) -> None:
+async def test_an_expired_token_is_tried_once(
+    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+) -> None:
     audience = AUDIENCE if kind == "OAuthToken" else "snowflakecomputing.com"
     subject = "robot" if kind == "OAuthToken" else SUBJECT
     team.credential(kind, issuer, issuer.token(sub=subject, aud=audience, scp=["session:role:OTHER"], exp=1))
 
     for _ in range(3):
         with pytest.raises(CredentialsRefused) as refusal:
-            await snowflake.execute(team.settings(), words("SELECT 1"), TAG)
+            await snowflake.execute(team.settings(), keywords("SELECT 1"), TAG)
 
     assert refusal.value.error_class is not ErrorClass.SESSION
     assert len(team.logins()) == 1
@@ -269,32 +270,32 @@ async def test_an_expired_token_is_tried_once(kind: str, team: Team, issuer: Iss
 
 @pytest.mark.parametrize("kind", ["OAuthToken", "OAuthClientCredentials"])
 async def test_a_role_that_a_token_does_not_open_leaves_its_own_role_open(
-    kind: str, team: Team, issuer: Issuer, snowflake: Snowflake
+    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential(kind, issuer)
     own = team.settings()
 
     with pytest.raises(RoleNotGranted):
-        await snowflake.execute(own.acting_as("OPERATOR"), words("SELECT 1"), TAG)
+        await snowflake.execute(own.with_role("OPERATOR"), keywords("SELECT 1"), TAG)
 
     assert (await snowflake.verify(own)).role == "OTHER"
 
 
 async def test_a_session_whose_tokens_have_all_expired_is_opened_anew(
-    team: Team, issuer: Issuer, snowflake: Snowflake, clock: Clock
+    team: Team, issuer: Issuer, snowflake: SnowflakeClient, clock: Clock
 ) -> None:
     team.credential("OAuthClientCredentials", issuer)
     await snowflake.verify(team.settings())
     clock.now += 5 * 3600
 
-    await snowflake.clock(team.settings(), TAG)
+    await snowflake.current_time(team.settings(), TAG)
 
     assert team.logins() == ["ok", "ok"]
 
 
 @pytest.mark.parametrize("claims", [{}, {"exp": 1}], ids=["new", "expired"])
 async def test_the_token_of_the_workload_is_read_anew_for_each_log_in(
-    claims: dict[str, int], team: Team, issuer: Issuer, snowflake: Snowflake
+    claims: dict[str, int], team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("WorkloadIdentity", issuer)
     settings = team.settings()
@@ -303,20 +304,20 @@ async def test_the_token_of_the_workload_is_read_anew_for_each_log_in(
 
     if claims:
         with pytest.raises(CredentialsRefused):
-            await snowflake.verify(settings.acting_as("OTHER"))
+            await snowflake.verify(settings.with_role("OTHER"))
     else:
-        await snowflake.verify(settings.acting_as("OTHER"))
+        await snowflake.verify(settings.with_role("OTHER"))
 
 
 @pytest.mark.parametrize(("content", "why"), [(None, "No such file"), ("", "no JSON web token")])
 async def test_a_token_of_the_workload_that_is_not_there_is_named_and_waited_for(
-    content: str | None, why: str, team: Team, issuer: Issuer, snowflake: Snowflake
+    content: str | None, why: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("WorkloadIdentity", issuer)
     good = team.token_file.read_text()
     team.token_file.unlink() if content is None else team.token_file.write_text(content)
 
-    with pytest.raises(NotTried, match=why) as failure:
+    with pytest.raises(LoginNotAttempted, match=why) as failure:
         await snowflake.verify(team.settings())
 
     assert str(team.token_file) in str(failure.value)
@@ -328,7 +329,7 @@ async def test_a_token_of_the_workload_that_is_not_there_is_named_and_waited_for
     ("before", "after"), [("KeyPair", private(EC).decode()), ("ProgrammaticAccessToken", "pat-two")]
 )
 async def test_a_credential_is_rotated_under_load_without_a_failed_statement(
-    before: str, after: str, team: Team, issuer: Issuer, snowflake: Snowflake
+    before: str, after: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential(before, issuer)
     # Some passes that have begun with the old one go on with it to their end.
@@ -340,7 +341,7 @@ async def test_a_credential_is_rotated_under_load_without_a_failed_statement(
     async def work(number: int) -> None:
         while len(finished) < 100:
             settings = old if number < 3 and len(finished) < 50 else current[0]
-            await snowflake.execute(settings, words(f"SELECT {number}"), TAG)
+            await snowflake.execute(settings, keywords(f"SELECT {number}"), TAG)
             finished.append(number)
 
     async with asyncio.TaskGroup() as workers:
@@ -375,7 +376,7 @@ async def trap() -> AsyncIterator[tuple[int, list[bytes]]]:
     [("host", "https"), ("oauth.tokenRequestURL", "https"), ("proxy.host", "http"), ("proxy.host", "https")],
 )
 async def test_a_foreign_host_token_url_or_proxy_gets_no_packet(
-    where: str, protocol: str, team: Team, issuer: Issuer, snowflake: Snowflake
+    where: str, protocol: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("OAuthClientCredentials", issuer)
     async with trap() as (port, heard):
@@ -395,7 +396,7 @@ async def test_a_foreign_host_token_url_or_proxy_gets_no_packet(
 def test_only_listed_namespaces_log_in_as_the_workload(team: Team, issuer: Issuer) -> None:
     team.credential("WorkloadIdentity", issuer)
     with pytest.raises(WorkloadIdentityNotAllowed, match="namespace other"):
-        settings_from(
+        build_connection_settings(
             ProviderConfigSpec.model_validate(team.spec),
             namespace="other",
             name="default",
@@ -405,40 +406,42 @@ def test_only_listed_namespaces_log_in_as_the_workload(team: Team, issuer: Issue
 
 
 async def test_limit_tag_and_parameters_of_the_provider_hold_in_its_sessions(
-    team: Team, issuer: Issuer, snowflake: Snowflake
+    team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("KeyPair", issuer)
     asked = {"requestTimeoutSeconds": 1, "queryTag": "cost center 7", "sessionParameters": {"LOCK_TIMEOUT": "60"}}
     team.spec |= asked
     team.endpoint.faults.add(Fault(match="HANGS", action="hang"))
-    show = words("SHOW PARAMETERS IN SESSION")
+    show = keywords("SHOW PARAMETERS IN SESSION")
 
     rows = (await snowflake.execute(team.settings(), show, TAG)).rows
     with pytest.raises(OutcomeUnknown) as failure:
-        await snowflake.execute(team.settings(), words("SELECT 'HANGS'"), TAG)
+        await snowflake.execute(team.settings(), keywords("SELECT 'HANGS'"), TAG)
 
     assert failure.value.number == 630
     assert {"LOCK_TIMEOUT": "60", "STATEMENT_TIMEOUT_IN_SECONDS": "1"}.items() <= {
         str(row["key"]): str(row["value"]) for row in rows
     }.items()
     (entry,) = team.endpoint.journal.statements("SHOW PARAMETERS")
-    assert entry.query_tag == TAG.text("prod", "cost center 7")
+    assert entry.query_tag == TAG.render("prod", "cost center 7")
 
 
 async def test_a_provider_can_not_give_its_statements_more_time_than_the_installation(
-    team: Team, issuer: Issuer, snowflake: Snowflake
+    team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("KeyPair", issuer)
     team.spec["requestTimeoutSeconds"] = 3600
 
     rows = (
-        await snowflake.execute(team.settings(), words("SHOW PARAMETERS LIKE 'STATEMENT_TIMEOUT%' IN SESSION"), TAG)
+        await snowflake.execute(team.settings(), keywords("SHOW PARAMETERS LIKE 'STATEMENT_TIMEOUT%' IN SESSION"), TAG)
     ).rows
 
     assert str(rows[0]["value"]) == "60"
 
 
-async def test_a_log_in_is_given_up_when_the_provider_says_so(team: Team, issuer: Issuer, snowflake: Snowflake) -> None:
+async def test_a_log_in_is_given_up_when_the_provider_says_so(
+    team: Team, issuer: Issuer, snowflake: SnowflakeClient
+) -> None:
     team.credential("KeyPair", issuer)
     team.spec["loginTimeoutSeconds"] = 1
     team.endpoint.faults.add(Fault(match="^LOGIN", action="hang"))

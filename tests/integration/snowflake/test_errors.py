@@ -11,18 +11,23 @@ import pytest
 
 from freehold import planning
 from freehold.kinds.registry import KINDS
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.error_table.table import SQLSTATES, TABLE
-from freehold.snowflake.errors import OUTCOME_UNKNOWN, CredentialsRefused, LoginFailed, OutcomeUnknown, SnowflakeError
+from freehold.snowflake.error_table.table import KNOWN_ERRORS, SQLSTATES
+from freehold.snowflake.errors import (
+    OUTCOME_UNKNOWN_NUMBERS,
+    CredentialsRefused,
+    LoginFailed,
+    OutcomeUnknown,
+    SnowflakeError,
+)
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.sight import Observer
 from freehold.sql import literal, sql
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
-
-from .conftest import TAG
+from tests.integration.snowflake.conftest import TAG
 
 UNLISTED = 999999
 UNLISTED_STATE = "99999"
@@ -56,12 +61,12 @@ def sample(pattern: str) -> str:
 
 
 def answers() -> Iterator[Answer]:
-    for kind, rows in TABLE.items():
+    for kind, rows in KNOWN_ERRORS.items():
         for row in rows:
             for number in row.numbers:
-                yield Answer(number, UNLISTED_STATE, "SQL compilation error:\nIt says 'no'.", kind, row.advice)
+                yield Answer(number, UNLISTED_STATE, "SQL compilation error:\nIt says 'no'.", kind, row.remedy)
             if row.pattern:
-                yield Answer(UNLISTED, UNLISTED_STATE, f"It says: {sample(row.pattern)}.", kind, row.advice)
+                yield Answer(UNLISTED, UNLISTED_STATE, f"It says: {sample(row.pattern)}.", kind, row.remedy)
     for kind, states in SQLSTATES.items():
         for state in states:
             yield Answer(UNLISTED, state.ljust(5, "0"), "It says 'no'.", kind)
@@ -70,7 +75,7 @@ def answers() -> Iterator[Answer]:
 
 
 async def test_every_answer_to_a_statement_has_its_class_its_number_and_its_advice(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     async def ask(place: int, answer: Answer) -> tuple[Answer, SnowflakeError]:
         # Told apart by the statement: all of them go over one session at a time.
@@ -86,7 +91,7 @@ async def test_every_answer_to_a_statement_has_its_class_its_number_and_its_advi
 
     for answer, told in found:
         assert (told.error_class, told.number) == (answer.kind, answer.number), answer
-        assert isinstance(told, OutcomeUnknown) is (answer.number in OUTCOME_UNKNOWN), answer
+        assert isinstance(told, OutcomeUnknown) is (answer.number in OUTCOME_UNKNOWN_NUMBERS), answer
         untold = answer.kind in (ErrorClass.TRANSIENT, ErrorClass.SESSION, ErrorClass.UNKNOWN) or answer.number == 709
         assert told.outcome_known is not untold, answer
         assert answer.advice in str(told)
@@ -104,13 +109,13 @@ def login_answers() -> list[Answer]:
 
 
 async def test_every_answer_to_a_log_in_has_its_class_its_number_and_its_advice(
-    settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     asked = login_answers()
 
     for answer in asked:
         endpoint.faults.add(answer.fault("^LOGIN"))
-        async with Snowflake("prod") as snowflake:
+        async with SnowflakeClient("prod") as snowflake:
             with pytest.raises(LoginFailed) as told:
                 await snowflake.verify(settings)
 
@@ -123,7 +128,7 @@ async def test_every_answer_to_a_log_in_has_its_class_its_number_and_its_advice(
 
 
 async def test_a_log_in_that_is_refused_for_an_unknown_reason_is_not_repeated(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="^LOGIN", action="error", number=390999, message="Not today."))
 
@@ -136,9 +141,9 @@ async def test_a_log_in_that_is_refused_for_an_unknown_reason_is_not_repeated(
 
 
 async def test_what_a_secret_statement_is_refused_with_does_not_tell_the_secret(
-    snowflake: Snowflake,
+    snowflake: SnowflakeClient,
     settings: ConnectionSettings,
-    endpoint: SnowflakeEndpoint,
+    endpoint: SnowflakeEmulator,
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     secret = "canary-9f2c's \\ end"
@@ -172,11 +177,11 @@ QUOTING = f"SQL compilation error:\nsyntax error line 1 at position 9 unexpected
 
 @with_texts
 async def test_nobody_is_told_what_is_quoted_of_a_text_that_is_sent(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint, kind: str
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, kind: str
 ) -> None:
     declared = KINDS[kind]
     spec = declared.spec.model_validate({**IN_SCHEMA, **TEXTS[kind]})
-    statement = planning.create(declared, declared.target(("D", "S", "X")), spec)
+    statement = planning.build_create(declared, declared.target(("D", "S", "X")), spec)
     endpoint.faults.add(Fault(match="^CREATE", action="error", number=1003, sqlstate="42000", message=QUOTING))
 
     with pytest.raises(SnowflakeError) as told:
@@ -189,23 +194,32 @@ async def test_nobody_is_told_what_is_quoted_of_a_text_that_is_sent(
 
 @with_texts
 async def test_nobody_is_told_what_is_quoted_of_it_when_it_is_read(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint, kind: str
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, kind: str
 ) -> None:
     declared = KINDS[kind]
     spec = declared.spec.model_validate({**IN_SCHEMA, **TEXTS[kind]})
     target = declared.target(("D", "S", "X"))
-    sight = Sight(snowflake, settings, "OPERATOR", declared, target, TAG, planning.details(declared, spec, ()), spec)
+    sight = Observer(
+        snowflake,
+        settings,
+        "OPERATOR",
+        declared,
+        target,
+        TAG,
+        planning.required_detail_queries(declared, spec, ()),
+        spec,
+    )
     endpoint.faults.add(Fault(match="^SHOW|^DESCRIBE", action="error", number=1003, sqlstate="42000", message=QUOTING))
 
     with pytest.raises(SnowflakeError) as told:
-        await sight.look("deep")
+        await sight.observe("deep")
 
     assert "canary" not in f"{told.value!r} {told.value} {told.value.args}"
     assert "syntax error line 1 at position 9 unexpected '" in str(told.value)
 
 
 async def test_a_server_that_quotes_the_password_makes_nobody_tell_it(
-    settings: ConnectionSettings, snowflake: Snowflake, endpoint: SnowflakeEndpoint
+    settings: ConnectionSettings, snowflake: SnowflakeClient, endpoint: SnowflakeEmulator
 ) -> None:
     wrong = replace(settings, credential=Password("Secret team/snowflake, key password", "canary-9f2c"))
     endpoint.faults.add(Fault(match="^LOGIN", action="error", number=390100, message="Not 'canary-9f2c', Anna."))

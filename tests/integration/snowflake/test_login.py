@@ -14,7 +14,7 @@ from dataclasses import replace
 import pytest
 
 from freehold import session_parameters
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import (
@@ -26,23 +26,22 @@ from freehold.snowflake.errors import (
     Unreachable,
 )
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.sql import words
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold.sql import keywords
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.faults import Fault
 from freehold_devstack.snowflake.tls import Certificate
-
-from .conftest import TAG, new_key
-from .test_oauth import Scripted, answer, serving
+from tests.integration.snowflake.conftest import TAG, new_key
+from tests.integration.snowflake.test_oauth import Scripted, answer, serving
 
 UNASKED = "SNOWFLAKE_DISABLE_PLATFORM_DETECTION"
 
 
-def logins(endpoint: SnowflakeEndpoint) -> int:
+def logins(endpoint: SnowflakeEmulator) -> int:
     return sum(entry.kind == "login" for entry in endpoint.journal.since())
 
 
 async def test_a_log_in_proves_account_user_and_role(
-    snowflake: Snowflake, settings: ConnectionSettings, password_settings: ConnectionSettings
+    snowflake: SnowflakeClient, settings: ConnectionSettings, password_settings: ConnectionSettings
 ) -> None:
     facts = await snowflake.verify(settings)
 
@@ -53,9 +52,9 @@ async def test_a_log_in_proves_account_user_and_role(
 
 
 async def test_nothing_but_the_chosen_role_acts(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
-    facts = await snowflake.verify(settings.acting_as("seer above"))
+    facts = await snowflake.verify(settings.with_role("seer above"))
 
     assert facts.role == "seer above"
     assert facts.active_secondary_roles == ""
@@ -63,20 +62,22 @@ async def test_nothing_but_the_chosen_role_acts(
 
 
 async def test_the_parameters_that_are_ours_hold_from_the_log_in_on(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     others = ("QUOTED_IDENTIFIERS_IGNORE_CASE = TRUE", "TIMEZONE = 'Asia/Tokyo'", "ABORT_DETACHED_QUERY = FALSE")
     for each in others:
         endpoint.sql(f"ALTER USER OPERATOR SET {each}", role="ACCOUNTADMIN")
 
-    rows = (await snowflake.execute(settings, words("SHOW PARAMETERS IN SESSION"), TAG)).rows
+    rows = (await snowflake.execute(settings, keywords("SHOW PARAMETERS IN SESSION"), TAG)).rows
 
     told = {str(row["key"]): str(row["value"]).lower() for row in rows}
-    assert {name: str(value).lower() for name, value in session_parameters.FIXED.items()}.items() <= told.items()
+    assert {
+        name: str(value).lower() for name, value in session_parameters.FIXED_PARAMETERS.items()
+    }.items() <= told.items()
     assert told["STATEMENT_TIMEOUT_IN_SECONDS"] == "60"
 
 
-async def test_the_driver_sends_no_telemetry(snowflake: Snowflake, settings: ConnectionSettings) -> None:
+async def test_the_driver_sends_no_telemetry(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
     async with snowflake._pool.session(settings) as session:
         assert not session.connection._connection.telemetry_enabled
 
@@ -104,17 +105,17 @@ import freehold.snowflake.driver
 
 
 async def test_a_statement_carries_the_tag_of_installation_and_resource(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
-    await snowflake.execute(settings, words("SELECT 1"), TAG)
+    await snowflake.execute(settings, keywords("SELECT 1"), TAG)
 
     (entry,) = endpoint.journal.statements("SELECT 1$")
-    assert entry.query_tag == TAG.text("prod")
+    assert entry.query_tag == TAG.render("prod")
     assert {each.query_tag for each in endpoint.journal.statements("^USE")} == {'{"freehold":"prod"}'}
 
 
 async def test_a_wrong_password_is_tried_once_and_the_message_names_the_secret(
-    snowflake: Snowflake, password_settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, password_settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     wrong = replace(password_settings, credential=Password("Secret team/snowflake, key password", "canary"))
 
@@ -129,7 +130,7 @@ async def test_a_wrong_password_is_tried_once_and_the_message_names_the_secret(
 
 
 async def test_an_unregistered_key_is_refused_with_its_fingerprint_and_the_way_to_the_cause(
-    snowflake: Snowflake, settings: ConnectionSettings
+    snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     stranger, _ = new_key("Secret team/snowflake, key private_key.pem")
 
@@ -142,7 +143,7 @@ async def test_an_unregistered_key_is_refused_with_its_fingerprint_and_the_way_t
 
 
 async def test_a_disabled_user_is_told_how_to_be_enabled(
-    snowflake: Snowflake, password_settings: ConnectionSettings
+    snowflake: SnowflakeClient, password_settings: ConnectionSettings
 ) -> None:
     with pytest.raises(CredentialsRefused, match="SET DISABLED = FALSE"):
         await snowflake.verify(replace(password_settings, user="DISABLED", role=None))
@@ -150,27 +151,27 @@ async def test_a_disabled_user_is_told_how_to_be_enabled(
 
 @pytest.mark.parametrize("role", ["OTHER", "operator", "NO_SUCH_ROLE"])
 async def test_a_role_that_the_user_lacks_fails_the_log_in(
-    role: str, snowflake: Snowflake, settings: ConnectionSettings
+    role: str, snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     with pytest.raises(RoleNotGranted, match=rf"{role}.*GRANT ROLE") as failure:
-        await snowflake.verify(settings.acting_as(role))
+        await snowflake.verify(settings.with_role(role))
 
     assert failure.value.reason == "InvalidConfig"
 
 
 async def test_a_warehouse_that_is_not_there_yet_does_not_fail_the_log_in(
-    snowflake: Snowflake, settings: ConnectionSettings
+    snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     await snowflake.verify(replace(settings, warehouse="LATER"))
 
 
 async def test_another_account_than_the_verified_one_gets_no_statement(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     elsewhere = replace(settings, account_key="AWS_US_EAST_1.OTHER")
 
     with pytest.raises(AccountChanged, match=r"AWS_US_EAST_1\.OTHER"):
-        await snowflake.execute(elsewhere, words("CREATE DATABASE X"), TAG)
+        await snowflake.execute(elsewhere, keywords("CREATE DATABASE X"), TAG)
 
     assert not endpoint.journal.statements("CREATE DATABASE")
 
@@ -188,37 +189,39 @@ class Counting:
 @pytest.mark.parametrize("warehouse", [None, "LATER"])
 @pytest.mark.parametrize("role", [None, "DEPUTY"])
 async def test_each_statement_takes_of_the_budget_also_those_that_set_a_session_up(
-    role: str | None, warehouse: str | None, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    role: str | None, warehouse: str | None, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     budget = Counting()
-    async with Snowflake("prod", budget=budget) as client:
+    async with SnowflakeClient("prod", rate_limiter=budget) as client:
         await client.verify(replace(settings, role=role, warehouse=warehouse))
 
     assert budget.taken == len(endpoint.journal.statements()) > 2
 
 
 async def test_whose_default_role_a_session_could_not_be_set_up_for_is_told(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="^USE SECONDARY ROLES", action="error"))
     with pytest.raises(LoginFailed, match="couldn't be set up for the default role of user OPERATOR: "):
         await snowflake.verify(replace(settings, role=None))
 
 
-async def test_an_unknown_account_is_said_to_be_unreachable(snowflake: Snowflake, settings: ConnectionSettings) -> None:
+async def test_an_unknown_account_is_said_to_be_unreachable(
+    snowflake: SnowflakeClient, settings: ConnectionSettings
+) -> None:
     with pytest.raises(Unreachable, match=r"403.*Check spec\.account"):
         await snowflake.verify(replace(settings, account="ACME-OTHER"))
 
 
 async def test_an_untrusted_certificate_points_at_the_ca_bundle(
-    snowflake: Snowflake, settings: ConnectionSettings
+    snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     with pytest.raises(TlsFailed, match=r"UnknownIssuer.*spec\.caBundle"):
         await snowflake.verify(replace(settings, ca_bundle=None))
 
 
 async def test_a_host_that_nobody_listens_on_is_unreachable_at_once(
-    snowflake: Snowflake, settings: ConnectionSettings
+    snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     with socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
@@ -237,7 +240,7 @@ async def test_a_redirect_leads_to_no_host_but_those_that_the_installation_allow
     domains: tuple[str, ...],
     status: str,
     tls: bool,
-    snowflake: Snowflake,
+    snowflake: SnowflakeClient,
     password_settings: ConnectionSettings,
     certificate: Certificate,
     monkeypatch: pytest.MonkeyPatch,
@@ -255,7 +258,7 @@ async def test_a_redirect_leads_to_no_host_but_those_that_the_installation_allow
     assert (len(first.asked), len(other.asked)) == (1, len(domains))
 
 
-async def test_a_port_without_tls_is_called_that(snowflake: Snowflake, settings: ConnectionSettings) -> None:
+async def test_a_port_without_tls_is_called_that(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
     async def answer(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"HTTP/1.1 400 Bad Request\r\n\r\n")
         writer.close()
@@ -266,19 +269,19 @@ async def test_a_port_without_tls_is_called_that(snowflake: Snowflake, settings:
 
 
 async def test_many_tasks_log_in_once(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
-    await asyncio.gather(*(snowflake.execute(settings, words("SELECT 1"), TAG) for _ in range(20)))
+    await asyncio.gather(*(snowflake.execute(settings, keywords("SELECT 1"), TAG) for _ in range(20)))
 
     assert logins(endpoint) == 1
     assert len(endpoint.journal.statements("SELECT 1$", outcome="ok")) == 20
 
 
 async def test_a_rotated_key_closes_the_session_of_the_old_one(
-    snowflake: Snowflake,
+    snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     password_settings: ConnectionSettings,
-    endpoint: SnowflakeEndpoint,
+    endpoint: SnowflakeEmulator,
 ) -> None:
     await snowflake.verify(settings)
     await snowflake.verify(password_settings)
@@ -288,10 +291,10 @@ async def test_a_rotated_key_closes_the_session_of_the_old_one(
 
 
 async def test_neither_secret_nor_statement_is_logged(
-    snowflake: Snowflake, password_settings: ConnectionSettings, caplog: pytest.LogCaptureFixture
+    snowflake: SnowflakeClient, password_settings: ConnectionSettings, caplog: pytest.LogCaptureFixture
 ) -> None:
     with caplog.at_level(logging.DEBUG):
-        await snowflake.execute(password_settings, words("SELECT 'canary'"), TAG)
+        await snowflake.execute(password_settings, keywords("SELECT 'canary'"), TAG)
         with pytest.raises(LoginFailed):
             await snowflake.verify(replace(password_settings, credential=Password("Secret", "canary")))
 

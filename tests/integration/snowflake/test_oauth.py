@@ -13,16 +13,15 @@ from urllib.parse import parse_qs
 
 import pytest
 
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import ClientCredentials
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import CredentialsRefused, LoginFailed, TlsFailed, Unreachable
 from freehold.snowflake.oauth import fetch_token
 from freehold.snowflake.settings import ConnectionSettings, Proxy
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.tls import Certificate
-
-from .conftest import PASSWORD
+from tests.integration.snowflake.conftest import PASSWORD
 
 Handle = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 GOOD = b'{"access_token":"good","token_type":"Bearer"}'
@@ -222,7 +221,7 @@ async def test_the_token_endpoint_is_reached_through_the_proxy_unless_it_is_to_b
 
 
 async def test_snowflake_is_reached_through_the_proxy_alone(
-    password_settings: ConnectionSettings, endpoint: SnowflakeEndpoint, snowflake: Snowflake
+    password_settings: ConnectionSettings, endpoint: SnowflakeEmulator, snowflake: SnowflakeClient
 ) -> None:
     tunnel = Tunnel()
     async with serving(tunnel) as port:
@@ -237,7 +236,7 @@ async def test_snowflake_is_reached_through_the_proxy_alone(
 
 
 async def test_a_proxy_that_refuses_is_told_and_gets_no_password(
-    password_settings: ConnectionSettings, snowflake: Snowflake
+    password_settings: ConnectionSettings, snowflake: SnowflakeClient
 ) -> None:
     closed = Scripted(answer("407 Proxy Authentication Required"))
     async with serving(closed) as port:

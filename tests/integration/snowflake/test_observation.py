@@ -10,19 +10,18 @@ import pytest
 from freehold.kinds.registry import KINDS
 from freehold.observation import Depth, Observation, Parameter
 from freehold.snowflake import scopes, visibility
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import Incomplete, SnowflakeError
+from freehold.snowflake.errors import SnowflakeError, TruncatedResult
 from freehold.snowflake.settings import ConnectionSettings
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
-
-from .conftest import TAG
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
+from tests.integration.snowflake.conftest import TAG
 
 
 class Observer:
     """Observes as the given settings."""
 
-    def __init__(self, snowflake: Snowflake, settings: ConnectionSettings) -> None:
+    def __init__(self, snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
         self._snowflake = snowflake
         self._settings = settings
 
@@ -33,12 +32,12 @@ class Observer:
 
 
 @pytest.fixture
-def observe(snowflake: Snowflake, settings: ConnectionSettings) -> Observer:
+def observe(snowflake: SnowflakeClient, settings: ConnectionSettings) -> Observer:
     return Observer(snowflake, settings)
 
 
 async def test_the_row_is_that_of_exactly_the_name_though_like_matches_more(
-    observe: Observer, endpoint: SnowflakeEndpoint
+    observe: Observer, endpoint: SnowflakeEmulator
 ) -> None:
     for name in ("A_B", "AXB", "a_b"):
         endpoint.sql(f"CREATE DATABASE \"{name}\" COMMENT = '{name}'", role="OPERATOR")
@@ -51,7 +50,7 @@ async def test_the_row_is_that_of_exactly_the_name_though_like_matches_more(
 
 
 @pytest.mark.parametrize("name", ["it's", "100%", "back\\slash", 'quo"te', "dots.in.it", "ÜNICODE ☃"])
-async def test_an_object_is_found_whatever_its_name(name: str, observe: Observer, endpoint: SnowflakeEndpoint) -> None:
+async def test_an_object_is_found_whatever_its_name(name: str, observe: Observer, endpoint: SnowflakeEmulator) -> None:
     quoted = name.replace('"', '""')
     endpoint.sql(f'CREATE DATABASE "{quoted}"', role="OPERATOR")
     endpoint.sql(f'CREATE SCHEMA "{quoted}"."{quoted}"', role="OPERATOR")
@@ -61,7 +60,7 @@ async def test_an_object_is_found_whatever_its_name(name: str, observe: Observer
 
 
 async def test_a_deep_observation_adds_parameters_with_their_level_and_details(
-    observe: Observer, endpoint: SnowflakeEndpoint
+    observe: Observer, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.sql("CREATE DATABASE D DATA_RETENTION_TIME_IN_DAYS = 3", role="OPERATOR")
 
@@ -77,14 +76,14 @@ async def test_a_deep_observation_adds_parameters_with_their_level_and_details(
 
 
 async def test_a_role_that_only_sees_that_an_object_is_there_gets_its_row(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     for statement in ("CREATE DATABASE THEIRS", "CREATE TABLE THEIRS.PUBLIC.T (A INT)"):
         endpoint.sql(statement, role="ACCOUNTADMIN")
     table = KINDS["Table"]
 
     found = await snowflake.observe(
-        settings.acting_as("SEER"), table, table.target(("THEIRS", "PUBLIC", "T")), "deep", TAG, details=["columns"]
+        settings.with_role("SEER"), table, table.target(("THEIRS", "PUBLIC", "T")), "deep", TAG, details=["columns"]
     )
 
     assert found is not None
@@ -93,7 +92,7 @@ async def test_a_role_that_only_sees_that_an_object_is_there_gets_its_row(
 
 
 async def test_a_view_that_its_table_left_behind_is_seen_and_told(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     for statement in (
         "CREATE DATABASE D",
@@ -117,9 +116,12 @@ async def test_what_is_not_there_is_none(observe: Observer) -> None:
 
 
 async def test_those_who_look_at_objects_of_one_container_share_a_show_of_it(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint, monkeypatch: pytest.MonkeyPatch
+    snowflake: SnowflakeClient,
+    settings: ConnectionSettings,
+    endpoint: SnowflakeEmulator,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE", 4)
+    monkeypatch.setattr(scopes, "PAGE_SIZE", 4)
     endpoint.sql("CREATE DATABASE D", role="OPERATOR")
     names = ["a", "it's", "T1", "T10", "T100", "T2", "Ü%_", "Z"]
     for number, name in enumerate(names):
@@ -133,7 +135,7 @@ async def test_those_who_look_at_objects_of_one_container_share_a_show_of_it(
     found = [await observe(name) for name in (*names, *names)]
 
     assert [each and each.row["comment"] for each in found] == [str(number) for number in range(len(names))] * 2
-    assert [each and each.shared for each in found] == [False] + [True] * (2 * len(names) - 1)
+    assert [each and each.cached for each in found] == [False] + [True] * (2 * len(names) - 1)
     assert [entry.text for entry in endpoint.journal.statements("SHOW TABLES")] == [
         'SHOW TABLES LIKE \'a\' IN SCHEMA "D"."PUBLIC"',
         'SHOW TABLES IN SCHEMA "D"."PUBLIC" LIMIT 4',
@@ -143,7 +145,7 @@ async def test_those_who_look_at_objects_of_one_container_share_a_show_of_it(
     deep = await observe("Z", "deep")
     assert deep is not None
     assert deep.details is not None
-    assert (deep.shared, deep.details["columns"][0]["name"]) == (True, "A")
+    assert (deep.cached, deep.details["columns"][0]["name"]) == (True, "A")
     assert await observe("z") is None
     assert endpoint.journal.statements("SHOW TABLES")[-1].text.startswith("SHOW TABLES LIKE 'z'")
 
@@ -156,13 +158,13 @@ async def test_a_missing_parent_is_an_error_of_its_class(observe: Observer) -> N
 
 
 async def test_a_full_answer_without_the_row_is_incomplete_and_with_it_is_not(
-    observe: Observer, endpoint: SnowflakeEndpoint, monkeypatch: pytest.MonkeyPatch
+    observe: Observer, endpoint: SnowflakeEmulator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     endpoint.sql("CREATE DATABASE AXB", role="OPERATOR")
-    monkeypatch.setattr(scopes, "SHOW_LIMIT", 1)
+    monkeypatch.setattr(scopes, "SHOW_ROW_LIMIT", 1)
 
     assert await observe("Database", "AXB") is not None
-    with pytest.raises(Incomplete):
+    with pytest.raises(TruncatedResult):
         await observe("Database", "A_B")
 
 
@@ -170,35 +172,35 @@ async def test_a_full_answer_without_the_row_is_incomplete_and_with_it_is_not(
     ("role", "verdict"), [("OPERATOR", False), ("SEER", True), ("seer above", True), ("DEPUTY", True)]
 )
 async def test_a_role_sees_all_by_its_own_grant_or_one_that_it_inherits(
-    role: str, verdict: bool, snowflake: Snowflake, settings: ConnectionSettings
+    role: str, verdict: bool, snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
-    assert await snowflake.sees_all(settings.acting_as(role), TAG) is verdict
+    assert await snowflake.can_see_all_objects(settings.with_role(role), TAG) is verdict
 
 
 async def test_the_users_default_role_is_asked_about_when_none_is_configured(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
-    assert not await snowflake.sees_all(replace(settings, role=None), TAG)
+    assert not await snowflake.can_see_all_objects(replace(settings, role=None), TAG)
     assert endpoint.journal.statements('SHOW GRANTS TO ROLE "OPERATOR"')
 
 
 async def test_all_that_a_large_role_owns_is_not_listed_for_each_proof(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
-    seer = settings.acting_as("SEER")
+    seer = settings.with_role("SEER")
     endpoint.sql("GRANT CREATE ROLE ON ACCOUNT TO ROLE SEER", role="ACCOUNTADMIN")
-    for number in range(visibility.MANY_GRANTS):
+    for number in range(visibility.LARGE_ROLE_GRANTS):
         endpoint.sql(f"CREATE ROLE OWNED_{number}", role="SEER")
-    assert all([await snowflake.sees_all(seer, TAG) for _ in range(3)])
+    assert all([await snowflake.can_see_all_objects(seer, TAG) for _ in range(3)])
     assert len(endpoint.journal.statements('SHOW GRANTS TO ROLE "SEER"')) == 1
     endpoint.sql("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE SEER", role="ACCOUNTADMIN")
-    assert not await snowflake.sees_all(seer, TAG)
+    assert not await snowflake.can_see_all_objects(seer, TAG)
 
 
 async def test_a_privilege_that_was_revoked_proves_nothing_any_more(
-    snowflake: Snowflake, settings: ConnectionSettings, endpoint: SnowflakeEndpoint
+    snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
-    seer = settings.acting_as("SEER")
-    assert await snowflake.sees_all(seer, TAG)
+    seer = settings.with_role("SEER")
+    assert await snowflake.can_see_all_objects(seer, TAG)
     endpoint.sql("REVOKE RESOLVE ALL ON ACCOUNT FROM ROLE SEER", role="ACCOUNTADMIN")
-    assert not await snowflake.sees_all(seer, TAG)
+    assert not await snowflake.can_see_all_objects(seer, TAG)

@@ -9,15 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import ClientCredentials
 from freehold.snowflake.errors import TlsFailed
 from freehold.snowflake.oauth import fetch_token
 from freehold.snowflake.settings import ConnectionSettings
 from freehold_devstack.snowflake.tls import Certificate, issue
-
-from .conftest import PASSWORD
-from .test_oauth import GOOD, Scripted, answer, serving
+from tests.integration.snowflake.conftest import PASSWORD
+from tests.integration.snowflake.test_oauth import GOOD, Scripted, answer, serving
 
 LOGIN = f"""
 import asyncio, sys
@@ -86,7 +85,7 @@ async def test_a_provider_that_names_authorities_trusts_no_others(
     settings: ConnectionSettings,
     certificate: Certificate,
     stranger: str,
-    snowflake: Snowflake,
+    snowflake: SnowflakeClient,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(certificate.ca))

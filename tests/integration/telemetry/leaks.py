@@ -8,11 +8,11 @@ import secrets
 from collections.abc import Iterator, Mapping
 
 from freehold.claims import CLAIM
-from freehold.kinds.model import Model, model_in
+from freehold.kinds.model import Model, nested_model
 from freehold.kinds.resources import RESOURCES
 from freehold.kinds.secret_inputs import SecretKeyReference
 from freehold.kube.objects import LEASES
-from freehold.kube.transport import url_of
+from freehold.kube.transport import build_url
 from tests.integration.telemetry.conftest import World
 
 
@@ -32,7 +32,7 @@ def references(model: type[Model], place: str = "") -> Iterator[str]:
     """Where a manifest refers to a key of a Secret."""
     for attribute, info in model.model_fields.items():
         name = f"{place}{info.alias or attribute}"
-        inner = model_in(info.annotation)
+        inner = nested_model(info.annotation)
         if inner is SecretKeyReference:
             yield name
         elif inner is not None:
@@ -48,9 +48,9 @@ def left(world: World) -> Iterator[tuple[str, bytes]]:
     yield "the webhook's log", world.webhook.log.read_bytes()
     api = tenant.control_plane.api
     yield "events", api.request("GET", "/apis/events.k8s.io/v1/events").data
-    yield "leases", api.request("GET", url_of(LEASES, None)).data
+    yield "leases", api.request("GET", build_url(LEASES, None)).data
     for resource in RESOURCES:
-        listed = api.items(url_of(resource.path, None))
+        listed = api.items(build_url(resource.path, None))
         for each in () if resource is CLAIM else listed:
             # People have written that themselves.
             each["spec"] = {}

@@ -19,12 +19,12 @@ from typing import Any
 
 import pytest
 
-from freehold.cli.plan.command import CHANGES
+from freehold.cli.plan.command import EXIT_CHANGES
 from freehold.kinds.kind import Kind
-from freehold.kinds.model import Model, model_in
+from freehold.kinds.model import Model, nested_model
 from freehold.kinds.property import Property
 from freehold.kinds.registry import KINDS
-from freehold.kinds.spec_fields import properties
+from freehold.kinds.spec_fields import spec_fields
 from freehold_devstack.processes import until
 from tests.integration.controllers.tenant import API, DEADLINE
 from tests.integration.telemetry.conftest import PASSWORD, World
@@ -63,10 +63,10 @@ def facts(model: type[Model], place: str) -> Property:
     name, _, inside = place.partition(".")
     if inside:
         (annotation,) = (info.annotation for each, info in model.model_fields.items() if (info.alias or each) == name)
-        inner = model_in(annotation)
+        inner = nested_model(annotation)
         assert inner is not None
         return facts(inner, inside)
-    return next(each.facts for each in properties(model) if each.name == name)
+    return next(each.property for each in spec_fields(model) if each.name == name)
 
 
 INPUTS = [(kind, Input(place, facts(kind.spec, place))) for kind in KINDS.values() for place in references(kind.spec)]
@@ -92,7 +92,7 @@ sent = pytest.mark.parametrize(
 
 checked = pytest.mark.parametrize(
     ("kind", "input_"),
-    [pytest.param(kind, each, id=f"{kind.name}-{each.name}") for kind, each in INPUTS if each.facts.instead_of],
+    [pytest.param(kind, each, id=f"{kind.name}-{each.name}") for kind, each in INPUTS if each.facts.resolves_to],
 )
 """For those that stand for a text of the manifest, which is checked before anything is sent."""
 
@@ -151,7 +151,7 @@ def plans(world: World, tmp_path_factory: pytest.TempPathFactory) -> Plans:
         )
         for option in ("--offline", hosts)
     ]
-    assert [each.returncode for each in runs] == [0, CHANGES], runs
+    assert [each.returncode for each in runs] == [0, EXIT_CHANGES], runs
     return Plans([each.stdout for each in runs], planted)
 
 
@@ -165,7 +165,7 @@ def plant(world: World, input_: Input, name: str, value: str) -> dict[str, Any]:
 def test_every_reference_to_a_secret_is_tried() -> None:
     assert INPUTS
     for kind, each in INPUTS:
-        assert each.facts.secret != bool(each.facts.instead_of), f"{kind.name}.{each.name}"
+        assert each.facts.secret != bool(each.facts.resolves_to), f"{kind.name}.{each.name}"
 
 
 @sent
@@ -220,7 +220,9 @@ def test_a_new_value_is_sent_at_once_in_one_statement(world: World, kind: Kind, 
     written = time.time()
 
     def changes() -> list[str]:
-        return [each.text for each in tenant.endpoint.since(before) if not each.reads and each.kind == "statement"]
+        return [
+            each.text for each in tenant.endpoint.since(before) if not each.is_read_only and each.kind == "statement"
+        ]
 
     until(lambda: bool(changes()), DEADLINE, "the new value to be sent", tenant.describe)
     (change,) = tenant.endpoint.statements(f"^ALTER {kind.object_type}", since=before)

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from freehold.kinds.kind import parents_among
+from freehold.kinds.kind import parent_kinds
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Unavailable
 from freehold_devstack.controlplane import ControlPlane
 from freehold_devstack.pki import Authority
@@ -19,7 +19,7 @@ from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site,
 
 INSTALLED = {
     *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
-    *(each.resource.kind for each in parents_among(KINDS.values())),
+    *(each.resource.kind for each in parent_kinds(KINDS.values())),
 }
 """The kinds that these tests create, and those that the webhook watches."""
 
@@ -57,7 +57,7 @@ def unregistered(control_plane: ControlPlane, tmp_path: Path) -> Iterator[Site]:
 
 
 @pytest.fixture
-async def site(started: Site, kube: Kube) -> Site:
+async def site(started: Site, kube: KubeClient) -> Site:
     """The replicas, ready, and called by the API server: it takes a moment to notice a change of the configuration."""
     for replica in started.replicas[:REPLICAS]:
         await eventually(replica.ready, "a webhook to be ready")
@@ -76,14 +76,14 @@ async def site(started: Site, kube: Kube) -> Site:
 
 
 @pytest.fixture
-async def kube(control_plane: ControlPlane) -> AsyncIterator[Kube]:
+async def kube(control_plane: ControlPlane) -> AsyncIterator[KubeClient]:
     """The API server, as an administrator."""
     async with client(control_plane.kubeconfig) as administrator:
         yield administrator
 
 
 @pytest.fixture
-async def account(site: Site, kube: Kube) -> AsyncIterator[Account]:
+async def account(site: Site, kube: KubeClient) -> AsyncIterator[Account]:
     """A verified account of this test alone."""
     async with site.as_component("account") as controller:
         account = Account(kube, controller, site, f"region.{secrets.token_hex(4)}")

@@ -24,7 +24,7 @@ from freehold.claims import Claim
 from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.postgres.common import POSTGRES_GROUP
@@ -47,13 +47,13 @@ async def eventually(condition: Callable[[], Awaitable[bool]], what: str) -> Non
         await asyncio.sleep(0.05)
 
 
-def client(kubeconfig: Path) -> Kube:
+def client(kubeconfig: Path) -> KubeClient:
     """Return a client with a long timeout: on a busy machine, the last of hundreds of requests waits over 30 s."""
 
     async def load(configuration: Configuration) -> None:
         await load_kube_config(str(kubeconfig), client_configuration=configuration)
 
-    return Kube(load, timeout=2 * DEADLINE)
+    return KubeClient(load, timeout=2 * DEADLINE)
 
 
 @dataclass
@@ -151,9 +151,9 @@ class Site:
         self.apply(*({"apiVersion": "v1", "kind": "Namespace", "metadata": each} for each in names))
         self.mount(self.issue())
 
-    def as_component(self, component: str) -> Kube:
+    def as_component(self, component: str) -> KubeClient:
         """A client with the rights of one of the chart's service accounts: webhook, account or schema."""
-        return Kube.from_kubeconfig(self.instance.kubeconfig_for(NAMESPACE, f"freehold-{component}"))
+        return KubeClient.from_kubeconfig(self.instance.kubeconfig_for(NAMESPACE, f"freehold-{component}"))
 
     def issue(
         self,
@@ -254,8 +254,8 @@ class Account:
         key: the account's key, which names its ProviderConfig too.
     """
 
-    kube: Kube
-    controller: Kube
+    kube: KubeClient
+    controller: KubeClient
     site: Site
     key: str
 

@@ -13,8 +13,8 @@ import pytest
 import yaml
 
 from freehold.claims import CLAIM
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
@@ -41,14 +41,14 @@ class Platform:
         mark: name of the class and of the cluster.
     """
 
-    kube: Kube
+    kube: KubeClient
     here: str
     elsewhere: str
     mark: str
 
     async def create(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         spec: Mapping[str, Any],
         namespace: str | None = None,
@@ -75,7 +75,7 @@ class Platform:
         spec = {"clusterRef": reference, "databases": [{"name": each, **facts} for each in databases]}
         return await self.create(DATABASES, name, spec, namespace, dry=dry)
 
-    async def change(self, path: GroupResource, name: str, spec: Mapping[str, Any]) -> Object | str:
+    async def change(self, path: ResourceType, name: str, spec: Mapping[str, Any]) -> Object | str:
         where = self.here if path.namespaced else None
         try:
             return await self.kube.patch(path, name, where, {"spec": spec})
@@ -90,7 +90,7 @@ class Platform:
 
 
 @pytest.fixture
-async def platform(site: Site, kube: Kube) -> AsyncIterator[Platform]:
+async def platform(site: Site, kube: KubeClient) -> AsyncIterator[Platform]:
     mark = f"c{secrets.token_hex(4)}"
     found = Platform(kube, *site.namespaces, mark)
     assert isinstance(await found.create(CLUSTER_CLASSES, mark, CLASS), Object)

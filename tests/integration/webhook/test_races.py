@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from freehold.claim_liveness import sweep
-from freehold.claim_rules import GRACE
+from freehold.claim_liveness import garbage_collect
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.claim_store import ClaimStore
 from freehold.kube.errors import AlreadyExists, ApiError
 from freehold.kube.objects import Object
@@ -77,10 +77,10 @@ async def test_of_two_manifests_of_one_name_the_loser_keeps_nothing(account: Acc
         (winner,), losers = await contest(account, bodies)
         assert all(isinstance(error, AlreadyExists) for error in losers)
         async with account.site.as_component("account") as kube:
-            later = ClaimStore(kube, now=lambda: kube.server_time + GRACE)
+            later = ClaimStore(kube, now=lambda: kube.server_time + GRACE_PERIOD)
             for each in databases:
                 if claim := await account.claim(each):
-                    await sweep(later, claim.name)
+                    await garbage_collect(later, claim.name)
         assert [each for each in databases if await account.claim(each)] == [winner.spec["name"]]
 
 
@@ -121,13 +121,13 @@ async def test_what_a_quota_refuses_after_admission_is_another_ones_once_it_is_s
     assert "exceeded quota" in refused.message
     left = await account.claim("QUOTA")
     assert left is not None
-    assert left.spec.holder.owner == f"{no_databases}/over"
+    assert left.spec.holder.namespaced_name == f"{no_databases}/over"
     mine = account.database(account.site.namespaces[0], "mine", "QUOTA")
     assert isinstance(await account.create(mine), ApiError)
     async with account.site.as_component("account") as kube:
-        assert not await sweep(ClaimStore(kube), left.name)
-        assert await sweep(ClaimStore(kube, now=lambda: kube.server_time + GRACE), left.name)
+        assert not await garbage_collect(ClaimStore(kube), left.name)
+        assert await garbage_collect(ClaimStore(kube, now=lambda: kube.server_time + GRACE_PERIOD), left.name)
     assert isinstance(await account.create(mine), Object)
     claim = await account.claim("QUOTA")
     assert claim is not None
-    assert claim.spec.holder.owner == f"{account.site.namespaces[0]}/mine"
+    assert claim.spec.holder.namespaced_name == f"{account.site.namespaces[0]}/mine"

@@ -16,16 +16,16 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 
 from freehold.claim_store import ClaimStore
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 from freehold.kube.objects import SECRETS, VALIDATING_WEBHOOK_CONFIGURATIONS
-from freehold.resolve import live
+from freehold.resolve import live_getter
 from freehold_devstack.pki import Authority, Key, Pair
-from freehold_webhook.admission import Admission
-from freehold_webhook.authority import AUTHORITY_KEY, BUNDLE, LEAF, LEAF_KEY
-from freehold_webhook.certificates import Certificates
-from freehold_webhook.self_managed import SelfManaged
-from freehold_webhook.server import Server
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.authority import CA_BUNDLE, CA_KEY, LEAF, LEAF_KEY
+from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.self_managed import SelfSignedCertificates
+from freehold_webhook.server import AdmissionServer
 from tests.harness.chart import NAMESPACE
 from tests.integration.webhook.harness import DATABASE, REPLICAS, Account, Site, WebhookProcess, eventually
 
@@ -110,41 +110,41 @@ def complaints(replicas: list[WebhookProcess], count: int) -> Callable[[], Await
 class Member:
     """A replica that manages its certificate itself, in this process, where a test says when it looks."""
 
-    part: SelfManaged
-    certificates: Certificates
+    part: SelfSignedCertificates
+    certificates: WebhookCertificate
     port: int
 
     async def look(self) -> None:
         """A round that ends well: one that another member has overtaken is repeated."""
         while True:
             with suppress(Conflict):
-                await self.part.maintain()
+                await self.part.sync()
                 break
         self.certificates.reload()
 
 
 @pytest.fixture
-async def webhook_kube(site: Site) -> AsyncIterator[Kube]:
+async def webhook_kube(site: Site) -> AsyncIterator[KubeClient]:
     """The API server, with the rights that the chart gives the webhook."""
     async with site.as_component("webhook") as kube:
         yield kube
 
 
 @pytest.fixture
-async def empty_secret(kube: Kube) -> None:
+async def empty_secret(kube: KubeClient) -> None:
     """The Secret as the chart makes it."""
     secret = await kube.get(SECRETS, SECRET[1], SECRET[0])
     await kube.replace(SECRETS, {**secret.raw, "data": {}})
 
 
-async def remove(kube: Kube, *parts: str) -> None:
+async def remove(kube: KubeClient, *parts: str) -> None:
     """Take parts out of the Secret, as an administrator does who wants them replaced."""
     await kube.patch(SECRETS, SECRET[1], SECRET[0], {"data": dict.fromkeys(parts)})
 
 
 @pytest.mark.usefixtures("empty_secret")
 async def test_self_made_pairs_are_renewed_ten_times_without_a_failed_request(
-    account: Account, kube: Kube, webhook_kube: Kube, tmp_path: Path
+    account: Account, kube: KubeClient, webhook_kube: KubeClient, tmp_path: Path
 ) -> None:
     site = account.site
     async with AsyncExitStack() as stack:
@@ -159,7 +159,7 @@ async def test_self_made_pairs_are_renewed_ten_times_without_a_failed_request(
                 for round_ in range(ROTATIONS):
                     if round_ == ROTATIONS // 2:
                         # The authority is trusted by all before anything that it signs is served.
-                        await remove(kube, AUTHORITY_KEY)
+                        await remove(kube, CA_KEY)
                         await asyncio.gather(*(each.look() for each in members))
                     await remove(kube, LEAF, LEAF_KEY)
                     await asyncio.gather(*(each.look() for each in members))
@@ -170,25 +170,27 @@ async def test_self_made_pairs_are_renewed_ten_times_without_a_failed_request(
 
 
 @asynccontextmanager
-async def member(site: Site, kube: Kube, folder: Path) -> AsyncIterator[Member]:
+async def member(site: Site, kube: KubeClient, folder: Path) -> AsyncIterator[Member]:
     site.issue().write(folder, "tls")
-    certificates = Certificates(folder)
-    server = Server(Admission(ClaimStore(kube), live(kube), allowed_hosts=[], budget=25), strict=True)
+    certificates = WebhookCertificate(folder)
+    server = AdmissionServer(
+        AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[], timeout=25), strict=True
+    )
     async with server.serve(0, certificates, host="127.0.0.1") as port:
-        yield Member(SelfManaged(kube, site.name, SECRET, folder), certificates, port)
+        yield Member(SelfSignedCertificates(kube, site.name, SECRET, folder), certificates, port)
 
 
-async def agreed(members: list[Member], kube: Kube) -> int:
+async def agreed(members: list[Member], kube: KubeClient) -> int:
     """Serial number of the leaf in the Secret, which every member serves."""
     data = (await kube.get(SECRETS, SECRET[1], SECRET[0])).raw["data"]
-    leaf, bundle = (base64.b64decode(data[part]) for part in (LEAF, BUNDLE))
+    leaf, bundle = (base64.b64decode(data[part]) for part in (LEAF, CA_BUNDLE))
     assert {await served(each.port, bundle) for each in members} == {serial(leaf)}
     return serial(leaf)
 
 
 @pytest.mark.usefixtures("empty_secret")
 async def test_replicas_that_start_at_once_agree_on_one_authority_and_are_trusted(
-    account: Account, kube: Kube, tmp_path: Path
+    account: Account, kube: KubeClient, tmp_path: Path
 ) -> None:
     site = account.site
     folders = folders_in(tmp_path, 3)

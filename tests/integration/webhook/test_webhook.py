@@ -9,18 +9,18 @@ from datetime import timedelta
 import aiohttp
 import orjson
 
-from freehold.claim_rules import GRACE
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.claim_store import ClaimStore
-from freehold.claims import Evidence
-from freehold.kube.client import Kube
+from freehold.claims import OwnershipProof
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
-from freehold.resolve import live
+from freehold.resolve import live_getter
 from freehold_devstack.pki import Authority
-from freehold_webhook.admission import Admission
-from freehold_webhook.certificates import Certificates
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.certificates import WebhookCertificate
 from freehold_webhook.readiness import Readiness
-from freehold_webhook.review import Outcome, Request
+from freehold_webhook.review import AdmissionRequest, Outcome
 from tests.integration.webhook.harness import DATABASE, Account, Site, as_json, eventually
 from tests.unit.webhook.test_review import review
 
@@ -79,7 +79,7 @@ async def test_a_holder_that_is_applied_again_keeps_its_evidence(account: Accoun
     store = ClaimStore(account.controller)
     claim = await account.claim("AGAIN")
     assert claim is not None
-    evidence = Evidence(how="created", created_on=store.now(), role="FREEHOLD", time=store.now())
+    evidence = OwnershipProof(how="created", created_on=store.now(), role="FREEHOLD", time=store.now())
     await store.replace(claim, claim.spec.model_copy(update={"evidence": evidence}))
     await account.kube.delete(DATABASE, "again", here)
     second = await account.create(body)
@@ -98,7 +98,7 @@ async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(account: 
     await account.kube.delete(DATABASE, "vanishing", one)
     body = account.database(other, "next", "VANISHING")
     assert isinstance(await account.create(body), ApiError)
-    request = Request(
+    request = AdmissionRequest(
         uid="1",
         operation="CREATE",
         group=DATABASE.group,
@@ -111,8 +111,8 @@ async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(account: 
         old=None,
     )
     async with account.site.as_component("webhook") as kube:
-        later = ClaimStore(kube, now=lambda: kube.server_time + GRACE + timedelta(seconds=2))
-        admission = Admission(later, live(kube), allowed_hosts=[])
+        later = ClaimStore(kube, now=lambda: kube.server_time + GRACE_PERIOD + timedelta(seconds=2))
+        admission = AdmissionValidator(later, live_getter(kube), allowed_hosts=[])
         assert (await admission.review(request)).outcome is Outcome.ALLOWED
     claim = await account.claim("VANISHING")
     assert claim is not None
@@ -139,14 +139,14 @@ async def test_after_sigterm_requests_are_answered_until_the_process_ends_well(s
     assert await replica.ended() == 0
 
 
-async def test_ready_only_once_the_api_server_would_trust_the_certificate(unregistered: Site, kube: Kube) -> None:
+async def test_ready_only_once_the_api_server_would_trust_the_certificate(unregistered: Site, kube: KubeClient) -> None:
     readiness = Readiness(kube, unregistered.name)
     url = "https://127.0.0.1:9443/validate"
 
     async def says(text: str) -> bool:
-        return text in (readiness.why_not or "ready")
+        return text in (readiness.error or "ready")
 
-    running = asyncio.create_task(readiness.run(Certificates(unregistered.folder)))
+    running = asyncio.create_task(readiness.run(WebhookCertificate(unregistered.folder)))
     await eventually(lambda: says("there is no ValidatingWebhookConfiguration"), "a complaint about no configuration")
     unregistered.register(url, trusted=[Authority()])
     await eventually(lambda: says("doesn't verify our certificate"), "a complaint about the bundle")

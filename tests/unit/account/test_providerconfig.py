@@ -8,33 +8,33 @@ from typing import Any
 import pytest
 
 from freehold.kinds.account.providerconfig import CONFIRMED_UNTIL, PROVIDER_CONFIG
-from freehold.kube.conditions import conditions_of
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import ROLE_BINDINGS, SECRETS, Key, Object
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import (
     AccountChanged,
     CredentialsRefused,
-    NotTried,
+    LoginNotAttempted,
     OutcomeUnknown,
     RoleNotGranted,
     SnowflakeError,
     TlsFailed,
     Unreachable,
 )
-from freehold.snowflake.session import AccountFacts
+from freehold.snowflake.session import SessionInfo
 from freehold.snowflake.settings import ConnectionSettings
-from freehold_controllers.account.providerconfig import ProviderConfigs
+from freehold_controllers.account.providerconfig import ProviderConfigReconciler
 from freehold_controllers.reconciler import finalizer
-from freehold_controllers.reconciler.secret import Secret
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.secret import CachedSecret
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import ACCOUNT, SETTINGS, Access, Api, Fuse, services
 
 KEY = Key(PROVIDER_CONFIG.kind, "n", "default")
-FACTS = AccountFacts("R", "A", "O", "A", "U", "R", "", "9")
+FACTS = SessionInfo("R", "A", "O", "A", "U", "R", "", "9")
 
 
-class Site(Snowflake):
+class Site(SnowflakeClient):
     """A ProviderConfig, its Secret and RoleBinding, and an account that answers as a test says.
 
     Attributes:
@@ -54,15 +54,15 @@ class Site(Snowflake):
         site = self
 
         class Reading(Access):
-            async def settings(self, *_: Any) -> tuple[Secret, ConnectionSettings]:
+            async def settings(self, *_: Any) -> tuple[CachedSecret, ConnectionSettings]:
                 head = Object(site.kube.objects["secrets", "n", "s"])
-                return Secret(head.resource_version, {}, head), SETTINGS
+                return CachedSecret(head.resource_version, {}, head), SETTINGS
 
         self.outside = outside = services(self.kube, self, lambda: 0.0, self.events, read_only=read_only)
         object.__setattr__(outside, "providers", Reading(ACCOUNT))
-        self.configs = ProviderConfigs(outside)
+        self.configs = ProviderConfigReconciler(outside)
 
-    async def verify(self, _settings: ConnectionSettings) -> AccountFacts:
+    async def verify(self, _settings: ConnectionSettings) -> SessionInfo:
         if self.failure:
             raise self.failure
         return FACTS
@@ -70,9 +70,9 @@ class Site(Snowflake):
     async def look(self, failure: SnowflakeError | None = None) -> dict[str, tuple[str, str]]:
         """Have the ProviderConfig verified; answers with status and reason of its conditions."""
         self.failure = failure
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await self.configs(KEY, 0.0)
-        return {each.type: (each.status, each.reason) for each in conditions_of(self.config)}
+        return {each.type: (each.status, each.reason) for each in get_conditions(self.config)}
 
     @property
     def config(self) -> Object:
@@ -102,7 +102,7 @@ async def site() -> Site:
     [
         Unreachable("503", error_class=ErrorClass.TRANSIENT),
         TlsFailed("cut", error_class=ErrorClass.TRANSIENT),
-        NotTried("others are at it", error_class=ErrorClass.TRANSIENT),
+        LoginNotAttempted("others are at it", error_class=ErrorClass.TRANSIENT),
         OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT),
         SnowflakeError("too many", number=390701),
     ],

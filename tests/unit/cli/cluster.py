@@ -11,9 +11,9 @@ import orjson
 from typer.testing import CliRunner, Result
 
 from freehold.claim_contest import acquire
-from freehold.claim_rules import GRACE
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.claim_store import ClaimStore
-from freehold.claims import CLAIM, Evidence, Holder, new_claim
+from freehold.claims import CLAIM, Holder, OwnershipProof, new_claim
 from freehold.cli import app
 from freehold.identity import Identity
 from freehold.kinds.registry import KINDS
@@ -69,14 +69,14 @@ class Cluster:
             store = ClaimStore(self.kube)
             claim = await store.read(identity.hash)
             assert claim is not None
-            evidence = Evidence(how="created", created_on=store.now(), role="R", time=store.now())
+            evidence = OwnershipProof(how="created", created_on=store.now(), role="R", time=store.now())
             await store.replace(claim, claim.spec.model_copy(update={"evidence": evidence}))
 
         asyncio.run(write())
 
     def later(self) -> None:
         """Let the grace of all claims pass."""
-        self.kube.advance(2 * GRACE)
+        self.kube.advance(2 * GRACE_PERIOD)
 
     @property
     def claims(self) -> set[str]:

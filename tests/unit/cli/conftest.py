@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from tests.harness.memory import MemoryKube
 from tests.unit.cli.cluster import ACCOUNT, Cluster
 
@@ -17,5 +17,5 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     for namespace in ("a", "b"):
         status = {"account": {"key": ACCOUNT, "name": "ACME.PROD"}}
         kube.put(PROVIDER_CONFIG.path, "default", namespace, spec={"authenticationType": "KeyPair"}, status=status)
-    monkeypatch.setattr(Kube, "from_environment", lambda _context=None: kube)
+    monkeypatch.setattr(KubeClient, "from_environment", lambda _context=None: kube)
     return Cluster(kube)

@@ -73,13 +73,13 @@ def test_holders_that_may_not_be_read_leave_claims_of_unknown_liveness(filled: C
 
 
 def test_the_liveness_of_many_claims_is_told_by_one_list_a_type_and_namespace(cluster: Cluster) -> None:
-    for number in range(2 * register.TOGETHER):
+    for number in range(2 * register.LIVENESS_BATCH_SIZE):
         cluster.claim(Identity(ACCOUNT, "DATABASE", Name((f"D{number}",))), "a", f"d{number}")
         cluster.database("a", f"d{number}", f"D{number}")
     cluster.later()
     asked: list[tuple[str, str]] = []
     cluster.kube.before = lambda verb, plural, _name: asked.append((verb, plural))
-    assert len(cluster.json("claims", "list", "--liveness=live")) == 2 * register.TOGETHER
+    assert len(cluster.json("claims", "list", "--liveness=live")) == 2 * register.LIVENESS_BATCH_SIZE
     assert asked == [("list", "claims"), ("list", "databases"), ("list", "providerconfigs")]
 
 

@@ -30,7 +30,7 @@ def terminal(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.usefixtures("terminal")
 def test_on_a_terminal_a_long_name_is_folded_and_words_have_colours(capsys: pytest.CaptureFixture[str]) -> None:
-    console.table(("FQN", "EVIDENCE"), [(LONG.fqn, "created")])
+    console.print_table(("FQN", "EVIDENCE"), [(LONG.fqn, "created")])
     shown = capsys.readouterr().out
     assert "\x1b[36mcreated" in shown
     assert shown.count("Z") == len(LONG.parts[0])
@@ -38,10 +38,10 @@ def test_on_a_terminal_a_long_name_is_folded_and_words_have_colours(capsys: pyte
 
 @pytest.mark.usefixtures("terminal")
 def test_a_table_too_long_to_be_read_is_printed_plain(capsys: pytest.CaptureFixture[str]) -> None:
-    console.table(("A", "B"), [("live", "x")] * (console.LONG + 1))
+    console.print_table(("A", "B"), [("live", "x")] * (console.MAX_STYLED_ROWS + 1))
     lines = capsys.readouterr().out.splitlines()
     assert lines[:2] == ["A      B", "live   x"]
-    assert len(lines) == console.LONG + 2
+    assert len(lines) == console.MAX_STYLED_ROWS + 2
 
 
 def test_without_a_kubeconfig_it_is_said_where_to_name_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

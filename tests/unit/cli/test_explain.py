@@ -11,17 +11,17 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.claim_rules import HAND_OVER_ANNOTATION
+from freehold.claim_rules import TRANSFER_ANNOTATION
 from freehold.claim_store import ClaimStore
-from freehold.cli.explanation import Finding, Subject, Verdict, explanation
+from freehold.cli.explanation import AdmissionFinding, CheckResult, ExplainRequest, explain_resource
 from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, Object
-from freehold.resolve import live
-from freehold_webhook.admission import Admission
-from freehold_webhook.review import Outcome, Request
+from freehold.resolve import live_getter
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, Outcome
 from tests.unit.cli.cluster import ACCOUNT, Cluster
 
 DATABASES = KINDS["Database"].resource.path
@@ -86,7 +86,7 @@ def test_a_claim_that_is_new_is_told_to_bind_for_a_while(taken: Cluster, tmp_pat
 
 
 def test_an_heir_is_told_what_it_waits_for(taken: Cluster, tmp_path: Path) -> None:
-    annotations = {HAND_OVER_ANNOTATION: "b/mine"}
+    annotations = {TRANSFER_ANNOTATION: "b/mine"}
     taken.kube.put(DATABASES, "sales", "a", metadata={"annotations": annotations}, spec={"name": "SALES"})
     assert (
         "goes over to it when Database a/sales is deleted" in findings(taken, manifest(tmp_path, name="SALES"))[-1][1]
@@ -141,8 +141,8 @@ def test_a_field_that_only_another_object_could_have_is_named(taken: Cluster, tm
 
 async def test_what_no_statement_can_hold_is_named(taken: Cluster) -> None:
     kind = replace(KINDS["Database"], faults=lambda _spec: ("spec.x: no schedule",))
-    found = await explanation(ClaimStore(taken.kube), Subject(kind, "b", "mine", {"name": "NEW"}))
-    assert found.findings[0] == Finding(Verdict.REFUSED, "spec.x: no schedule")
+    found = await explain_resource(ClaimStore(taken.kube), ExplainRequest(kind, "b", "mine", {"name": "NEW"}))
+    assert found.findings[0] == AdmissionFinding(CheckResult.REFUSED, "spec.x: no schedule")
 
 
 def test_a_resource_that_isnt_there_is_told(cluster: Cluster) -> None:
@@ -182,8 +182,8 @@ def test_it_says_yes_exactly_where_admission_does(
     taken.kube.put(PROVIDER_CONFIG.path, "private", "a", spec=closed, status={"account": {"key": "K", "name": "N"}})
     group = KINDS[kind].resource.path.group
     asked = Object({"kind": kind, "metadata": {"name": "mine", "namespace": "b"}, "spec": spec})
-    request = Request("1", "CREATE", group, kind, "b", "", "jane", dry_run=True, object=asked, old=None)
-    admission = Admission(ClaimStore(taken.kube), live(taken.kube), allowed_hosts=[])
+    request = AdmissionRequest("1", "CREATE", group, kind, "b", "", "jane", dry_run=True, object=asked, old=None)
+    admission = AdmissionValidator(ClaimStore(taken.kube), live_getter(taken.kube), allowed_hosts=[])
     assert asyncio.run(admission.review(request)).outcome is outcome
     (explained,) = taken.json("claims", "explain", manifest(tmp_path, kind, **spec))
     assert explained["accepted"] is (outcome is Outcome.ALLOWED)

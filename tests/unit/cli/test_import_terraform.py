@@ -11,7 +11,7 @@ import yaml
 from typer.testing import CliRunner
 
 from freehold.cli import app
-from freehold.terraform import TYPES
+from freehold.terraform import KINDS_BY_TERRAFORM_TYPE
 from tests.harness.terraform import RESOURCES, imported
 
 ADOPTS = {"deletionPolicy": "Orphan", "managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -83,5 +83,5 @@ def test_other_input_is_refused_with_the_command_to_run(text: str) -> None:
 
 def test_every_supported_type_is_tested_and_documented() -> None:
     guide = (Path(__file__).parents[3] / "docs/migration/terraform.md").read_text()
-    assert set(re.findall(r"snowflake_\w+", " ".join(RESOURCES))) == TYPES.keys()
-    assert set(re.findall(r"`(snowflake_\w+)`", guide)) == TYPES.keys()
+    assert set(re.findall(r"snowflake_\w+", " ".join(RESOURCES))) == KINDS_BY_TERRAFORM_TYPE.keys()
+    assert set(re.findall(r"`(snowflake_\w+)`", guide)) == KINDS_BY_TERRAFORM_TYPE.keys()

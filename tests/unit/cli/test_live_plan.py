@@ -13,9 +13,9 @@ import yaml
 
 from freehold import slots
 from freehold.claim_store import ClaimStore
-from freehold.claims import Evidence
+from freehold.claims import OwnershipProof
 from freehold.cli.plan import session
-from freehold.cli.plan.order import Circle, ranks
+from freehold.cli.plan.order import DependencyCycleError, topological_levels
 from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
@@ -31,7 +31,7 @@ IDENTITY = Identity(ACCOUNT, "WAREHOUSE", Name(("W",)))
 def account(monkeypatch: pytest.MonkeyPatch) -> MemorySnowflake:
     """The account that plans look at, by a user of their own."""
     snowflake = MemorySnowflake(Fuse(10**6, done=False))
-    monkeypatch.setattr(session, "Snowflake", lambda _: snowflake)
+    monkeypatch.setattr(session, "SnowflakeClient", lambda _: snowflake)
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
     monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
     return snowflake
@@ -68,7 +68,7 @@ def prove(cluster: Cluster, identity: Identity, born: Any, resource: str, kind: 
         store = ClaimStore(cluster.kube)
         claim = await store.read(identity.hash)
         assert claim is not None
-        evidence = Evidence(how="created", created_on=born, role="R", time=born)
+        evidence = OwnershipProof(how="created", created_on=born, role="R", time=born)
         await store.replace(claim, claim.spec.model_copy(update={"evidence": evidence}))
 
     asyncio.run(write())
@@ -144,11 +144,11 @@ def test_a_privilege_that_is_not_asked_for_any_more_is_revoked(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch, account: MemorySnowflake, tmp_path: Path
 ) -> None:
     stage = Stage(account.fuse)
-    monkeypatch.setattr(session, "Snowflake", lambda _: stage)
+    monkeypatch.setattr(session, "SnowflakeClient", lambda _: stage)
     kind = KINDS["GrantPrivilegesToAccountRole"]
     for privilege in ("READ", "WRITE"):
         stage.grant(privilege, "R")
-        slot = slots.grant(privilege, slots.of("STAGE", "D", "S", "X"), slots.of("ROLE", "READER"))
+        slot = slots.grant(privilege, slots.object_part("STAGE", "D", "S", "X"), slots.object_part("ROLE", "READER"))
         born = stage.granted[privilege]["created_on"]
         prove(cluster, Identity(ACCOUNT, kind.object_class, slot), born, "g", kind.name)
     spec = {"accountRole": "READER", "onSchemaObject": {"objectType": "STAGE", "objectName": "D.S.X"}}
@@ -251,6 +251,6 @@ def test_who_asks_wrongly_is_told_of_an_error_and_not_of_changes(cluster: Cluste
 
 def test_what_is_needed_comes_first_and_circles_are_told() -> None:
     a, b, c = (Key("Database", "n", each) for each in "abc")
-    assert list(ranks({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
-    with pytest.raises(Circle, match="wait for each other"):
-        list(ranks({a: [b], b: [a]}))
+    assert list(topological_levels({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
+    with pytest.raises(DependencyCycleError, match="wait for each other"):
+        list(topological_levels({a: [b], b: [a]}))

@@ -14,14 +14,14 @@ import yaml
 
 from freehold.claim_contest import acquire
 from freehold.claim_store import ClaimStore
-from freehold.claims import Evidence, Holder, new_claim
+from freehold.claims import Holder, OwnershipProof, new_claim
 from freehold.identity import Identity, Name
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.resources import CUSTOM_KINDS
 from freehold.kube.objects import Object
 from freehold.postgres.common import POSTGRES_GROUP
 from freehold.postgres.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec
-from freehold.postgres.objects import CNPG_CLUSTERS, POOLERS, Owner
-from freehold.resolve import account_by, account_of, live
+from freehold.postgres.objects import CNPG_CLUSTERS, POOLERS, ChildOwner
+from freehold.resolve import account_from_object, live_getter, resolve_account
 from tests.unit.cli.cluster import Cluster
 
 CLASS: Mapping[str, Any] = {
@@ -33,7 +33,7 @@ CLASS: Mapping[str, Any] = {
 
 def manifest(kind: str, name: str, spec: Mapping[str, Any]) -> dict[str, Any]:
     namespaced = {} if kind == "PostgresClusterClass" else {"namespace": "a"}
-    api = UTILITIES[kind].resource.path.api_version
+    api = CUSTOM_KINDS[kind].resource.path.api_version
     return {"apiVersion": api, "kind": kind, "metadata": {"name": name, **namespaced}, "spec": dict(spec)}
 
 
@@ -53,7 +53,7 @@ def databases(*names: str, resource: str = "app", **facts: Any) -> dict[str, Any
 def store(cluster: Cluster, *manifests: dict[str, Any]) -> None:
     """Have resources that were applied before."""
     for each in manifests:
-        path = UTILITIES[each["kind"]].resource.path
+        path = CUSTOM_KINDS[each["kind"]].resource.path
         metadata = each["metadata"]
         cluster.kube.put(path, metadata["name"], metadata.get("namespace", ""), spec=each["spec"])
 
@@ -62,7 +62,7 @@ def make(cluster: Cluster, body: Mapping[str, Any]) -> None:
     """Have an object that a plan would create, and owned as it says."""
     path = {each.kind: each for each in (CNPG_CLUSTERS, POOLERS)}[body["kind"]]
     resource = cluster.kube.objects["postgresclusters", "a", "orders"]
-    owner = Owner(UTILITIES["PostgresCluster"].resource.path, "a", "orders", resource["metadata"]["uid"])
+    owner = ChildOwner(CUSTOM_KINDS["PostgresCluster"].resource.path, "a", "orders", resource["metadata"]["uid"])
     metadata = {**body["metadata"], "ownerReferences": [owner.reference]}
     cluster.kube.put(path, metadata["name"], "a", spec=copy.deepcopy(body["spec"]), metadata=metadata)
 
@@ -154,7 +154,7 @@ def test_a_database_that_is_owned_is_refused_and_its_owner_named(cluster: Cluste
     spec = PostgresDatabaseSpec.model_validate(databases("app")["spec"])
 
     async def claim() -> None:
-        account = await account_of(DATABASE, spec, "a", live(cluster.kube))
+        account = await resolve_account(DATABASE, spec, "a", live_getter(cluster.kube))
         holder = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace="a", name="first", uid="1")
         key = Object({"kind": DATABASE.name, "metadata": {"namespace": "a", "name": "first"}}).key
         for identity in DATABASE.claims(spec, key, account.key):  # type: ignore[union-attr]
@@ -194,12 +194,12 @@ def test_a_database_that_is_not_declared_any_more_goes_or_stays(cluster: Cluster
 
 def test_a_database_that_was_adopted_stays_by_default(cluster: Cluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", "old"))
-    account = account_by(Object(cluster.kube.objects["postgresclusters", "a", "orders"]))
+    account = account_from_object(Object(cluster.kube.objects["postgresclusters", "a", "orders"]))
     holder = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace="a", name="app", uid="1")
     claims, now = ClaimStore(cluster.kube), cluster.kube.server_time
     identity = Identity(account.key, DATABASE_CLASS, Name(("old",)))
     claim = asyncio.run(claims.create(new_claim(identity, account.name, holder)))
-    evidence = Evidence(how="adopted", created_on=now, role="freehold-postgres", time=now)
+    evidence = OwnershipProof(how="adopted", created_on=now, role="freehold-postgres", time=now)
     asyncio.run(claims.replace(claim, claim.spec.model_copy(update={"evidence": evidence})))
     assert actions(plan(cluster, tmp_path, databases("app"))[0])["database old"] == "none"
 

@@ -8,7 +8,7 @@ from freehold.datatypes import signature
 from freehold.identity import Identity, Name
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unavailable
-from freehold.slots import grant, of
+from freehold.slots import grant, object_part
 from tests.unit.cli.cluster import ACCOUNT, Cluster
 
 
@@ -70,7 +70,7 @@ def test_a_function_is_found_by_its_argument_types_in_any_spelling_or_with_its_o
 
 
 def test_a_grant_is_found_as_it_is_printed(cluster: Cluster) -> None:
-    slot = grant("SELECT", of("TABLE", "DB", "S", "T"), of("ROLE", "R"))
+    slot = grant("SELECT", object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R"))
     cluster.claim(Identity(ACCOUNT, "GRANT", slot), "a", "select", kind="Grant")
     assert cluster.run("whoowns", str(slot)).exit_code == 0
     assert cluster.run("whoowns", "db.s.t").exit_code == 1

@@ -9,7 +9,7 @@ import orjson
 import pytest
 
 from freehold.claims import CLAIM
-from freehold.generate.crd import definition
+from freehold.generate.crd import build_crd
 from freehold.kinds.registry import KINDS
 from freehold.kinds.resource import Resource
 from freehold.kinds.resources import RESOURCES
@@ -25,7 +25,7 @@ def _nodes(node: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 
 
 def _schema(resource: Resource) -> Mapping[str, Any]:
-    version: Mapping[str, Any] = definition(resource)["spec"]["versions"][0]
+    version: Mapping[str, Any] = build_crd(resource)["spec"]["versions"][0]
     schema: Mapping[str, Any] = version["schema"]["openAPIV3Schema"]
     return schema
 
@@ -50,7 +50,7 @@ def test_every_field_is_described(resource: Resource) -> None:
 
 @resources
 def test_a_definition_fits_into_a_client_side_apply(resource: Resource) -> None:
-    assert len(orjson.dumps(definition(resource))) < 256 * 1024
+    assert len(orjson.dumps(build_crd(resource))) < 256 * 1024
 
 
 def test_identity_can_neither_change_nor_appear_nor_vanish() -> None:

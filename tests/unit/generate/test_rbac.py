@@ -8,14 +8,14 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.generate.rbac import permissions
+from freehold.generate.rbac import render_permissions
 from freehold.kinds.common import Reference, SnowflakeSpec
 from freehold.kinds.fields import ref
 from freehold.kinds.kind import Domain, Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Level
-from freehold.kinds.resource import FREEHOLD_GROUP, SNOWFLAKE_GROUP, VERSION, GroupResource, Resource
-from freehold.kinds.utility.declaration import Declared, Utility
+from freehold.kinds.names import Scope
+from freehold.kinds.resource import FREEHOLD_GROUP, SNOWFLAKE_GROUP, VERSION, Resource, ResourceType
+from freehold.kinds.utility.declaration import CustomKind, DeclaredKind
 from freehold.postgres.common import POSTGRES_GROUP
 
 
@@ -26,14 +26,12 @@ class AlphaSpec(SnowflakeSpec):
 class BetaSpec(SnowflakeSpec):
     """A kind of the schema domain, inside the other."""
 
-    alpha_ref: Reference | None = ref("Alpha", instead_of="alpha_name", parent=True)
+    alpha_ref: Reference | None = ref("Alpha", resolves_to="alpha_name", parent=True)
 
 
-ALPHA = Kind(AlphaSpec, Domain.ACCOUNT, "ALPHA", Level.ACCOUNT, holds_data=True)
-BETA = Kind(BetaSpec, Domain.SCHEMA, "BETA", Level.SCHEMA, holds_data=True)
-PROVIDER_CONFIG = Resource(
-    GroupResource(SNOWFLAKE_GROUP, VERSION, "providerconfigs", "ProviderConfig"), AlphaSpec, None
-)
+ALPHA = Kind(AlphaSpec, Domain.ACCOUNT, "ALPHA", Scope.ACCOUNT, holds_data=True)
+BETA = Kind(BetaSpec, Domain.SCHEMA, "BETA", Scope.SCHEMA, holds_data=True)
+PROVIDER_CONFIG = Resource(ResourceType(SNOWFLAKE_GROUP, VERSION, "providerconfigs", "ProviderConfig"), AlphaSpec, None)
 
 Rules = Sequence[Mapping[str, Sequence[str]]]
 
@@ -45,7 +43,7 @@ def verbs(rules: Rules, resource: str) -> set[str]:
 
 @pytest.fixture
 def document() -> Mapping[str, Any]:
-    loaded: Mapping[str, Any] = yaml.safe_load(permissions([BETA, ALPHA], PROVIDER_CONFIG))
+    loaded: Mapping[str, Any] = yaml.safe_load(render_permissions([BETA, ALPHA], PROVIDER_CONFIG))
     return loaded
 
 
@@ -105,7 +103,7 @@ def test_a_controller_sees_the_definitions_of_our_kinds_and_no_other(document: M
 
 
 def test_no_rule_has_a_wildcard() -> None:
-    assert "*" not in permissions([ALPHA, BETA], PROVIDER_CONFIG)
+    assert "*" not in render_permissions([ALPHA, BETA], PROVIDER_CONFIG)
 
 
 def test_admission_asks_about_all_kinds_and_providers_but_no_subresource(document: Mapping[str, Any]) -> None:
@@ -123,22 +121,22 @@ class GammaSpec(Model):
     """What is made of others' objects."""
 
 
-def _made(kind: str, *, namespaced: bool, makes: tuple[GroupResource, ...] = ()) -> Utility:
-    path = GroupResource(POSTGRES_GROUP, VERSION, f"{kind.lower()}s", kind, namespaced=namespaced)
-    return Utility(Resource(path, GammaSpec, None), Domain.POSTGRES, makes=makes)
+def _made(kind: str, *, namespaced: bool, makes: tuple[ResourceType, ...] = ()) -> CustomKind:
+    path = ResourceType(POSTGRES_GROUP, VERSION, f"{kind.lower()}s", kind, namespaced=namespaced)
+    return CustomKind(Resource(path, GammaSpec, None), Domain.POSTGRES, child_types=makes)
 
 
 @pytest.fixture
 def two_worlds() -> Mapping[str, Any]:
     """Kinds of Snowflake's and of PostgreSQL's."""
-    widgets = (GroupResource("others.example", "v1", each, "Widget") for each in ("widgets", "gadgets"))
-    declared: list[Declared] = [
+    widgets = (ResourceType("others.example", "v1", each, "Widget") for each in ("widgets", "gadgets"))
+    declared: list[DeclaredKind] = [
         ALPHA,
         BETA,
         _made("Gamma", namespaced=True, makes=(*widgets,)),
         _made("Delta", namespaced=False),
     ]
-    loaded: Mapping[str, Any] = yaml.safe_load(permissions(declared, PROVIDER_CONFIG))
+    loaded: Mapping[str, Any] = yaml.safe_load(render_permissions(declared, PROVIDER_CONFIG))
     return loaded
 
 
@@ -175,4 +173,4 @@ def test_admission_asks_about_what_lies_in_no_namespace_too(two_worlds: Mapping[
 
 
 def test_the_order_of_declarations_does_not_show() -> None:
-    assert permissions([ALPHA, BETA], PROVIDER_CONFIG) == permissions([BETA, ALPHA], PROVIDER_CONFIG)
+    assert render_permissions([ALPHA, BETA], PROVIDER_CONFIG) == render_permissions([BETA, ALPHA], PROVIDER_CONFIG)

@@ -9,14 +9,14 @@ from typing import Any
 import pytest
 
 from freehold import altering, fingerprint, planning
-from freehold.identity import Slot
+from freehold.identity import Binding
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.kinds.registry import KINDS
 from freehold.observation import Observation
 from freehold.sql import Sql
 from freehold_devstack.snowflake.engine import Engine
-from freehold_devstack.snowflake.queries import Request
+from freehold_devstack.snowflake.queries import QueryRequest
 from freehold_devstack.snowflake.seed import SeedAccount
 
 SETUP = (
@@ -107,12 +107,12 @@ class Account:
             self.run(statement)
 
     def run(self, statement: Sql | str) -> list[Mapping[str, Any]]:
-        query = self._engine.submit(self._session, Request(str(statement)))
+        query = self._engine.submit(self._session, QueryRequest(str(statement)))
         assert query.result is not None, query.error
         return [{name.lower(): cell for name, cell in row.items()} for row in query.result.records()]
 
     def look(self, kind: Kind, target: Target, details: frozenset[str] = frozenset()) -> Observation | None:
-        row = kind.row_of(target, self.run(kind.show(target)))
+        row = kind.find_row(target, self.run(kind.build_show(target)))
         return (
             Observation(row, {}, {name: tuple(self.run(kind.details[name](target))) for name in details})
             if row
@@ -121,12 +121,12 @@ class Account:
 
 
 def target_of(kind: Kind, spec: Any) -> Target:
-    computation = kind.names(spec, "default", KINDS)
+    computation = kind.resolve_names(spec, "default", KINDS)
     with pytest.raises(StopIteration) as done:
         next(computation)
     (slot,) = done.value.value
-    assert isinstance(slot, Slot)
-    return kind.target_of(slot)
+    assert isinstance(slot, Binding)
+    return kind.target_for(slot)
 
 
 @pytest.mark.parametrize(("name", "fields", "changes"), FILLED, ids=str)
@@ -137,19 +137,19 @@ def test_a_slot_is_filled_found_filled_anew_and_emptied(
     spec, changed = kind.spec.model_validate(fields), kind.spec.model_validate({**fields, **changes})
     target = target_of(kind, spec)
     assert account.look(kind, target) is None
-    account.run(planning.create(kind, target, spec))
-    first = account.look(kind, target, planning.details(kind, spec, ()))
+    account.run(planning.build_create(kind, target, spec))
+    first = account.look(kind, target, planning.required_detail_queries(kind, spec, ()))
     assert first is not None
-    assert not planning.differences(kind, spec, first, ())
-    assert fingerprint.held(kind, first) == fingerprint.put(kind, spec)
-    found = planning.differences(kind, changed, first, ())
-    for step in altering.alter(kind, target, changed, first, found):
+    assert not planning.diff_fields(kind, spec, first, ())
+    assert fingerprint.observed_value_hash(kind, first) == fingerprint.desired_value_hash(kind, spec)
+    found = planning.diff_fields(kind, changed, first, ())
+    for step in altering.build_alter(kind, target, changed, first, found):
         account.run(step.statement)
-    second = account.look(kind, target, planning.details(kind, changed, ()))
+    second = account.look(kind, target, planning.required_detail_queries(kind, changed, ()))
     assert second is not None
-    assert not planning.differences(kind, changed, second, ())
-    assert fingerprint.held(kind, second) == fingerprint.put(kind, changed)
-    account.run(planning.drop(kind, target))
+    assert not planning.diff_fields(kind, changed, second, ())
+    assert fingerprint.observed_value_hash(kind, second) == fingerprint.desired_value_hash(kind, changed)
+    account.run(planning.build_drop(kind, target))
     assert account.look(kind, target) is None
 
 
@@ -166,4 +166,4 @@ def test_a_masking_policy_of_somebody_else_is_never_replaced_by_the_first_statem
     fields = {"tableName": "DB.S.TBL", "columnName": "C", "policyName": "DB.S.P"}
     spec = kind.spec.model_validate(fields)
     with pytest.raises(AssertionError, match="already"):
-        account.run(planning.create(kind, target_of(kind, spec), spec))
+        account.run(planning.build_create(kind, target_of(kind, spec), spec))

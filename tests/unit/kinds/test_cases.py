@@ -26,20 +26,20 @@ import pytest
 import yaml
 
 from freehold import altering, bulk, create_or_alter, fingerprint, planning
-from freehold.claims import ClaimSpec, Evidence, Holder, Mark, new_claim
+from freehold.claims import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
 from freehold.identity import Identity, Name
-from freehold.kinds.filling import UNDATED
+from freehold.kinds.filling import NO_TIMESTAMP
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Change, Target
-from freehold.kinds.references import secrets_of, with_secrets
+from freehold.kinds.references import find_secret_references, with_secret_values
 from freehold.kinds.registry import KINDS
-from freehold.kinds.secret_inputs import secret_input
-from freehold.lifecycle.changes import with_changes
-from freehold.lifecycle.decision import Absence, Drop, Stop, Subject
-from freehold.lifecycle.foresight import foreseen, planned
+from freehold.kinds.secret_inputs import build_secret_input
+from freehold.lifecycle.changes import with_spec_changes
+from freehold.lifecycle.decision import Absence, Blocked, Drop, ReconcileInput
+from freehold.lifecycle.foresight import plan_statements, simulate
 from freehold.lifecycle.removal import decide_deletion
 from freehold.observation import Observation, Parameter
-from freehold.snowflake.scopes import around
+from freehold.snowflake.scopes import enclosing_scope
 from freehold.sql import Sql
 from freehold_devstack.snowflake.objects import load
 from freehold_devstack.snowflake.statements import parse
@@ -75,16 +75,18 @@ def _spec(kind: Kind, case: dict[str, Any]) -> Any:
     """The spec, with what its Secrets hold."""
     spec = kind.spec.model_validate(case["spec"])
     secrets: dict[str, dict[str, str]] = case.get("secrets", {})
-    held = {each: secret_input(each, secrets[each.name][each.key], "uid") for each in secrets_of(spec)}
-    return with_secrets(spec, held)
+    held = {
+        each: build_secret_input(each, secrets[each.name][each.key], "uid") for each in find_secret_references(spec)
+    }
+    return with_secret_values(spec, held)
 
 
 def _targets(kind: Kind, spec: Any) -> list[Target]:
-    computation = kind.names(spec, "default", KINDS)
+    computation = kind.resolve_names(spec, "default", KINDS)
     try:
         asked = next(computation)
     except StopIteration as done:
-        return [kind.target_of(name) for name in done.value]
+        return [kind.target_for(name) for name in done.value]
     raise AssertionError(f"cases name their parents directly, this one asks for {asked}")
 
 
@@ -103,17 +105,17 @@ def test_statements_are_as_recorded(kind: Kind, case: dict[str, Any]) -> None:
         _check_decision(kind, target, spec, case)
         return
     if "objects" in case:
-        on_all = [found for each in targets if each.slot and (found := bulk.of(each.slot))]
+        on_all = [found for each in targets if each.binding and (found := bulk.parse_bulk_grant(each.binding))]
         _check_statements(case["asks"], [on_all[0].query])
-        targets = [kind.target_of(slot) for each in on_all for slot in each.members(case["objects"])]
+        targets = [kind.target_for(slot) for each in on_all for slot in each.expand(case["objects"])]
     if "create" in case:
-        _check_statements(case["create"], [planning.create(kind, each, spec) for each in targets])
+        _check_statements(case["create"], [planning.build_create(kind, each, spec) for each in targets])
         if "drop" in case:
-            _check_statements(case["drop"], [planning.drop(kind, each, case.get("show")) for each in targets])
+            _check_statements(case["drop"], [planning.build_drop(kind, each, case.get("show")) for each in targets])
         return
     if "old" in case:
         old = kind.spec.model_validate(case["old"])
-        assert [each.name for each, *_ in planning.recreated(kind, old, spec)] == case["recreate"]
+        assert [each.name for each, *_ in planning.changes_requiring_recreate(kind, old, spec)] == case["recreate"]
         return
     if "adopt" in case:
         assert kind.adoptable(Observation(case["adopt"])) == case["refused"]
@@ -131,18 +133,18 @@ def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -
         parameters={key: Parameter(*each) for key, each in case.get("parameters", {}).items()} if deep else None,
         details=case.get("details", {}) if deep else None,
     )
-    found = planning.differences(kind, spec, observation, case["tracked"], case.get("unsent", ()))
+    found = planning.diff_fields(kind, spec, observation, case["tracked"], case.get("unsent", ()))
     if "recreate" in case:
         assert [each.field.name for each in found if each.change is Change.RECREATE] == case["recreate"]
         return
-    sent = tuple(each for each in found if each.change in (Change.ALTER, Change.ASKED))
-    left = {f"{each.field.name}{each.place}": each.change.value for each in found if each not in sent}
+    sent = tuple(each for each in found if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE))
+    left = {f"{each.field.name}{each.path}": each.change.value for each in found if each not in sent}
     assert left == case.get("left", {})
-    steps = altering.alter(kind, target, spec, observation, sent)
+    steps = altering.build_alter(kind, target, spec, observation, sent)
     statements = [step.statement.text for step in steps]
     assert statements == case["update"]
     if "redefine" in case:
-        redefined = create_or_alter.statement(kind, target, spec, observation, found)
+        redefined = create_or_alter.build_create_or_alter(kind, target, spec, observation, found)
         statements += [redefined.text] if redefined else []
         assert (redefined and redefined.text) == case["redefine"]
     for statement in statements:
@@ -151,34 +153,36 @@ def _check_update(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -
 
 def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any]) -> None:
     if "asks" in case:
-        _check_statements(case["asks"], [kind.show(target)])
+        _check_statements(case["asks"], [kind.build_show(target)])
     last = _spec(kind, {**case, "spec": case["spec"] | case.get("last", {})})
-    row = kind.row_of(target, [{"created_on": BORN, **each} for each in case["rows"]])
+    row = kind.find_row(target, [{"created_on": BORN, **each} for each in case["rows"]])
     view = Observation(row) if row else Absence.PROVED
-    subject = Subject(kind, spec, target, _claim(kind, target, last, case["claim"]), "FREEHOLD")
-    subject = with_changes(subject, fingerprint.applied(kind, last), fingerprint.applied(kind, spec))
+    subject = ReconcileInput(kind, spec, target, _claim(kind, target, last, case["claim"]), "FREEHOLD")
+    subject = with_spec_changes(subject, fingerprint.field_hashes(kind, last), fingerprint.field_hashes(kind, spec))
     decision: object
     if case.get("deleted"):
         decision = decide_deletion(subject, view)
-        sent = [planning.drop(kind, target, row)] if isinstance(decision, Drop) else []
+        sent = [planning.build_drop(kind, target, row)] if isinstance(decision, Drop) else []
     else:
-        subject, upkeep = foreseen(subject, view)
-        decision, sent = upkeep, list(planned(subject, upkeep, view))
-    assert (decision.reason if isinstance(decision, Stop) else None) == case.get("stops")
+        subject, upkeep = simulate(subject, view)
+        decision, sent = upkeep, list(plan_statements(subject, upkeep, view))
+    assert (decision.reason if isinstance(decision, Blocked) else None) == case.get("stops")
     _check_statements(case["sends"], sent)
 
 
 def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
-    holds = [put] if (put := fingerprint.put(kind, last)) else None
+    holds = [put] if (put := fingerprint.desired_value_hash(kind, last)) else None
     earlier = BORN - timedelta(seconds=1)
-    evidence = Evidence(how="created", created_on=UNDATED if holds else BORN, role="FREEHOLD", time=BORN, holds=holds)
+    evidence = OwnershipProof(
+        how="created", created_on=NO_TIMESTAMP if holds else BORN, role="FREEHOLD", time=BORN, holds=holds
+    )
     known: tuple[dict[str, object], ...] = (
         {},
         {"evidence": evidence},
         {"evidence": evidence.model_copy(update={"created_on": earlier})},
-        {"mark": Mark(attempt=1, since=earlier, outcome="sent", holds=holds)},
+        {"mark": CreateAttempt(attempt=1, since=earlier, outcome="sent", holds=holds)},
     )
-    identity = Identity("R.A", kind.object_class, target.slot or Name(target.parts, target.arguments))
+    identity = Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments))
     holder = Holder(group=kind.resource.path.group, kind=kind.name, namespace="n", name="x", uid="u")
     return new_claim(identity, "O.A", holder).spec.model_copy(update=known[CLAIMS.index(state)])
 
@@ -187,7 +191,7 @@ def _check_content(kind: Kind, target: Target, case: dict[str, Any]) -> None:
     """What its DROP would take along, from each query with the rows that it found."""
     assert [each.query(target).text for each in kind.content] == list(case["content"])
     found = zip(kind.content, case["content"].values(), strict=True)
-    assert [each.name(row) for each, rows in found for row in rows if each.counts(row)] == case["keeps"]
+    assert [each.name(row) for each, rows in found for row in rows if each.is_blocking(row)] == case["keeps"]
     for query in case["content"]:
         parse(query, TYPES)
 
@@ -209,6 +213,6 @@ def test_what_is_looked_for_before_a_drop_can_be_asked(kind: Kind) -> None:
 
 @pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if not kind.slots], ids=lambda kind: kind.name)
 def test_the_pages_of_a_scope_can_be_asked_for(kind: Kind) -> None:
-    scope = around(kind, kind.target(("A", "B", "C")[: kind.level.value]))
+    scope = enclosing_scope(kind, kind.target(("A", "B", "C")[: kind.level.value]))
     for after in (None, "LAST"):
-        parse(scope.page(after).text, TYPES)
+        parse(scope.page_query(after).text, TYPES)

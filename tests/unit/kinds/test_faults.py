@@ -8,7 +8,7 @@ import pytest
 
 from freehold import planning
 from freehold.kinds.registry import KINDS
-from freehold.validation import faults
+from freehold.validation import validate_spec
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "S", "name": "X"}
 HOSTS = {"type": "HOST_PORT", "mode": "EGRESS"}
@@ -152,7 +152,7 @@ def test_what_snowflake_would_refuse_is_told_with_field_and_value(
     kind: str, fields: dict[str, Any], fault: str | None
 ) -> None:
     declared = KINDS[kind]
-    found = faults(declared, declared.spec.model_validate(BASES[kind] | fields))
+    found = validate_spec(declared, declared.spec.model_validate(BASES[kind] | fields))
     assert [each.startswith(fault or "") for each in found] == ([True] if fault else []), found
 
 
@@ -201,6 +201,6 @@ ADVICE = [
 def test_what_is_likely_wrong_is_warned_of(kind: str, fields: dict[str, Any], advice: str | None) -> None:
     declared = KINDS[kind]
     spec = declared.spec.model_validate(BASES[kind] | fields)
-    assert faults(declared, spec) == ()
-    found = planning.advice(declared, spec)
+    assert validate_spec(declared, spec) == ()
+    found = planning.spec_warnings(declared, spec)
     assert [each.startswith(advice or "") for each in found] == ([True] if advice else []), found

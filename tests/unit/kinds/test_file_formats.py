@@ -9,18 +9,18 @@ from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from freehold import planning
-from freehold.kinds.file_formats import characters
+from freehold.kinds.file_formats import decode_escapes
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
 from freehold.kinds.schema.fileformat import FILE_FORMAT
 from freehold.observation import Observation
-from freehold.validation import faults
+from freehold.validation import validate_spec
 from tests.model.account import OURS, InProcess
 
 
 def found(**options: Any) -> tuple[str, ...]:
     spec = {"databaseName": "D", "schemaName": "S", "name": "F", "type": "CSV", **options}
-    return faults(FILE_FORMAT, FILE_FORMAT.spec.model_validate(spec))
+    return validate_spec(FILE_FORMAT, FILE_FORMAT.spec.model_validate(spec))
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ def found(**options: Any) -> tuple[str, ...]:
     ],
 )
 def test_a_text_spells_characters_as_they_are_or_by_their_values(text: str, spelled: str) -> None:
-    assert characters(text) == spelled
+    assert decode_escapes(text) == spelled
 
 
 @pytest.mark.parametrize(
@@ -99,15 +99,15 @@ def account() -> InProcess:
 def left(account: InProcess, kind: Kind, spec: dict[str, Any]) -> list[str]:
     """The fields that differ still once an object was made by a spec and looked at."""
     wanted = kind.spec.model_validate(NAME | spec)
-    assume(faults(kind, wanted) == ())
+    assume(validate_spec(kind, wanted) == ())
     target = kind.target(("D", "PUBLIC", "X"))
-    account.sql(planning.create(kind, target, wanted).text, OURS)
+    account.sql(planning.build_create(kind, target, wanted).text, OURS)
     (row,) = account.sql(f"SHOW {kind.object_type}S LIKE 'X' IN SCHEMA D.PUBLIC", OURS)
     described = tuple(account.sql(f"DESCRIBE {kind.object_type} {target.name}", OURS))
-    account.sql(planning.drop(kind, target, None).text, OURS)
+    account.sql(planning.build_drop(kind, target, None).text, OURS)
     observation = Observation(row, details={"describe": described})
     tracked = [each.name for each in kind.fields if each.value(wanted) is not None]
-    return [each.field.name for each in planning.differences(kind, wanted, observation, tracked, ())]
+    return [each.field.name for each in planning.diff_fields(kind, wanted, observation, tracked, ())]
 
 
 @given(csv)

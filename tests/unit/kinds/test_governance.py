@@ -8,7 +8,7 @@ import pytest
 
 from freehold import planning
 from freehold.kinds.registry import KINDS
-from freehold.validation import faults
+from freehold.validation import validate_spec
 
 IN_SCHEMA = {"databaseName": "DB", "schemaName": "S", "name": "T"}
 POLICY = {"name": "NP"}
@@ -55,7 +55,7 @@ def test_what_no_statement_can_hold_is_told_with_its_field(
     kind: str, fields: dict[str, Any], fault: str | None
 ) -> None:
     declared = KINDS[kind]
-    found = faults(declared, declared.spec.model_validate({**BASES[kind], **fields}))
+    found = validate_spec(declared, declared.spec.model_validate({**BASES[kind], **fields}))
     assert [each.startswith(fault or "") for each in found] == ([True] if fault else [])
 
 
@@ -63,4 +63,4 @@ def test_what_no_statement_can_hold_is_told_with_its_field(
 def test_a_policy_that_lets_nobody_in_earns_a_warning(allowed: list[str], warned: bool) -> None:
     kind = KINDS["NetworkPolicy"]
     spec = kind.spec.model_validate({**POLICY, "allowedIPList": allowed})
-    assert bool(planning.advice(kind, spec)) is warned
+    assert bool(planning.spec_warnings(kind, spec)) is warned

@@ -9,15 +9,15 @@ import pytest
 
 from freehold import slots, validation
 from freehold.identifiers import InvalidName
-from freehold.identity import Slot
+from freehold.identity import Binding
 from freehold.kinds.account.grantprivilegestoaccountrole import GRANT_PRIVILEGES_TO_ACCOUNT_ROLE as KIND
-from freehold.kinds.grants import named_object
+from freehold.kinds.grants import parse_object_name
 from freehold.kinds.registry import KINDS
-from freehold.privileges import every
+from freehold.privileges import expand_all_privileges
 
-ROLE = slots.of("ROLE", "R")
-TABLE = slots.of("TABLE", "DB", "S", "T")
-IN_SCHEMA = slots.of("SCHEMA", "DB", "S")
+ROLE = slots.object_part("ROLE", "R")
+TABLE = slots.object_part("TABLE", "DB", "S", "T")
+IN_SCHEMA = slots.object_part("SCHEMA", "DB", "S")
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 ROW = {"created_on": AT, "privilege": "SELECT", "granted_on": "TABLE", "granted_to": "ROLE", "grantee_name": "R"}
 FUTURE_ROW = {"created_on": AT, "privilege": "SELECT", "grant_on": "TABLE", "grant_to": "ROLE", "grantee_name": "R"}
@@ -28,22 +28,26 @@ FUTURE_ROW = {"created_on": AT, "privilege": "SELECT", "grant_on": "TABLE", "gra
     [
         (slots.grant("SELECT", TABLE, ROLE), ROW, True),
         (slots.grant("INSERT", TABLE, ROLE), ROW, False),
-        (slots.grant("SELECT", TABLE, slots.of("ROLE", "r")), ROW, False),
-        (slots.grant("SELECT", TABLE, slots.of("ROLE", "r")), {**ROW, "grantee_name": '"r"'}, True),
-        (slots.grant("SELECT", TABLE, slots.of("ROLE", "a.b")), {**ROW, "grantee_name": '"a.b"'}, True),
+        (slots.grant("SELECT", TABLE, slots.object_part("ROLE", "r")), ROW, False),
+        (slots.grant("SELECT", TABLE, slots.object_part("ROLE", "r")), {**ROW, "grantee_name": '"r"'}, True),
+        (slots.grant("SELECT", TABLE, slots.object_part("ROLE", "a.b")), {**ROW, "grantee_name": '"a.b"'}, True),
         (slots.grant("SELECT", TABLE, ROLE), {**ROW, "granted_to": "DATABASE_ROLE"}, False),
         (slots.grant("SELECT", TABLE, ROLE), {**ROW, "granted_to": "USER"}, False),
         (
-            slots.grant("SELECT", TABLE, slots.of("DATABASE ROLE", "DB", "R")),
+            slots.grant("SELECT", TABLE, slots.object_part("DATABASE ROLE", "DB", "R")),
             {**ROW, "granted_to": "DATABASE_ROLE"},
             True,
         ),
         (
-            slots.grant("SELECT", TABLE, slots.of("DATABASE ROLE", "DB", "R")),
+            slots.grant("SELECT", TABLE, slots.object_part("DATABASE ROLE", "DB", "R")),
             {**ROW, "granted_to": "DATABASE_ROLE", "grantee_name": "DB.R"},
             True,
         ),
-        (slots.grant("IMPORTED PRIVILEGES", slots.of("DATABASE", "D"), ROLE), {**ROW, "privilege": "USAGE"}, True),
+        (
+            slots.grant("IMPORTED PRIVILEGES", slots.object_part("DATABASE", "D"), ROLE),
+            {**ROW, "privilege": "USAGE"},
+            True,
+        ),
         (slots.grant("SELECT", slots.future_in("TABLES", IN_SCHEMA), ROLE), FUTURE_ROW, True),
         (slots.grant("SELECT", slots.future_in("VIEWS", IN_SCHEMA), ROLE), FUTURE_ROW, False),
         (slots.grant("SELECT", TABLE, ROLE), {**ROW, "is_inherited": "false"}, True),
@@ -60,42 +64,42 @@ FUTURE_ROW = {"created_on": AT, "privilege": "SELECT", "grant_on": "TABLE", "gra
         ),
     ],
 )
-def test_a_row_is_a_grant_if_all_of_it_is_the_same(slot: Slot, row: dict[str, Any], same: bool) -> None:
-    found = KIND.row_of(KIND.target_of(slot), [row])
+def test_a_row_is_a_grant_if_all_of_it_is_the_same(slot: Binding, row: dict[str, Any], same: bool) -> None:
+    found = KIND.find_row(KIND.target_for(slot), [row])
     assert (found is not None) is same
 
 
 @pytest.mark.parametrize(
     ("holder", "shown", "same"),
     [
-        (slots.of("USER", "BOB"), "BOB", True),
-        (slots.of("USER", "BOB"), "USER$BOB", True),
-        (slots.of("USER", "BOB"), "bob", False),
-        (slots.of("USER", "USER$BOB"), "USER$BOB", True),
-        (slots.of("USER", "a.b"), '"a.b"', True),
-        (slots.of("SHARE", "S"), "ACCOUNT.S", True),
-        (slots.of("SHARE", "S"), "S", True),
-        (slots.of("SHARE", "S"), "ACCOUNT.OTHER", False),
+        (slots.object_part("USER", "BOB"), "BOB", True),
+        (slots.object_part("USER", "BOB"), "USER$BOB", True),
+        (slots.object_part("USER", "BOB"), "bob", False),
+        (slots.object_part("USER", "USER$BOB"), "USER$BOB", True),
+        (slots.object_part("USER", "a.b"), '"a.b"', True),
+        (slots.object_part("SHARE", "S"), "ACCOUNT.S", True),
+        (slots.object_part("SHARE", "S"), "S", True),
+        (slots.object_part("SHARE", "S"), "ACCOUNT.OTHER", False),
     ],
 )
-def test_a_holder_is_known_by_whatever_an_account_prints(holder: slots.Phrase, shown: str, same: bool) -> None:
+def test_a_holder_is_known_by_whatever_an_account_prints(holder: slots.BindingPart, shown: str, same: bool) -> None:
     kind = KINDS["AccountRoleAssignment"]
     row = {"created_on": AT, "granted_to": holder[0], "grantee_name": shown}
     slot = slots.assignment(ROLE, holder)
-    assert (kind.row_of(kind.target_of(slot), [row]) is not None) is same
+    assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
 
 
 def test_of_several_grantors_the_first_one_counts() -> None:
     """What somebody else has granted later doesn't turn our grant into another one."""
     first = {**ROW, "granted_by": "OWNER"}
     later = {**ROW, "created_on": datetime(2026, 2, 1, tzinfo=UTC), "granted_by": "LEAD"}
-    target = KIND.target_of(slots.grant("SELECT", TABLE, ROLE))
-    assert KIND.row_of(target, [later, first]) == {**ROW, "granted_by": "LEAD, OWNER"}
+    target = KIND.target_for(slots.grant("SELECT", TABLE, ROLE))
+    assert KIND.find_row(target, [later, first]) == {**ROW, "granted_by": "LEAD, OWNER"}
 
 
 def named(kind: str, spec: dict[str, Any]) -> list[str]:
     """What a spec without references stands for."""
-    computation = KINDS[kind].names(KINDS[kind].spec.model_validate(spec), "n", KINDS)
+    computation = KINDS[kind].resolve_names(KINDS[kind].spec.model_validate(spec), "n", KINDS)
     try:
         next(computation)
     except StopIteration as finished:
@@ -175,7 +179,7 @@ def test_what_names_nothing_or_what_the_session_decides_is_refused(kind: str, sp
 def test_only_single_privileges_are_granted_which_can_be_taken_back(privilege: str, refused: bool) -> None:
     on_table = {"objectType": "TABLE", "objectName": "D.S.T"}
     spec = KIND.spec.model_validate({"accountRole": "R", "privileges": [privilege], "onSchemaObject": on_table})
-    assert bool(validation.faults(KIND, spec)) is refused
+    assert bool(validation.validate_spec(KIND, spec)) is refused
 
 
 ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
@@ -212,14 +216,14 @@ ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
     ],
 )
 def test_a_privilege_that_can_not_be_granted_so_is_refused_with_its_place(spec: dict[str, Any], says: str) -> None:
-    (fault,) = validation.faults(KIND, KIND.spec.model_validate({"accountRole": "R", **spec}))
+    (fault,) = validation.validate_spec(KIND, KIND.spec.model_validate({"accountRole": "R", **spec}))
     assert says in fault
 
 
 def test_no_database_role_has_imported_privileges() -> None:
     kind = KINDS["GrantPrivilegesToDatabaseRole"]
     spec = {"databaseRole": "D.R", "onDatabase": "D", "privileges": ["IMPORTED PRIVILEGES"]}
-    (fault,) = validation.faults(kind, kind.spec.model_validate(spec))
+    (fault,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
     assert "spec.privileges[0]" in fault
     assert "account role" in fault
 
@@ -238,7 +242,7 @@ def test_no_database_role_has_imported_privileges() -> None:
 def test_future_grants_are_told_apart_by_what_show_grants_calls_each_type(plural: str, shown: str, same: bool) -> None:
     slot = slots.grant("USAGE", slots.future_in(plural, IN_SCHEMA), ROLE)
     row = {"created_on": AT, "privilege": "USAGE", "grant_on": shown, "grant_to": "ROLE", "grantee_name": "R"}
-    assert (KIND.row_of(KIND.target_of(slot), [row]) is not None) is same
+    assert (KIND.find_row(KIND.target_for(slot), [row]) is not None) is same
 
 
 def test_a_function_that_measures_data_is_named_with_the_columns_it_takes() -> None:
@@ -251,7 +255,7 @@ def test_a_function_that_measures_data_is_named_with_the_columns_it_takes() -> N
     assert 'ON DATA METRIC FUNCTION "D"."S"."F"(TABLE(NUMBER, VARCHAR), DATE) TO' in name
 
 
-SHARE = slots.of("SHARE", "S")
+SHARE = slots.object_part("SHARE", "S")
 SHARED_ROW = {
     "created_on": AT,
     "privilege": "SELECT",
@@ -268,22 +272,26 @@ SHARED_ROW = {
         (slots.grant("SELECT", TABLE, SHARE), SHARED_ROW, True),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "grantee_name": "S"}, True),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "grantee_name": "FH00001.OTHER"}, False),
-        (slots.grant("SELECT", TABLE, slots.of("SHARE", "a.b")), {**SHARED_ROW, "grantee_name": 'X."a.b"'}, True),
+        (
+            slots.grant("SELECT", TABLE, slots.object_part("SHARE", "a.b")),
+            {**SHARED_ROW, "grantee_name": 'X."a.b"'},
+            True,
+        ),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "granted_to": "ROLE"}, False),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "name": "DB.S.OTHER"}, False),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "privilege": "EVOLVE SCHEMA"}, False),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "granted_on": "EXTERNAL_TABLE"}, True),
         (slots.grant("SELECT", TABLE, SHARE), {**SHARED_ROW, "granted_on": "VIEW"}, False),
         (
-            slots.grant("USAGE", slots.of("FUNCTION", "DB", "S", "F", arguments=("NUMBER",)), SHARE),
+            slots.grant("USAGE", slots.object_part("FUNCTION", "DB", "S", "F", arguments=("NUMBER",)), SHARE),
             {**SHARED_ROW, "privilege": "USAGE", "granted_on": "FUNCTION", "name": 'DB.S."F(A NUMBER):VARCHAR"'},
             True,
         ),
     ],
 )
-def test_a_row_of_a_share_is_a_grant_if_all_of_it_is_the_same(slot: Slot, row: dict[str, Any], same: bool) -> None:
+def test_a_row_of_a_share_is_a_grant_if_all_of_it_is_the_same(slot: Binding, row: dict[str, Any], same: bool) -> None:
     kind = KINDS["GrantPrivilegesToShare"]
-    assert (kind.row_of(kind.target_of(slot), [row]) is not None) is same
+    assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
 
 
 @pytest.mark.parametrize(
@@ -299,7 +307,7 @@ def test_a_row_of_a_share_is_a_grant_if_all_of_it_is_the_same(slot: Slot, row: d
 )
 def test_what_can_not_be_in_a_share_is_refused(spec: dict[str, Any], says: str) -> None:
     kind = KINDS["GrantPrivilegesToShare"]
-    (fault,) = validation.faults(kind, kind.spec.model_validate({"share": "S", **spec}))
+    (fault,) = validation.validate_spec(kind, kind.spec.model_validate({"share": "S", **spec}))
     assert says in fault
 
 
@@ -307,8 +315,8 @@ def test_shares_of_other_accounts_are_no_shares_of_ours() -> None:
     kind = KINDS["Share"]
     inbound = {"name": "S", "kind": "INBOUND", "owner_account": "ACME.PARTNER"}
     outbound = {**inbound, "kind": "OUTBOUND", "owner_account": "FREEHOLD.DEVSTACK"}
-    assert kind.row_of(kind.target(("S",)), [inbound, outbound]) == outbound
-    assert kind.row_of(kind.target(("S",)), [inbound]) is None
+    assert kind.find_row(kind.target(("S",)), [inbound, outbound]) == outbound
+    assert kind.find_row(kind.target(("S",)), [inbound]) is None
 
 
 @pytest.mark.parametrize("option", [True, False])
@@ -335,7 +343,7 @@ ALL_OF = {
 
 @pytest.mark.parametrize("object_type", ALL_OF)
 def test_all_privileges_are_those_that_snowflake_grants_for_all(object_type: str) -> None:
-    assert ", ".join(every(object_type)) == ALL_OF[object_type]
+    assert ", ".join(expand_all_privileges(object_type)) == ALL_OF[object_type]
 
 
 def test_all_privileges_are_single_grants_each_with_a_claim_of_its_own() -> None:
@@ -364,7 +372,7 @@ def test_all_privileges_are_single_grants_each_with_a_claim_of_its_own() -> None
 )
 def test_all_privileges_are_refused_where_nobody_can_tell_which_they_are(on: dict[str, Any], says: str) -> None:
     spec = {"accountRole": "R", "allPrivileges": True, **on}
-    (fault,) = validation.faults(KIND, KIND.spec.model_validate(spec))
+    (fault,) = validation.validate_spec(KIND, KIND.spec.model_validate(spec))
     assert fault.startswith("spec.allPrivileges: ")
     assert says in fault
     with pytest.raises(InvalidName, match="name each"):
@@ -383,7 +391,7 @@ def test_all_privileges_are_refused_where_nobody_can_tell_which_they_are(on: dic
     ],
 )
 def test_what_is_listed_twice_is_refused_by_its_name(kind: str, spec: dict[str, Any], says: str) -> None:
-    (fault,) = validation.faults(KINDS[kind], KINDS[kind].spec.model_validate(spec))
+    (fault,) = validation.validate_spec(KINDS[kind], KINDS[kind].spec.model_validate(spec))
     assert says in fault
 
 
@@ -414,9 +422,9 @@ FUTURE_OWNED = {
         (slots.ownership(slots.future_in("TABLES", IN_SCHEMA)), {**FUTURE_OWNED, "privilege": "SELECT"}, False),
     ],
 )
-def test_whoever_owns_it_is_in_the_slot_of_ownership(slot: Slot, row: dict[str, Any], same: bool) -> None:
+def test_whoever_owns_it_is_in_the_slot_of_ownership(slot: Binding, row: dict[str, Any], same: bool) -> None:
     kind = KINDS["GrantOwnership"]
-    assert (kind.row_of(kind.target_of(slot), [row]) is not None) is same
+    assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
 
 
 @pytest.mark.parametrize(
@@ -445,14 +453,14 @@ def test_an_object_has_one_owner_whoever_is_to_be_it() -> None:
 def test_a_function_whose_owner_is_declared_is_named_with_its_argument_types() -> None:
     kind = KINDS["GrantOwnership"]
     spec = {"objectType": "FUNCTION", "objectName": 'D.S."f(x)"(NUMBER)', "accountRole": "R"}
-    assert not validation.faults(kind, kind.spec.model_validate(spec))
+    assert not validation.validate_spec(kind, kind.spec.model_validate(spec))
     assert named("GrantOwnership", spec) == ['OWNERSHIP ON FUNCTION "D"."S"."f(x)"(NUMBER)']
 
 
 def test_a_name_of_thousands_of_quotes_is_refused_at_once() -> None:
     """Each pair may be one escaped quote or two names side by side: trying all ways takes for ever."""
     with pytest.raises(InvalidName):
-        named_object("FUNCTION", '"' * 1023)
+        parse_object_name("FUNCTION", '"' * 1023)
 
 
 @pytest.mark.parametrize(

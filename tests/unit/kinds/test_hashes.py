@@ -25,10 +25,10 @@ def test_hashes_match_golden_values(case: dict[str, Any]) -> None:
     spec = _spec(kind, case)
     target = _targets(kind, spec)[0]
     assert case["hashes"] == {
-        "identity": Identity("R.A", kind.object_class, target.slot or Name(target.parts, target.arguments)).hash,
+        "identity": Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments)).hash,
         "spec": fingerprint.spec_hash(kind, kind.spec.model_validate(case["spec"])),
-        "applied": fingerprint.applied_hash(fingerprint.applied(kind, spec)),
-        "value": fingerprint.put(kind, spec),
+        "applied": fingerprint.applied_hash(fingerprint.field_hashes(kind, spec)),
+        "value": fingerprint.desired_value_hash(kind, spec),
     }
 
 

@@ -14,9 +14,9 @@ def test_they_are_set_by_alter_iceberg_table(column: str | None, clause: str, do
     on = {"objectType": "ICEBERG TABLE", "objectName": "D.S.I", "columnName": column}
     spec = kind.spec.model_validate({"tagName": "D.S.T", "tagValue": "v", **on})
     with pytest.raises(StopIteration) as done:
-        next(kind.names(spec, "n", KINDS))
-    (target,) = map(kind.target_of, done.value.value)
+        next(kind.resolve_names(spec, "n", KINDS))
+    (target,) = map(kind.target_for, done.value.value)
     alter, tag = f'ALTER ICEBERG TABLE "D"."S"."I"{clause}', 'TAG "D"."S"."T"'
-    assert planning.create(kind, target, spec).text == f"{alter} SET {tag} = 'v'"
-    assert planning.drop(kind, target, None).text == f"{alter} UNSET {tag}"
-    assert kind.show(target).text.endswith(f"'{domain}'))")
+    assert planning.build_create(kind, target, spec).text == f"{alter} SET {tag} = 'v'"
+    assert planning.build_drop(kind, target, None).text == f"{alter} UNSET {tag}"
+    assert kind.build_show(target).text.endswith(f"'{domain}'))")

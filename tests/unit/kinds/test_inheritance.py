@@ -18,14 +18,18 @@ def test_a_tag_on_the_account_takes_leave_for_every_database_and_schema(
 ) -> None:
     provider = ProviderConfigSpec.model_validate({"account": "O-A", "authenticationType": "KeyPair", **lists})
     slot = slots.tag_value(("DB", "S", "T"), slots.ACCOUNT)
-    usage = permissions.Usage(KINDS["TagAssociation"], "n", {}, (slot,), None)
-    denied = permissions.check(provider, ("n", "default"), usage)
+    usage = permissions.AccessRequest(KINDS["TagAssociation"], "n", {}, (slot,), None)
+    denied = permissions.check_access(provider, ("n", "default"), usage)
     assert (denied.reason if denied else None) == reason
 
 
 @pytest.mark.parametrize(("container", "allowed"), [(("DATABASE", "DB"), False), (("SCHEMA", "DB", "S"), True)])
 def test_an_inherited_grant_stays_in_allowed_schemas(container: tuple[str, ...], allowed: bool) -> None:
     config = {"account": "O-A", "authenticationType": "KeyPair", "allowedSchemas": ["S"]}
-    slot = slots.grant("SELECT", slots.inherited_in("TABLES", slots.of(*container)), slots.of("ROLE", "R"))
-    usage = permissions.Usage(KINDS["GrantPrivilegesToAccountRole"], "n", {}, (slot,), None)
-    assert (permissions.check(ProviderConfigSpec.model_validate(config), ("n", "default"), usage) is None) == allowed
+    slot = slots.grant(
+        "SELECT", slots.inherited_in("TABLES", slots.object_part(*container)), slots.object_part("ROLE", "R")
+    )
+    usage = permissions.AccessRequest(KINDS["GrantPrivilegesToAccountRole"], "n", {}, (slot,), None)
+    assert (
+        permissions.check_access(ProviderConfigSpec.model_validate(config), ("n", "default"), usage) is None
+    ) == allowed

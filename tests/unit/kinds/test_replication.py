@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.kinds.registry import KINDS
-from freehold.kinds.replication import own_row
+from freehold.kinds.replication import find_local_row
 from freehold.observation import UNKNOWN, Observation
 
 SECONDARY = KINDS["SecondaryDatabase"]
@@ -34,13 +34,13 @@ def _seen(*rows: dict[str, Any]) -> Observation:
     ids=["account", "region", "name"],
 )
 def test_a_row_of_another_account_or_region_or_name_is_not_the_own_one(theirs: dict[str, Any]) -> None:
-    assert own_row(_seen(theirs)) is None
-    assert own_row(_seen(theirs, _row(False))) == _row(False)
+    assert find_local_row(_seen(theirs)) is None
+    assert find_local_row(_seen(theirs, _row(False))) == _row(False)
 
 
 def test_what_was_not_asked_is_not_known() -> None:
-    assert own_row(Observation({"name": "DB"})) is UNKNOWN
-    assert own_row(Observation({"name": "DB"}, {}, {"replication": (_row(False),)})) is UNKNOWN
+    assert find_local_row(Observation({"name": "DB"})) is UNKNOWN
+    assert find_local_row(Observation({"name": "DB"}, {}, {"replication": (_row(False),)})) is UNKNOWN
 
 
 @pytest.mark.parametrize(

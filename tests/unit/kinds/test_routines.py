@@ -32,13 +32,13 @@ sources = st.text(st.one_of(st.characters(exclude_categories=["Cs"], exclude_cha
 @example("$$ $$ '")
 @example("\\$$")
 def test_a_source_is_one_string_and_nothing_else_whatever_it_holds(text: str) -> None:
-    parser = Parser(tokenize(sql.source(text).text))
+    parser = Parser(tokenize(sql.source_literal(text).text))
     assert parser.string() == text
-    parser.end()
+    parser.expect_end()
 
 
 def test_a_source_is_shown_to_nobody() -> None:
-    statement = sql.sql("CREATE FUNCTION F() AS {source}", source=sql.source("canary"))
+    statement = sql.sql("CREATE FUNCTION F() AS {source}", source=sql.source_literal("canary"))
     assert "canary" not in f"{statement} {statement!r}"
 
 
@@ -51,7 +51,7 @@ def test_neither_differences_nor_reprs_show_a_source() -> None:
     spec = _spec(body="canary")
     body = next(each for each in FUNCTION.fields if each.name == "body")
     assert "canary" not in repr(spec)
-    assert "canary" not in body.facts.shown("canary")
+    assert "canary" not in body.property.format_value("canary")
 
 
 ROWS = [
@@ -71,7 +71,7 @@ ROWS = [
 def test_a_row_is_of_the_overload_whose_argument_types_it_prints(
     name: str, arguments: str, types: tuple[str, ...]
 ) -> None:
-    target = FUNCTION.target_of(Name(("D", "S", name), types))
+    target = FUNCTION.target_for(Name(("D", "S", name), types))
     row: Row = {"name": name, "arguments": arguments, "schema_name": '"S"', "catalog_name": "D"}
     others: list[Row] = [
         {**row, "name": name.lower() + "_"},
@@ -81,15 +81,15 @@ def test_a_row_is_of_the_overload_whose_argument_types_it_prints(
         {**row, "arguments": "can't be read"},
         {**row, "arguments": None},
     ]
-    assert FUNCTION.row_of(target, [*others, row]) == row
-    assert FUNCTION.row_of(target, others) is None
+    assert FUNCTION.find_row(target, [*others, row]) == row
+    assert FUNCTION.find_row(target, others) is None
 
 
 def test_functions_and_procedures_are_asked_for_where_they_lie() -> None:
-    function, procedure = (each.target_of(Name(("D", "S", "F"), ("FLOAT",))) for each in (FUNCTION, PROCEDURE))
-    assert FUNCTION.show(function).text == 'SHOW USER FUNCTIONS LIKE \'F\' IN SCHEMA "D"."S"'
-    assert PROCEDURE.show(procedure).text == 'SHOW PROCEDURES LIKE \'F\' IN SCHEMA "D"."S"'
-    assert FUNCTION.show_parameters(function).text == 'SHOW PARAMETERS IN FUNCTION "D"."S"."F"(FLOAT)'
+    function, procedure = (each.target_for(Name(("D", "S", "F"), ("FLOAT",))) for each in (FUNCTION, PROCEDURE))
+    assert FUNCTION.build_show(function).text == 'SHOW USER FUNCTIONS LIKE \'F\' IN SCHEMA "D"."S"'
+    assert PROCEDURE.build_show(procedure).text == 'SHOW PROCEDURES LIKE \'F\' IN SCHEMA "D"."S"'
+    assert FUNCTION.build_show_parameters(function).text == 'SHOW PARAMETERS IN FUNCTION "D"."S"."F"(FLOAT)'
 
 
 def test_functions_of_all_languages_share_their_names_and_procedures_have_their_own() -> None:
@@ -116,7 +116,7 @@ RETURNED = [
 
 @pytest.mark.parametrize(("written", "printed", "same"), RETURNED)
 def test_what_is_returned_is_compared_by_what_it_means(written: str, printed: str, same: bool) -> None:
-    live = returned.read(printed)
+    live = returned.parse_observed(printed)
     assert live is not None
     assert returned.matches(returned.parse(written), live) is same
 
@@ -173,15 +173,15 @@ FAULTS = [
 
 @pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS)
 def test_what_snowflake_would_refuse_is_told_before(kind: Any, fields: dict[str, Any], fault: str) -> None:
-    assert fault in "; ".join(validation.faults(kind, _spec(kind, **fields)))
+    assert fault in "; ".join(validation.validate_spec(kind, _spec(kind, **fields)))
 
 
 @pytest.mark.parametrize("body", ["BEGIN RETURN 1; END;", "CASE WHEN 1 = 1 THEN ';' END", "SELECT 1"])
 def test_bodies_that_may_end_so_pass(body: str) -> None:
-    assert not validation.faults(FUNCTION, _spec(body=body))
+    assert not validation.validate_spec(FUNCTION, _spec(body=body))
 
 
 def test_a_secret_that_no_integration_lets_through_is_warned_of() -> None:
     use = {"secrets": [{"variableName": "a", "secretName": "D.S.X"}], "handler": "h", "runtimeVersion": "3.12"}
-    assert any(each.startswith("spec.secrets:") for each in planning.advice(PYTHON, _spec(PYTHON, **use)))
-    assert not planning.advice(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **use))
+    assert any(each.startswith("spec.secrets:") for each in planning.spec_warnings(PYTHON, _spec(PYTHON, **use)))
+    assert not planning.spec_warnings(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **use))

@@ -19,4 +19,6 @@ def test_what_names_no_account_is_told(share: str) -> None:
 
 
 def _faults(share: str) -> tuple[str, ...]:
-    return validation.faults(SHARED_DATABASE, SHARED_DATABASE.spec.model_validate({"name": "D", "fromShare": share}))
+    return validation.validate_spec(
+        SHARED_DATABASE, SHARED_DATABASE.spec.model_validate({"name": "D", "fromShare": share})
+    )

@@ -9,7 +9,7 @@ import pytest
 from freehold import fingerprint, planning, validation
 from freehold.kinds import columns, evolution
 from freehold.kinds.constraints import Constraint
-from freehold.kinds.registry import KINDS, refused
+from freehold.kinds.registry import KINDS, unsupported_fields
 from freehold.kinds.schema.table import TABLE
 
 KEY = {"name": "K", "type": "PrimaryKey", "columns": ["A"]}
@@ -18,7 +18,7 @@ POLICY = {"policy": "D.S.P"}
 
 def faults(*columns: dict[str, Any], **spec: Any) -> tuple[str, ...]:
     declared = {"databaseName": "D", "schemaName": "S", "name": "T", "columns": columns, **spec}
-    return validation.faults(TABLE, TABLE.spec.model_validate(declared))
+    return validation.validate_spec(TABLE, TABLE.spec.model_validate(declared))
 
 
 def a(type_: str = "INT", **attributes: Any) -> dict[str, Any]:
@@ -46,7 +46,7 @@ def test_a_key_names_no_column_twice(constraint: dict[str, Any], place: str) -> 
 def test_a_constraint_of_its_own_names_no_column_twice() -> None:
     kind = KINDS["TableConstraint"]
     spec = {"name": "K", "type": "UNIQUE", "tableName": "D.S.T", "columns": ["A", "A"]}
-    (found,) = validation.faults(kind, kind.spec.model_validate(spec))
+    (found,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
     assert found == "spec.columns: column A is listed twice: take one out"
 
 
@@ -107,7 +107,7 @@ def test_references_to_kinds_to_come_are_refused_by_their_place() -> None:
     places = {"columns[1].maskingPolicy.policyRef", "columns[1].tags", "rowAccessPolicy.policyRef", "copyGrants"}
     unbuilt = {"columns[1].maskingPolicy.policyRef": "MaskingPolicy", "rowAccessPolicy.policyRef": "RowAccessPolicy"}
     expected = {place for place in places if unbuilt.get(place) not in KINDS}
-    assert {place for place, _ in refused(TABLE.spec.model_validate(spec))} == expected
+    assert {place for place, _ in unsupported_fields(TABLE.spec.model_validate(spec))} == expected
 
 
 def spec(*declared: Any) -> Any:
@@ -129,7 +129,7 @@ def spec(*declared: Any) -> Any:
 def test_what_a_change_will_not_bring_about_is_told_when_it_is_made(
     old: tuple[Any, ...], new: tuple[Any, ...], told: str
 ) -> None:
-    found = planning.ineffective(TABLE, spec(*old), spec(*new))
+    found = planning.no_op_changes(TABLE, spec(*old), spec(*new))
     assert len(found) == bool(told)
     assert all(each.startswith(told) for each in found)
 
@@ -143,12 +143,12 @@ def test_a_key_follows_columns_that_are_renamed_in_its_own_table_alone(table: st
 
     renamed = ({"name": name, "type": "DATE", "previousName": name[0]} for name in ("A1", "B1"))
     old, new = keyed("A", "B", key="A", referenced="B"), keyed(*renamed, key="A1", referenced="B1")
-    assert bool(planning.recreated(TABLE, old, new)) != same
+    assert bool(planning.changes_requiring_recreate(TABLE, old, new)) != same
 
 
 def test_a_column_that_comes_again_after_it_was_given_up_is_no_riddle() -> None:
     given_up = spec("A").model_copy(update={"dropped_columns": ["B"]})
-    (found,) = evolution.dropped(given_up, columns.Columns().canonical(spec("A", "B").columns), ())
+    (found,) = evolution.diff_dropped_columns(given_up, columns.ColumnsCodec().canonical(spec("A", "B").columns), ())
     assert "drop it yourself, or declare it" in found.remedy
 
 
@@ -162,7 +162,7 @@ def test_what_was_put_on_a_table_and_its_columns_is_remembered_by_its_name() -> 
             "rowAccessPolicy": {"policy": "G.P.R", "columns": ["A"]},
         }
     )
-    assert fingerprint.applied(TABLE, spec).keys() == {
+    assert fingerprint.field_hashes(TABLE, spec).keys() == {
         "columns",
         "columns[A]",
         "columns[A].maskingPolicy",

@@ -11,7 +11,7 @@ from freehold.kinds.property import Change, Target
 from freehold.kinds.schema.task import TASK
 from freehold.kinds.task_graphs import around_drop
 from freehold.observation import Observation, Row
-from freehold.validation import faults
+from freehold.validation import validate_spec
 
 SPEC = {"databaseName": "D", "schemaName": "S", "name": "T", "sqlStatement": "SELECT 1"}
 ROOT: Row = {"name": "R", "state": "started", "predecessors": "[]"}
@@ -46,7 +46,7 @@ def test_a_root_that_runs_stands_still_while_a_task_of_its_graph_is_dropped(
     ("reason", "suspend", "change"),
     [
         ("USER_SUSPENDED", False, Change.ALTER),
-        ("SUSPENDED_DUE_TO_ERRORS", False, Change.ASKED),
+        ("SUSPENDED_DUE_TO_ERRORS", False, Change.CONFIRMED_DESTRUCTIVE),
         ("SUSPENDED_DUE_TO_ERRORS", True, None),
         ("SUSPENDED_DUE_TO_ERRORS", None, None),
     ],
@@ -56,7 +56,7 @@ def test_a_task_that_failed_is_resumed_only_when_its_user_asks(
 ) -> None:
     spec = TASK.spec.model_validate({**SPEC, "suspend": suspend})
     row = {**CHILD, "state": "suspended", "definition": "SELECT 1", "last_suspended_reason": reason}
-    found = planning.differences(TASK, spec, Observation(row), {"suspend"})
+    found = planning.diff_fields(TASK, spec, Observation(row), {"suspend"})
     assert [each.change for each in found] == ([change] if change else [])
 
 
@@ -73,10 +73,10 @@ def test_a_task_that_failed_is_resumed_only_when_its_user_asks(
     ],
 )
 def test_what_no_statement_can_hold_is_told(fields: dict[str, Any], fault: str) -> None:
-    (told,) = faults(TASK, TASK.spec.model_validate({**SPEC, **fields}))
+    (told,) = validate_spec(TASK, TASK.spec.model_validate({**SPEC, **fields}))
     assert told.startswith(fault)
 
 
 def test_a_block_with_several_statements_is_one() -> None:
     block = {"sqlStatement": "BEGIN SELECT 1; /* a; */ SELECT $$;$$; END"}
-    assert faults(TASK, TASK.spec.model_validate({**SPEC, **block})) == ()
+    assert validate_spec(TASK, TASK.spec.model_validate({**SPEC, **block})) == ()

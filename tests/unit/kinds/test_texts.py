@@ -6,7 +6,7 @@ import pytest
 
 from freehold import bodies
 from freehold.kinds.property import Property, Target
-from freehold.kinds.texts import Condition, Text, detail, in_create, text
+from freehold.kinds.texts import OptionalSqlFragment, SqlFragment, ddl_body, detail_column, sql_fragment
 from freehold.observation import UNKNOWN, Observation
 
 TARGET = Target("TASK", ("D", "S", "T"))
@@ -31,7 +31,7 @@ def _facts(field: object) -> Property:
     ],
 )
 def test_what_means_the_same_is_the_same(written: str, printed: str) -> None:
-    assert Text().matches(Text().canonical(written), Text().read(printed))
+    assert SqlFragment().matches(SqlFragment().canonical(written), SqlFragment().read(printed))
 
 
 @pytest.mark.parametrize(
@@ -46,12 +46,12 @@ def test_what_means_the_same_is_the_same(written: str, printed: str) -> None:
     ],
 )
 def test_what_means_something_else_is_not(written: str, printed: str) -> None:
-    assert not Text().matches(Text().canonical(written), Text().read(printed))
+    assert not SqlFragment().matches(SqlFragment().canonical(written), SqlFragment().read(printed))
 
 
 def test_an_empty_text_is_none_only_where_there_may_be_none() -> None:
-    assert (Text().read(""), Text().read(None)) == (UNKNOWN, None)
-    assert (Condition().read(""), Condition().read(None)) == (None, None)
+    assert (SqlFragment().read(""), SqlFragment().read(None)) == (UNKNOWN, None)
+    assert (OptionalSqlFragment().read(""), OptionalSqlFragment().read(None)) == (None, None)
 
 
 @pytest.mark.parametrize(
@@ -70,16 +70,16 @@ def test_an_empty_text_is_none_only_where_there_may_be_none() -> None:
     ],
 )
 def test_the_body_of_a_create_follows_the_as_that_ends_its_header(create: str, body: str) -> None:
-    assert in_create("text")(Observation({"text": create})) == body
+    assert ddl_body("text")(Observation({"text": create})) == body
 
 
 @pytest.mark.parametrize("create", ["", None, "CREATE VIEW v (a)", "CREATE VIEW v AS SELECT '"])
 def test_a_create_that_tells_no_body_tells_nothing(create: str | None) -> None:
-    assert in_create("text")(Observation({"text": create})) is UNKNOWN
+    assert ddl_body("text")(Observation({"text": create})) is UNKNOWN
 
 
 def test_a_detail_is_known_once_it_was_asked_for() -> None:
-    read = detail("describe", "body")
+    read = detail_column("describe", "body")
     assert read(Observation({})) is UNKNOWN
     assert read(Observation({}, details={"describe": ()})) is UNKNOWN
     assert read(Observation({}, details={"describe": ({"body": "TRUE"},)})) == "TRUE"
@@ -87,10 +87,10 @@ def test_a_detail_is_known_once_it_was_asked_for() -> None:
 
 def test_a_text_is_changed_and_taken_away_in_the_words_of_its_declaration() -> None:
     facts = _facts(
-        text(
+        sql_fragment(
             "WHEN",
-            check=bodies.expression,
-            observe=in_create("condition"),
+            check=bodies.check_expression,
+            observe=ddl_body("condition"),
             source="show.condition",
             alter="MODIFY WHEN",
             remove="REMOVE WHEN",
@@ -106,6 +106,13 @@ def test_a_text_is_changed_and_taken_away_in_the_words_of_its_declaration() -> N
 
 def test_a_text_that_nothing_takes_away_stays_when_it_leaves_the_spec() -> None:
     facts = _facts(
-        text("AS", check=bodies.query, observe=in_create("text"), source="show.text", alter="MODIFY AS", required=True)
+        sql_fragment(
+            "AS",
+            check=bodies.check_query,
+            observe=ddl_body("text"),
+            source="show.text",
+            alter="MODIFY AS",
+            required=True,
+        )
     )
     assert facts.reset.keep

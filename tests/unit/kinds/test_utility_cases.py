@@ -17,7 +17,7 @@ import yaml
 
 from freehold import exports
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, FieldExportSpec
-from freehold.kinds.utility.sqlstatement import SQLStatementSpec, text_hash
+from freehold.kinds.utility.sqlstatement import SQLStatementSpec, execute_hash
 from freehold.recreation import FORCE_NEW_ANNOTATION
 from tests.unit.reconciler.test_sql_statements import Place
 
@@ -35,7 +35,7 @@ async def test_statements_are_as_recorded(case: dict[str, Any]) -> None:
     place.snowflake.shown = lambda: tuple(case.get("effect" if ran[-1:] == [spec["execute"]] else "rows", ()))
     if "last" in case:
         await place.settle()
-        order = {FORCE_NEW_ANNOTATION: text_hash(SQLStatementSpec.model_validate(spec))}
+        order = {FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(spec))}
         place.edit(order if case.get("forceNew") else None, **spec)
     if case.get("deleted"):
         place.delete()
@@ -48,9 +48,9 @@ async def test_statements_are_as_recorded(case: dict[str, Any]) -> None:
 @_cases("fieldexport")
 def test_exports_are_as_recorded(case: dict[str, Any]) -> None:
     spec = FieldExportSpec.model_validate(case["spec"])
-    faults = FIELD_EXPORT.faults(spec)
+    faults = FIELD_EXPORT.validate(spec)
     if "refused" in case:
         assert case["refused"] in faults[0]
         return
-    value = exports.value_at(case["status"], exports.segments(spec.from_.path))
-    assert (faults, None if value is None else exports.text_of(value)) == ((), case["writes"])
+    value = exports.value_at(case["status"], exports.parse_status_path(spec.from_.path))
+    assert (faults, None if value is None else exports.serialize_value(value)) == ((), case["writes"])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.kinds.sizes import SIZE
-from freehold.kinds.values import Boolean, Comment, Identifier, IdentifierText, Number, Word
+from freehold.kinds.values import Boolean, Choice, Comment, Identifier, IdentifierLiteral, Number
 from freehold.observation import UNKNOWN
 
 
@@ -40,7 +40,7 @@ def test_an_identifier_reads_the_same_with_and_without_quotes(raw: str, name: st
 
 
 def test_an_identifier_in_a_literal_is_quoted_twice() -> None:
-    assert IdentifierText().render("it's").text == "'\"it''s\"'"
+    assert IdentifierLiteral().render("it's").text == "'\"it''s\"'"
 
 
 def test_numbers_read_from_text_and_say_what_missing_means() -> None:
@@ -63,6 +63,6 @@ def test_no_comment_and_an_empty_one_are_the_same() -> None:
 
 
 def test_words_compare_without_case_and_keep_snowflakes_own_case() -> None:
-    word = Word(case={"MEMORY_1X_X86": "MEMORY_1X_x86"})
+    word = Choice(case={"MEMORY_1X_X86": "MEMORY_1X_x86"})
     assert word.read("memory_1x_X86") == "MEMORY_1X_x86"
     assert word.render("MEMORY_1X_x86").text == "'MEMORY_1X_x86'"

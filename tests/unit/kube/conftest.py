@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from tests.unit.kube.script import Script, client_of
 
 
@@ -15,7 +15,7 @@ def script() -> Script:
 
 
 @pytest.fixture
-async def kube(script: Script) -> AsyncIterator[Kube]:
+async def kube(script: Script) -> AsyncIterator[KubeClient]:
     async with client_of(script.handle) as kube:
         yield kube
 

@@ -14,7 +14,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer
 from kubernetes_asyncio.client import Configuration
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 
 Answer = Callable[[web.Request], Awaitable[web.StreamResponse]]
 
@@ -103,7 +103,7 @@ async def until(condition: Callable[[], bool], within: float = 10.0) -> None:
 
 
 @asynccontextmanager
-async def client_of(handle: Answer, load: Callable[[Configuration], None] | None = None) -> AsyncIterator[Kube]:
+async def client_of(handle: Answer, load: Callable[[Configuration], None] | None = None) -> AsyncIterator[KubeClient]:
     app = web.Application()
     app.router.add_route("*", "/{path:.*}", handle)
 
@@ -116,7 +116,7 @@ async def client_of(handle: Answer, load: Callable[[Configuration], None] | None
     # A watch that is held open must not hold up the end of the test.
     await server.start_server(shutdown_timeout=1)
     try:
-        async with Kube(configure) as kube:
+        async with KubeClient(configure) as kube:
             yield kube
     finally:
         await server.close()

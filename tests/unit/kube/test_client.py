@@ -15,18 +15,18 @@ from kubernetes_asyncio.client import Configuration
 from kubernetes_asyncio.config import ConfigException
 
 from freehold import tenure
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube import errors
-from freehold.kube.client import Kube
-from freehold.kube.connection import proxy
+from freehold.kube.client import KubeClient
+from freehold.kube.connection import resolve_proxy
 from freehold.kube.objects import NAMESPACES, SECRETS, Object
-from freehold.kube.transport import ATTEMPTS
+from freehold.kube.transport import MAX_REQUEST_ATTEMPTS
 from tests.unit.kube.script import Answer, Script, client_of, cut, listed, refuse, reply, secret, watched
 
 pytestmark = pytest.mark.usefixtures("no_waiting")
 
 
-async def test_objects_of_a_list_say_what_they_are(kube: Kube, script: Script) -> None:
+async def test_objects_of_a_list_say_what_they_are(kube: KubeClient, script: Script) -> None:
     script.then(listed(secret("a", "1"), version="5", more="token"), listed(secret("b", "2"), version="5"))
     pages = [page async for page in kube.list(SECRETS, label_selector="x=y")]
     assert [str(each.key) for page in pages for each in page.objects] == ["Secret n/a", "Secret n/b"]
@@ -39,11 +39,11 @@ async def test_objects_of_a_list_say_what_they_are(kube: Kube, script: Script) -
     [
         (SECRETS, "n", "/api/v1/namespaces/n/secrets/a%3Fb"),
         (NAMESPACES, None, "/api/v1/namespaces/a%3Fb"),
-        (GroupResource("g.dev", "v1", "things", "Thing"), "n", "/apis/g.dev/v1/namespaces/n/things/a%3Fb"),
+        (ResourceType("g.dev", "v1", "things", "Thing"), "n", "/apis/g.dev/v1/namespaces/n/things/a%3Fb"),
     ],
 )
 async def test_paths_follow_the_api(
-    kube: Kube, script: Script, path: GroupResource, namespace: str | None, expected: str
+    kube: KubeClient, script: Script, path: ResourceType, namespace: str | None, expected: str
 ) -> None:
     script.then(reply(secret("a", "1")))
     await kube.get(path, "a?b", namespace)
@@ -52,7 +52,7 @@ async def test_paths_follow_the_api(
 
 @pytest.mark.parametrize(("name", "namespace"), [("a/", "n"), ("a/status", "n"), (".", "n"), ("a", ".."), ("a", "n/")])
 async def test_no_object_is_reached_by_a_name_that_is_a_path(
-    kube: Kube, script: Script, name: str, namespace: str
+    kube: KubeClient, script: Script, name: str, namespace: str
 ) -> None:
     script.then(reply(secret("a", "1")))
     with pytest.raises(errors.NotFound):
@@ -61,7 +61,7 @@ async def test_no_object_is_reached_by_a_name_that_is_a_path(
     assert len(script.requests) == 1
 
 
-async def test_writes_carry_their_options(kube: Kube, script: Script) -> None:
+async def test_writes_carry_their_options(kube: KubeClient, script: Script) -> None:
     script.then(*[reply(secret("a", "1"))] * 5)
     await kube.create(SECRETS, secret("a", "1"), "n", dry_run=True, field_manager="me")
     await kube.replace(SECRETS, secret("a", "1"))
@@ -84,7 +84,7 @@ async def test_writes_carry_their_options(kube: Kube, script: Script) -> None:
     assert options["preconditions"] == {"uid": "u", "resourceVersion": "1"}
 
 
-async def test_a_replacement_without_a_version_is_refused(kube: Kube) -> None:
+async def test_a_replacement_without_a_version_is_refused(kube: KubeClient) -> None:
     with pytest.raises(ValueError, match="resourceVersion"):
         await kube.replace(SECRETS, {"metadata": {"name": "a", "namespace": "n"}})
 
@@ -107,17 +107,17 @@ async def test_a_replacement_without_a_version_is_refused(kube: Kube) -> None:
     ],
 )
 async def test_each_refusal_is_its_own_error(
-    kube: Kube, script: Script, answer: Answer, expected: type[errors.ApiError]
+    kube: KubeClient, script: Script, answer: Answer, expected: type[errors.ApiError]
 ) -> None:
     # aiohttp itself repeats what may be repeated, once, when a connection is cut.
-    script.then(*[answer] * 2 * ATTEMPTS)
+    script.then(*[answer] * 2 * MAX_REQUEST_ATTEMPTS)
     with pytest.raises(errors.ApiError) as caught:
         await kube.get(SECRETS, "a", "n")
     assert type(caught.value) is expected
 
 
 async def test_what_was_not_handled_is_asked_again_after_the_time_that_the_server_names(
-    kube: Kube, script: Script, no_waiting: list[float]
+    kube: KubeClient, script: Script, no_waiting: list[float]
 ) -> None:
     busy = {"Retry-After": "7"}
     script.then(refuse(429, "TooManyRequests", busy), refuse(503, "ServiceUnavailable", busy), reply(secret("a", "1")))
@@ -125,7 +125,7 @@ async def test_what_was_not_handled_is_asked_again_after_the_time_that_the_serve
     assert no_waiting == [7.0, 7.0]
 
 
-async def test_a_server_that_asks_for_minutes_is_the_callers_to_wait_for(kube: Kube, script: Script) -> None:
+async def test_a_server_that_asks_for_minutes_is_the_callers_to_wait_for(kube: KubeClient, script: Script) -> None:
     script.then(refuse(429, "TooManyRequests", {"Retry-After": "120"}))
     with pytest.raises(errors.TooManyRequests) as caught:
         await kube.get(SECRETS, "a", "n")
@@ -134,7 +134,7 @@ async def test_a_server_that_asks_for_minutes_is_the_callers_to_wait_for(kube: K
 
 @pytest.mark.parametrize("answer", [cut, refuse(500, "InternalError")])
 async def test_a_read_is_repeated_and_a_write_of_unknown_outcome_is_not(
-    kube: Kube, script: Script, answer: Answer
+    kube: KubeClient, script: Script, answer: Answer
 ) -> None:
     script.then(answer)
     with pytest.raises(errors.Unavailable):
@@ -148,7 +148,7 @@ async def test_a_refused_connection_is_tried_again_even_for_writes(unused_tcp_po
     async def nowhere(configuration: Configuration) -> None:
         configuration.host = f"http://127.0.0.1:{unused_tcp_port}"
 
-    async with Kube(nowhere) as kube:
+    async with KubeClient(nowhere) as kube:
         with pytest.raises(errors.Unavailable) as caught:
             await kube.create(SECRETS, secret("a", "1"), "n")
     assert caught.value.unsent
@@ -203,7 +203,7 @@ def test_the_proxy_is_the_kubeconfigs_else_the_environments(
     monkeypatch.setenv("no_proxy", bypass)
     configuration = Configuration()
     configuration.host, configuration.proxy = "https://api.example.com:6443", configured
-    assert proxy(configuration) == expected
+    assert resolve_proxy(configuration) == expected
 
 
 async def test_requests_go_through_the_proxy(script: Script) -> None:
@@ -222,7 +222,7 @@ async def test_a_kubeconfig_that_is_not_there_is_an_error_and_nothing_else(
 ) -> None:
     missing = f"{tmp_path / 'a'}{os.pathsep}{tmp_path / 'b'}"
     with pytest.raises(ConfigException, match=re.escape(f"there is no kubeconfig {missing}")):
-        async with Kube.from_kubeconfig(missing):
+        async with KubeClient.from_kubeconfig(missing):
             pass
     assert not caplog.records
 
@@ -246,7 +246,7 @@ async def test_credentials_that_are_missing_for_a_moment_are_read_again(no_waiti
     assert (loads, len(no_waiting)) == (3, 1)
 
 
-async def test_the_servers_clock_is_read_off_its_answers(kube: Kube, script: Script) -> None:
+async def test_the_servers_clock_is_read_off_its_answers(kube: KubeClient, script: Script) -> None:
     with pytest.raises(RuntimeError):
         _ = kube.server_time
     script.then(reply(secret("a", "1"), headers={"Date": "Tue, 01 Jan 2030 00:00:00 GMT"}))
@@ -255,13 +255,15 @@ async def test_the_servers_clock_is_read_off_its_answers(kube: Kube, script: Scr
     assert 0 <= passed.total_seconds() < 10
 
 
-async def test_warnings_of_the_server_are_logged(kube: Kube, script: Script, caplog: pytest.LogCaptureFixture) -> None:
+async def test_warnings_of_the_server_are_logged(
+    kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture
+) -> None:
     script.then(reply(secret("a", "1"), headers={"Warning": '299 - "unknown field \\"status.x\\""'}))
     await kube.patch(SECRETS, "a", "n", {})
     assert "unknown field" in caplog.text
 
 
-async def test_a_watch_yields_events_until_the_server_ends_it(kube: Kube, script: Script) -> None:
+async def test_a_watch_yields_events_until_the_server_ends_it(kube: KubeClient, script: Script) -> None:
     script.then(watched(("ADDED", secret("a", "1")), ("BOOKMARK", secret("", "9")), ("NOVELTY", secret("a", "10"))))
     events = [event async for event in kube.watch(SECRETS, resource_version="0")]
     assert [(each.type, each.object.resource_version) for each in events] == [
@@ -283,11 +285,11 @@ async def test_a_watch_yields_events_until_the_server_ends_it(kube: Kube, script
     ids=["ERROR event", "HTTP 410", "torn line", "silence", "cut"],
 )
 async def test_a_broken_watch_is_an_error(
-    kube: Kube, script: Script, answer: Answer, expected: type[errors.ApiError]
+    kube: KubeClient, script: Script, answer: Answer, expected: type[errors.ApiError]
 ) -> None:
     script.then(answer)
     with pytest.raises(errors.ApiError) as caught:
-        async for _ in kube.watch(SECRETS, resource_version="0", silence=0.2):
+        async for _ in kube.watch(SECRETS, resource_version="0", idle_timeout=0.2):
             pass
     assert type(caught.value) is expected
 
@@ -306,14 +308,16 @@ def test_times_of_an_object_are_aware() -> None:
     )
 
 
-async def test_the_fence_stops_the_repetition_of_a_write_of_a_pass_and_nothing_else(kube: Kube, script: Script) -> None:
+async def test_the_fence_stops_the_repetition_of_a_write_of_a_pass_and_nothing_else(
+    kube: KubeClient, script: Script
+) -> None:
     def fence() -> None:
         if script.requests:
             raise RuntimeError("lost")
 
     kube.fence = fence
     script.then(refuse(429, "TooManyRequests"), *[reply(secret("a", "1"))] * 2)
-    with tenure.under(tenure.Tenure(1, 1)):
+    with tenure.use_fencing_token(tenure.FencingToken(1, 1)):
         with pytest.raises(RuntimeError, match="lost"):
             await kube.delete(SECRETS, "a", "n")
         await kube.get(SECRETS, "a", "n")

@@ -7,7 +7,7 @@ import socket
 
 import pytest
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import SECRETS
 from tests.unit.kube.script import Script, secret, watched
@@ -17,10 +17,10 @@ IP_MINTTL = 21
 
 
 async def test_a_watch_that_is_cut_off_ends_and_one_that_is_only_quiet_does_not(
-    kube: Kube, script: Script, monkeypatch: pytest.MonkeyPatch
+    kube: KubeClient, script: Script, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("freehold.kube.connection.UNACKNOWLEDGED", 2)
-    quiet, cut = (kube.watch(SECRETS, resource_version="1", silence=3600) for _ in range(2))
+    monkeypatch.setattr("freehold.kube.connection.TCP_TIMEOUT_SECONDS", 2)
+    quiet, cut = (kube.watch(SECRETS, resource_version="1", idle_timeout=3600) for _ in range(2))
     for each in quiet, cut:
         script.then(watched(("ADDED", secret("a", "2")), hold=True))
         await anext(each)

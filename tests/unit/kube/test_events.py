@@ -12,8 +12,8 @@ from typing import Any
 
 import pytest
 
-from freehold.kube.client import Kube
-from freehold.kube.events import DISTINCT, NOTE_LIMIT, Recorder
+from freehold.kube.client import KubeClient
+from freehold.kube.events import MAX_DISTINCT_NOTES, MAX_NOTE_BYTES, EventRecorder
 from freehold.kube.objects import Object
 from tests.unit.kube.script import Script, cut, refuse, reply
 
@@ -35,8 +35,8 @@ class Clock:
 
 
 @asynccontextmanager
-async def recording(kube: Kube, clock: Clock) -> AsyncIterator[Recorder]:
-    recorder = Recorder(kube, "freehold-test", "pod-1", clock=clock)
+async def recording(kube: KubeClient, clock: Clock) -> AsyncIterator[EventRecorder]:
+    recorder = EventRecorder(kube, "freehold-test", "pod-1", clock=clock)
     task = asyncio.create_task(recorder.run())
     try:
         yield recorder
@@ -49,7 +49,7 @@ async def bodies(script: Script) -> list[dict[str, Any]]:
     return [json.loads(await each.text()) for each in script.requests]
 
 
-async def test_an_event_says_who_did_what_to_what(kube: Kube, script: Script) -> None:
+async def test_an_event_says_who_did_what_to_what(kube: KubeClient, script: Script) -> None:
     script.then(reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(RESOURCE, "Normal", "Created", "made it")
@@ -61,14 +61,14 @@ async def test_an_event_says_who_did_what_to_what(kube: Kube, script: Script) ->
     assert body["eventTime"] == "2030-01-01T00:00:00.000000Z"
 
 
-async def test_an_event_about_a_cluster_scoped_object_lives_in_default(kube: Kube, script: Script) -> None:
+async def test_an_event_about_a_cluster_scoped_object_lives_in_default(kube: KubeClient, script: Script) -> None:
     script.then(reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(Object({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "x"}}), "Normal", "Seen", "")
     assert script.requests[0].path == "/apis/events.k8s.io/v1/namespaces/default/events"
 
 
-async def test_repetitions_are_counted_up_now_and_then(kube: Kube, script: Script) -> None:
+async def test_repetitions_are_counted_up_now_and_then(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(reply({}, 201), reply({}))
     async with recording(kube, clock) as recorder:
@@ -80,19 +80,19 @@ async def test_repetitions_are_counted_up_now_and_then(kube: Kube, script: Scrip
     assert series == {"count": 11, "lastObservedTime": "2030-01-01T00:02:10.000000Z"}
 
 
-async def test_a_hundred_retries_of_a_long_error_make_few_short_events(kube: Kube, script: Script) -> None:
+async def test_a_hundred_retries_of_a_long_error_make_few_short_events(kube: KubeClient, script: Script) -> None:
     script.then(*[reply({}, 201)] * 100)
     async with recording(kube, Clock()) as recorder:
         for attempt in range(100):
             recorder.record(RESOURCE, "Warning", "Failed", f"SQL compilation error {'x' * 5000} (query {attempt:04})")
     written = await bodies(script)
-    assert len(written) == DISTINCT
-    assert all(len(each["note"].encode()) <= NOTE_LIMIT for each in written)
+    assert len(written) == MAX_DISTINCT_NOTES
+    assert all(len(each["note"].encode()) <= MAX_NOTE_BYTES for each in written)
     assert written[0]["note"].startswith("SQL compilation error")
     assert written[0]["note"].endswith("(query 0000)")
 
 
-async def test_after_a_quiet_time_the_same_is_news_again(kube: Kube, script: Script) -> None:
+async def test_after_a_quiet_time_the_same_is_news_again(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(*[reply({}, 201)] * 2)
     async with recording(kube, clock) as recorder:
@@ -102,7 +102,7 @@ async def test_after_a_quiet_time_the_same_is_news_again(kube: Kube, script: Scr
     assert script.asked == ["POST", "POST"]
 
 
-async def test_a_series_whose_event_has_expired_is_written_anew(kube: Kube, script: Script) -> None:
+async def test_a_series_whose_event_has_expired_is_written_anew(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(reply({}, 201), refuse(404, "NotFound"), reply({}, 201))
     async with recording(kube, clock) as recorder:
@@ -113,7 +113,7 @@ async def test_a_series_whose_event_has_expired_is_written_anew(kube: Kube, scri
     assert (await bodies(script))[2]["series"]["count"] == 2
 
 
-async def test_an_event_whose_answer_was_lost_is_counted_up(kube: Kube, script: Script) -> None:
+async def test_an_event_whose_answer_was_lost_is_counted_up(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(cut, reply({}))
     async with recording(kube, clock) as recorder:
@@ -123,7 +123,7 @@ async def test_an_event_whose_answer_was_lost_is_counted_up(kube: Kube, script: 
     assert script.asked == ["POST", "PATCH"]
 
 
-async def test_refused_events_are_dropped(kube: Kube, script: Script) -> None:
+async def test_refused_events_are_dropped(kube: KubeClient, script: Script) -> None:
     script.then(refuse(403, "Forbidden"), reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
@@ -132,7 +132,7 @@ async def test_refused_events_are_dropped(kube: Kube, script: Script) -> None:
 
 
 async def test_what_is_told_is_logged_once_with_what_it_is_about(
-    kube: Kube, script: Script, caplog: pytest.LogCaptureFixture
+    kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture
 ) -> None:
     for _ in range(2):
         script.then(reply({}, 201))
@@ -150,7 +150,7 @@ async def test_what_is_told_is_logged_once_with_what_it_is_about(
 
 @pytest.mark.parametrize(("cause", "levels"), [("NamespaceTerminating", []), ("Other", ["WARNING"])])
 async def test_an_event_that_a_namespace_does_not_take_any_more_is_no_trouble(
-    kube: Kube, script: Script, caplog: pytest.LogCaptureFixture, cause: str, levels: list[str]
+    kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture, cause: str, levels: list[str]
 ) -> None:
     status = {"kind": "Status", "reason": "Forbidden", "message": "no", "details": {"causes": [{"reason": cause}]}}
     script.then(reply(status, 403))

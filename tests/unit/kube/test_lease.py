@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Unavailable
-from freehold.kube.lease import Lease, Sightings
+from freehold.kube.lease import Lease, LeaseObserver
 from freehold.kube.objects import Object
 from tests.harness.memory import MemoryKube
 from tests.unit.kube.script import Store, client_of
@@ -33,7 +33,7 @@ def store() -> Store:
 
 
 @pytest.fixture
-async def leases(store: Store) -> AsyncIterator[Kube]:
+async def leases(store: Store) -> AsyncIterator[KubeClient]:
     async with client_of(store.handle) as kube:
         yield kube
 
@@ -44,7 +44,7 @@ def clock() -> Clock:
 
 
 @pytest.fixture
-async def mine(leases: Kube, clock: Clock) -> Lease:
+async def mine(leases: KubeClient, clock: Clock) -> Lease:
     lease = Lease(leases, "ns", "member", "a", DURATION, clock=clock)
     await lease.renew()
     return lease
@@ -67,7 +67,7 @@ async def test_the_holder_recreates_its_deleted_lease(mine: Lease, store: Store)
 async def test_it_expires_when_it_has_not_changed_for_its_duration_in_the_observers_eyes(
     mine: Lease, store: Store, clock: Clock
 ) -> None:
-    sightings = Sightings(clock)
+    sightings = LeaseObserver(clock)
     for _ in range(2):
         await mine.renew()
         seen = Object(store.objects["member"])

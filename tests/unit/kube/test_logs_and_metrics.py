@@ -10,7 +10,7 @@ import pytest
 
 from freehold import logs
 from freehold.health import Endpoints, serve_health
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold_devstack.ports import free_ports
 
 
@@ -27,7 +27,7 @@ def written(form: logs.Format) -> str:
     stream = io.StringIO()
     logs.configure("info", form, stream)
     log = logging.getLogger("test")
-    with logs.about(kind="Database", resource="d"):
+    with logs.with_fields(kind="Database", resource="d"):
         log.debug("not kept")
         log.info("done in %d s", 3, extra={"rows": 2})
     log.info("about nothing")
@@ -60,7 +60,9 @@ async def test_probes_say_what_is_wrong_and_metrics_are_served() -> None:
     wrong = {"ready": "not listed yet: secrets"}
     (port,) = free_ports(1)
     async with (
-        serve_health(Kube.from_environment(), Endpoints(port), alive=lambda: None, ready=lambda: wrong.get("ready")),
+        serve_health(
+            KubeClient.from_environment(), Endpoints(port), alive=lambda: None, ready=lambda: wrong.get("ready")
+        ),
         aiohttp.ClientSession(f"http://127.0.0.1:{port}") as session,
     ):
 

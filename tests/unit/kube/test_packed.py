@@ -7,13 +7,13 @@ import tracemalloc
 import orjson
 
 from freehold.kube.objects import Object
-from freehold.kube.packed import Packed
+from freehold.kube.packed import CompressedStore
 
 TABLE = Object({"spec": {"columns": [{"name": f"COLUMN_{number}", "type": "NUMBER"} for number in range(30)]}})
 
 
 def test_an_object_comes_back_as_it_was_and_takes_less_memory_than_its_text() -> None:
-    store, places = Packed(), [("n", str(number)) for number in range(1000)]
+    store, places = CompressedStore(), [("n", str(number)) for number in range(1000)]
     tracemalloc.start()
     try:
         store.update(dict.fromkeys(places, TABLE))

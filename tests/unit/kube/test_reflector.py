@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from aiohttp import web
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.backoff import Backoff
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import SECRETS, Object
 from freehold.kube.reflector import Reflector
@@ -39,9 +39,9 @@ class Seen:
 
 
 @asynccontextmanager
-async def running(kube: Kube, seen: Seen | None = None, **options: Any) -> AsyncIterator[Reflector]:
+async def running(kube: KubeClient, seen: Seen | None = None, **options: Any) -> AsyncIterator[Reflector]:
     seen = seen or Seen()
-    options.setdefault("backoff", Backoff(first=0.001, most=0.002))
+    options.setdefault("backoff", Backoff(initial=0.001, maximum=0.002))
     reflector = Reflector(kube, SECRETS, on_change=seen.change, on_failure=seen.failure, **options)
     task = asyncio.create_task(reflector.run())
     try:
@@ -55,7 +55,7 @@ def names(reflector: Reflector) -> list[str]:
     return sorted(name for _, name in reflector.store)
 
 
-async def test_list_and_watch_become_one_store(kube: Kube, script: Script) -> None:
+async def test_list_and_watch_become_one_store(kube: KubeClient, script: Script) -> None:
     script.then(
         listed(secret("a", "1"), version="3", more="token"),
         listed(secret("b", "2"), secret("c", "3"), version="3"),
@@ -69,7 +69,7 @@ async def test_list_and_watch_become_one_store(kube: Kube, script: Script) -> No
     assert seen.changes == ["added a", "added b", "added c", "modified a", "deleted b", "added d"]
 
 
-async def test_a_watch_that_ends_goes_on_from_the_latest_version(kube: Kube, script: Script) -> None:
+async def test_a_watch_that_ends_goes_on_from_the_latest_version(kube: KubeClient, script: Script) -> None:
     script.then(
         listed(version="1"),
         watched(("ADDED", secret("a", "2"))),
@@ -82,7 +82,7 @@ async def test_a_watch_that_ends_goes_on_from_the_latest_version(kube: Kube, scr
     assert {each.query["allowWatchBookmarks"] for each in script.requests[1:]} == {"true"}
 
 
-async def test_what_is_selected_is_selected_by_list_and_watch(kube: Kube, script: Script) -> None:
+async def test_what_is_selected_is_selected_by_list_and_watch(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"))
     async with running(kube, label_selector="!turn", field_selector="metadata.name=a"):
         await until(lambda: len(script.requests) == 2)
@@ -96,7 +96,7 @@ async def test_what_is_selected_is_selected_by_list_and_watch(kube: Kube, script
     ids=["ERROR event without metadata", "HTTP 410"],
 )
 async def test_an_expired_version_leads_to_a_list_whose_differences_are_told(
-    kube: Kube, script: Script, expired: Answer
+    kube: KubeClient, script: Script, expired: Answer
 ) -> None:
     script.then(
         listed(secret("kept", "1"), secret("changed", "2"), secret("lost", "3"), version="3"),
@@ -116,15 +116,15 @@ async def test_an_expired_version_leads_to_a_list_whose_differences_are_told(
     [watched(tail=b'{"type": "ADDED", "obj'), watched(hold=True), cut, refuse(500, "InternalError")],
     ids=["torn line", "silence", "cut", "500"],
 )
-async def test_a_broken_watch_is_resumed_without_a_list(kube: Kube, script: Script, broken: Answer) -> None:
+async def test_a_broken_watch_is_resumed_without_a_list(kube: KubeClient, script: Script, broken: Answer) -> None:
     script.then(listed(version="1"), broken, watched(("ADDED", secret("a", "2")), hold=True))
-    async with running(kube, silence=0.2) as reflector:
+    async with running(kube, idle_timeout=0.2) as reflector:
         await until(lambda: names(reflector) == ["a"])
         await until(lambda: reflector.failure is None)
     assert script.asked.count("LIST") == 1
 
 
-async def test_an_idle_watch_without_bookmarks_is_healthy(kube: Kube, script: Script) -> None:
+async def test_an_idle_watch_without_bookmarks_is_healthy(kube: KubeClient, script: Script) -> None:
     async def idle(request: web.Request) -> web.StreamResponse:
         response = await watched()(request)
         await asyncio.sleep(int(request.query["timeoutSeconds"]))
@@ -132,19 +132,19 @@ async def test_an_idle_watch_without_bookmarks_is_healthy(kube: Kube, script: Sc
 
     seen = Seen()
     script.then(listed(version="1"), refuse(500, "InternalError"), idle)
-    async with running(kube, seen, silence=5):
+    async with running(kube, seen, idle_timeout=5):
         await until(lambda: script.asked.count("WATCH") == 3)
     assert seen.failures == [500, None]
 
 
-async def test_an_unknown_type_of_event_changes_nothing(kube: Kube, script: Script) -> None:
+async def test_an_unknown_type_of_event_changes_nothing(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"), watched(("NOVELTY", secret("x", "2")), ("ADDED", secret("a", "3")), hold=True))
     async with running(kube) as reflector:
         await until(lambda: names(reflector) == ["a"])
 
 
 @pytest.mark.parametrize("status", [403, 404])
-async def test_a_refusal_is_told_once_and_its_end_too(kube: Kube, script: Script, status: int) -> None:
+async def test_a_refusal_is_told_once_and_its_end_too(kube: KubeClient, script: Script, status: int) -> None:
     script.then(*[refuse(status, "No")] * 3, listed(secret("a", "1"), version="1"))
     seen = Seen()
     async with running(kube, seen) as reflector:
@@ -156,7 +156,7 @@ async def test_a_refusal_is_told_once_and_its_end_too(kube: Kube, script: Script
     assert script.asked[:4] == ["LIST"] * 4
 
 
-async def test_a_refused_watch_ends_with_an_answer_to_a_list(kube: Kube, script: Script) -> None:
+async def test_a_refused_watch_ends_with_an_answer_to_a_list(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"), refuse(403, "Forbidden"), listed(secret("a", "2"), version="2"))
     seen = Seen()
     async with running(kube, seen) as reflector:
@@ -164,7 +164,7 @@ async def test_a_refused_watch_ends_with_an_answer_to_a_list(kube: Kube, script:
     assert seen.failures == [403, None]
 
 
-async def test_a_server_that_ends_each_watch_at_once_is_not_flooded(kube: Kube, script: Script) -> None:
+async def test_a_server_that_ends_each_watch_at_once_is_not_flooded(kube: KubeClient, script: Script) -> None:
     asked: list[int] = []
 
     def delays(_: Backoff, failures: int) -> float:
@@ -180,7 +180,7 @@ async def test_a_server_that_ends_each_watch_at_once_is_not_flooded(kube: Kube, 
 
 
 async def test_a_throttled_watch_waits_for_as_long_as_it_is_asked_to(
-    kube: Kube, script: Script, monkeypatch: pytest.MonkeyPatch
+    kube: KubeClient, script: Script, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pauses: list[float] = []
 
@@ -196,7 +196,7 @@ async def test_a_throttled_watch_waits_for_as_long_as_it_is_asked_to(
 
 
 async def test_a_bug_in_a_listener_doesnt_stop_the_copy(
-    kube: Kube, script: Script, caplog: pytest.LogCaptureFixture
+    kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture
 ) -> None:
     def broken(_before: Object | None, _after: Object | None) -> None:
         raise ZeroDivisionError
@@ -210,7 +210,7 @@ async def test_a_bug_in_a_listener_doesnt_stop_the_copy(
     assert "handling a change of Secret n/a failed" in caplog.text
 
 
-async def test_what_nobody_reads_is_not_kept(kube: Kube, script: Script) -> None:
+async def test_what_nobody_reads_is_not_kept(kube: KubeClient, script: Script) -> None:
     annotations = {"kubectl.kubernetes.io/last-applied-configuration": "{}", "kept": "yes"}
     script.then(listed(secret("a", "1", managedFields=[{"manager": "x"}], annotations=annotations), version="1"))
     async with running(kube) as reflector:
@@ -221,18 +221,18 @@ async def test_what_nobody_reads_is_not_kept(kube: Kube, script: Script) -> None
     assert kept.kind == "Secret"
 
 
-async def test_whoever_watches_says_what_is_kept(kube: Kube, script: Script) -> None:
+async def test_whoever_watches_says_what_is_kept(kube: KubeClient, script: Script) -> None:
     script.then(listed(secret("a", "1", annotations={"x": "y"}), version="1"))
 
     def names_alone(received: Object) -> Object:
         return Object({"metadata": {key: received.metadata[key] for key in ("name", "namespace", "resourceVersion")}})
 
-    async with running(kube, keep=names_alone) as reflector:
+    async with running(kube, transform=names_alone) as reflector:
         await until(reflector.synced.is_set)
         assert reflector.store["n", "a"].raw == {"metadata": {"name": "a", "namespace": "n", "resourceVersion": "1"}}
 
 
-async def test_one_named_object_is_asked_for_by_field(kube: Kube, script: Script) -> None:
+async def test_one_named_object_is_asked_for_by_field(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"))
     async with running(kube, namespace="n", field_selector="metadata.name=a"):
         await until(lambda: len(script.requests) == 2)
@@ -258,7 +258,7 @@ async def test_a_server_that_throttles_the_start_is_asked_little_at_a_time_and_a
         return await throttled.get(requests % 5, listed(version="1"))(request)
 
     async with client_of(busy) as kube:
-        kinds = [GroupResource("g.dev", "v1", f"things{number}", "Thing") for number in range(80)]
+        kinds = [ResourceType("g.dev", "v1", f"things{number}", "Thing") for number in range(80)]
         reflectors = [Reflector(kube, kind) for kind in kinds]
         tasks = [asyncio.create_task(each.run()) for each in reflectors]
         await until(lambda: all(each.synced.is_set() for each in reflectors), within=60)
@@ -267,12 +267,14 @@ async def test_a_server_that_throttles_the_start_is_asked_little_at_a_time_and_a
     assert most <= 8
 
 
-async def test_who_hears_that_a_failure_may_be_over_has_it_tried_again_at_once(kube: Kube, script: Script) -> None:
+async def test_who_hears_that_a_failure_may_be_over_has_it_tried_again_at_once(
+    kube: KubeClient, script: Script
+) -> None:
     script.then(reply("404 page not found", 404), listed(secret("a", "1"), version="1"), watched(hold=True))
-    reflector = Reflector(kube, SECRETS, backoff=Backoff(first=3600.0, most=3600.0))
+    reflector = Reflector(kube, SECRETS, backoff=Backoff(initial=3600.0, maximum=3600.0))
     task = asyncio.create_task(reflector.run())
     await until(reflector.attempted.is_set)
-    reflector.hurry()
+    reflector.retry_now()
     await until(lambda: names(reflector) == ["a"])
     task.cancel()
     await asyncio.wait({task})
@@ -280,17 +282,17 @@ async def test_who_hears_that_a_failure_may_be_over_has_it_tried_again_at_once(k
 
 @pytest.mark.parametrize("packed", [True, False])
 async def test_other_tasks_go_on_in_the_middle_of_a_page_of_a_type_with_many_objects_alone(
-    kube: Kube, script: Script, packed: bool
+    kube: KubeClient, script: Script, packed: bool
 ) -> None:
     script.then(listed(*(secret(f"s{number}", "1") for number in range(100)), version="3"))
-    async with running(kube, packed=packed) as reflector, asyncio.timeout(30):
-        await reflector.begun.wait()
+    async with running(kube, compressed=packed) as reflector, asyncio.timeout(30):
+        await reflector.started.wait()
         assert (len(reflector.store) < 100) == packed
         await reflector.synced.wait()
         assert len(reflector.store) == 100
 
 
-async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: Kube, script: Script) -> None:
+async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: KubeClient, script: Script) -> None:
     complete = []
 
     async def second_list(request: web.Request) -> web.StreamResponse:
@@ -303,8 +305,8 @@ async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: Kube, script
     assert complete == [(True, False)]
 
 
-async def test_a_copy_is_not_complete_while_it_waits_to_be_listed_anew(kube: Kube, script: Script) -> None:
+async def test_a_copy_is_not_complete_while_it_waits_to_be_listed_anew(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="3"), refuse(403, "Forbidden"))
-    async with running(kube, backoff=Backoff(first=3600.0, most=3600.0)) as reflector:
+    async with running(kube, backoff=Backoff(initial=3600.0, maximum=3600.0)) as reflector:
         await until(lambda: reflector.failure is not None)
         assert (reflector.synced.is_set(), reflector.complete) == (True, False)

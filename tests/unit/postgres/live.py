@@ -7,10 +7,10 @@ from typing import Any
 
 from freehold.kube.objects import Object
 from freehold.postgres.common import CLUSTERS
-from freehold.postgres.objects import Owner
+from freehold.postgres.objects import ChildOwner
 from tests.harness.memory import copied
 
-OWNER = Owner(CLUSTERS, "dbs", "orders", "u-1")
+OWNER = ChildOwner(CLUSTERS, "dbs", "orders", "u-1")
 
 DEFAULTS: Mapping[str, Any] = {
     "enablePDB": True,

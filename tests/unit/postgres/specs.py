@@ -6,7 +6,7 @@ from typing import Any
 
 from freehold.postgres.cluster import PostgresClusterSpec
 from freehold.postgres.clusterclass import PostgresClusterClassSpec
-from freehold.postgres.effective import Effective, merge
+from freehold.postgres.effective import EffectiveSpec, merge_with_class
 
 STORE = {
     "destinationPath": "s3://backups/orders",
@@ -54,6 +54,6 @@ def cluster_of(**spec: Any) -> PostgresClusterSpec:
     return PostgresClusterSpec.model_validate({"class": "standard", **spec})
 
 
-def effective(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None, **spec: Any) -> Effective:
+def effective(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None, **spec: Any) -> EffectiveSpec:
     """What a cluster of such a class comes to."""
-    return merge(class_of(config, cnpg), cluster_of(**spec))
+    return merge_with_class(class_of(config, cnpg), cluster_of(**spec))

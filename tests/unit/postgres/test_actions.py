@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 from freehold.postgres import actions
-from freehold.postgres.actions import ACTIONS, RESTART
-from freehold.postgres.cnpg_cluster import desired
-from freehold.postgres.phases import HEALTHY, RESTARTED_AT
+from freehold.postgres.actions import OPERATION_ANNOTATIONS, RESTART_ANNOTATION
+from freehold.postgres.cnpg_cluster import build_cluster
+from freehold.postgres.phases import HEALTHY_PHASE, RESTARTED_AT
 from tests.unit.postgres.live import OWNER, patched, stored
 from tests.unit.postgres.specs import effective
 
@@ -19,28 +19,28 @@ SERVERS = ["orders-1", "orders-2"]
 
 
 def live(**status: Any) -> Any:
-    found = stored(desired(effective(), OWNER, "orders-secret"))
-    said = {"phase": HEALTHY, "currentPrimary": "orders-1", "instancesStatus": {"healthy": SERVERS}, **status}
+    found = stored(build_cluster(effective(), OWNER, "orders-secret"))
+    said = {"phase": HEALTHY_PHASE, "currentPrimary": "orders-1", "instancesStatus": {"healthy": SERVERS}, **status}
     return patched(found, {"status": said})
 
 
-@pytest.mark.parametrize("name", ACTIONS)
+@pytest.mark.parametrize("name", OPERATION_ANNOTATIONS)
 def test_what_was_seen_to_isnt_asked_for_before_it_is_taken_away_and_asked_for_again(name: str) -> None:
     found = live()
-    assert actions.asked({name: "1"}, found) == {name: "1"}
-    found = patched(found, actions.seen_to(name, "1", found))
-    assert actions.asked({name: "1"}, found) == {}
-    assert actions.asked({name: "2"}, found) == {name: "2"}
-    assert actions.asked({}, found) == {name: None}
-    found = patched(found, actions.seen_to(name, None, found))
-    assert actions.asked({name: "1"}, found) == {name: "1"}
+    assert actions.pending_operations({name: "1"}, found) == {name: "1"}
+    found = patched(found, actions.mark_handled(name, "1", found))
+    assert actions.pending_operations({name: "1"}, found) == {}
+    assert actions.pending_operations({name: "2"}, found) == {name: "2"}
+    assert actions.pending_operations({}, found) == {name: None}
+    found = patched(found, actions.mark_handled(name, None, found))
+    assert actions.pending_operations({name: "1"}, found) == {name: "1"}
 
 
 def test_a_restart_that_is_no_longer_asked_for_restarts_nothing() -> None:
     found = live()
-    asked = patched(found, actions.seen_to(RESTART, "1", found))
+    asked = patched(found, actions.mark_handled(RESTART_ANNOTATION, "1", found))
     assert asked.annotations[RESTARTED_AT] == "1"
-    assert patched(asked, actions.seen_to(RESTART, None, asked)).annotations[RESTARTED_AT] == "1"
+    assert patched(asked, actions.mark_handled(RESTART_ANNOTATION, None, asked)).annotations[RESTARTED_AT] == "1"
 
 
 @pytest.mark.parametrize(
@@ -55,14 +55,14 @@ def test_a_restart_that_is_no_longer_asked_for_restarts_nothing() -> None:
 def test_only_a_healthy_server_of_a_healthy_cluster_becomes_the_primary(
     status: dict[str, Any], server: str, why: str | None
 ) -> None:
-    fault = actions.switchover_fault(live(**status), server)
+    fault = actions.switchover_blocker(live(**status), server)
     assert fault is None if why is None else why in (fault or "")
 
 
 def test_the_primary_isnt_switched_to_itself() -> None:
-    assert actions.switchover(live(), "orders-1", NOW) is None
-    assert actions.switchover(live(targetPrimary="orders-2"), "orders-2", NOW) is None
-    patch = actions.switchover(live(), "orders-2", NOW)
+    assert actions.switchover_patch(live(), "orders-1", NOW) is None
+    assert actions.switchover_patch(live(targetPrimary="orders-2"), "orders-2", NOW) is None
+    patch = actions.switchover_patch(live(), "orders-2", NOW)
     assert patch is not None
     assert (patch["status"]["targetPrimary"], patch["metadata"]["resourceVersion"]) == ("orders-2", "7")
 
@@ -70,11 +70,11 @@ def test_the_primary_isnt_switched_to_itself() -> None:
 def test_a_backup_is_taken_wherever_backups_go_and_goes_with_the_data() -> None:
     there = effective(backup={"enabled": True, "schedule": "0 2 * * *"})
     found = live()
-    taken = actions.backups(there, OWNER, found, "before the release")
+    taken = actions.build_backups(there, OWNER, found, "before the release")
     assert [each["spec"]["method"] for each in taken] == ["volumeSnapshot", "plugin"]
-    assert taken == actions.backups(there, OWNER, found, "before the release")
+    assert taken == actions.build_backups(there, OWNER, found, "before the release")
     assert {each["metadata"]["name"] for each in taken}.isdisjoint(
-        each["metadata"]["name"] for each in actions.backups(there, OWNER, found, "another")
+        each["metadata"]["name"] for each in actions.build_backups(there, OWNER, found, "another")
     )
     assert {each["metadata"]["ownerReferences"][0]["uid"] for each in taken} == {found.uid}
-    assert actions.backups(effective(), OWNER, found, "1") == ()
+    assert actions.build_backups(effective(), OWNER, found, "1") == ()

@@ -9,8 +9,8 @@ import pytest
 
 from freehold.kube.objects import Object
 from freehold.postgres import cnpg_cluster
-from freehold.postgres.normal_form import changes
-from freehold.postgres.versions import Hold
+from freehold.postgres.normal_form import build_merge_patch
+from freehold.postgres.versions import UpgradeBlocker
 from tests.unit.postgres.live import OWNER, merged, patched, stored
 from tests.unit.postgres.specs import FULL, FULL_CLASS, FULL_CNPG, effective
 
@@ -19,12 +19,12 @@ SECRET = "orders-secret"
 
 def wanted(live: Object | None = None, **spec: Any) -> dict[str, Any]:
     """The Cluster of a small PostgresCluster."""
-    return cnpg_cluster.desired(effective({"postgresVersion": "17"}, **spec), OWNER, SECRET, live)
+    return cnpg_cluster.build_cluster(effective({"postgresVersion": "17"}, **spec), OWNER, SECRET, live)
 
 
 def full(**spec: Any) -> dict[str, Any]:
     """The Cluster of a PostgresCluster that sets everything."""
-    return cnpg_cluster.desired(effective(FULL_CLASS, FULL_CNPG, **{**FULL, **spec}), OWNER, SECRET)
+    return cnpg_cluster.build_cluster(effective(FULL_CLASS, FULL_CNPG, **{**FULL, **spec}), OWNER, SECRET)
 
 
 def spec_of(patch: Mapping[str, Any] | None) -> Any:
@@ -32,7 +32,7 @@ def spec_of(patch: Mapping[str, Any] | None) -> Any:
 
 
 def difference(wish: Mapping[str, Any], live: Object) -> Any:
-    return spec_of(changes(cnpg_cluster.FIELDS, wish, live))
+    return spec_of(build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wish, live))
 
 
 def test_a_small_cluster_sets_what_it_must_and_nothing_else() -> None:
@@ -84,7 +84,7 @@ def test_parameters_are_left_to_their_own_field_manager() -> None:
 
 @pytest.mark.parametrize("made", [wanted(), full()], ids=["small", "full"])
 def test_defaults_of_others_are_no_difference(made: dict[str, Any]) -> None:
-    assert changes(cnpg_cluster.FIELDS, made, stored(made)) is None
+    assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, made, stored(made)) is None
 
 
 CHANGED: Mapping[str, tuple[dict[str, Any], Any]] = {
@@ -122,8 +122,8 @@ def test_a_patch_holds_what_differs_and_no_more(case: str) -> None:
     spec, patch = CHANGED[case]
     live = stored(full())
     assert difference(full(**spec), live) == patch
-    after = patched(live, changes(cnpg_cluster.FIELDS, full(**spec), live) or {})
-    assert changes(cnpg_cluster.FIELDS, full(**spec), after) is None
+    after = patched(live, build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**spec), live) or {})
+    assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**spec), after) is None
 
 
 def test_one_patch_leads_from_any_of_these_to_any_other() -> None:
@@ -132,8 +132,8 @@ def test_one_patch_leads_from_any_of_these_to_any_other() -> None:
     for before in specs:
         live = stored(full(**before))
         for after in specs:
-            patch = changes(cnpg_cluster.FIELDS, full(**after), live)
-            assert changes(cnpg_cluster.FIELDS, full(**after), patched(live, patch or {})) is None
+            patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**after), live)
+            assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**after), patched(live, patch or {})) is None
 
 
 EDITED: Mapping[str, tuple[dict[str, Any], Any]] = {
@@ -177,7 +177,7 @@ FOREIGN: Mapping[str, dict[str, Any]] = {
 def test_what_others_set_is_neither_compared_nor_lost(case: str) -> None:
     live = stored(full(), **FOREIGN[case])
     assert difference(full(), live) is None
-    after = patched(live, changes(cnpg_cluster.FIELDS, full(instances=5, pgHBA=[]), live) or {})
+    after = patched(live, build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(instances=5, pgHBA=[]), live) or {})
     assert after.spec == merged(live.spec, {"instances": 5, "postgresql": {"pg_hba": None}})
 
 
@@ -191,15 +191,15 @@ def test_a_plugin_of_ours_is_added_to_those_of_others_and_taken_from_among_them(
 
 
 def test_a_patch_fails_where_the_cluster_has_changed_meanwhile() -> None:
-    patch = changes(cnpg_cluster.FIELDS, wanted(instances=2), stored(wanted()))
+    patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(instances=2), stored(wanted()))
     assert patch == {"spec": {"instances": 2}, "metadata": {"resourceVersion": "7"}}
 
 
 def test_hibernation_is_switched_by_an_annotation() -> None:
-    asleep = changes(cnpg_cluster.FIELDS, wanted(hibernated=True), stored(wanted()))
+    asleep = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(hibernated=True), stored(wanted()))
     assert asleep is not None
     assert asleep["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
-    awake = changes(cnpg_cluster.FIELDS, wanted(), stored(wanted(hibernated=True)))
+    awake = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(), stored(wanted(hibernated=True)))
     assert awake is not None
     assert awake["metadata"]["annotations"] == {"cnpg.io/hibernation": None}
 
@@ -207,16 +207,16 @@ def test_hibernation_is_switched_by_an_annotation() -> None:
 def test_a_volume_that_is_larger_than_declared_is_left_alone_and_told() -> None:
     live = stored(wanted(), storage={"size": "80Gi"}, walStorage={"size": "5Gi", "storageClass": "fast"})
     assert difference(wanted(), live) is None
-    told = cnpg_cluster.larger_than_wanted(wanted(), live)
+    told = cnpg_cluster.volume_shrink_errors(wanted(), live)
     assert [each.split(": ")[0] for each in told] == ["spec.storage", "spec.walStorage"]
-    assert cnpg_cluster.larger_than_wanted(wanted(), stored(wanted())) == ()
+    assert cnpg_cluster.volume_shrink_errors(wanted(), stored(wanted())) == ()
 
 
 def test_what_is_empty_and_goes_when_an_operator_writes_it_is_no_difference() -> None:
     tolerations = [{"key": "db", "operator": "Equal", "value": ""}]
     spread = [{"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "matchLabelKeys": []}]
     cnpg = {"affinity": {"tolerations": tolerations}, "topologySpreadConstraints": spread}
-    made = cnpg_cluster.desired(effective({}, cnpg), OWNER, SECRET)
+    made = cnpg_cluster.build_cluster(effective({}, cnpg), OWNER, SECRET)
     kept = {"affinity": {"tolerations": [{"key": "db", "operator": "Equal"}]}}
     assert (
         difference(made, stored(made, **kept, topologySpreadConstraints=[{**spread[0], "matchLabelKeys": None}]))
@@ -245,9 +245,9 @@ def test_a_held_major_version_holds_nothing_else() -> None:
     live = stored(wanted())
     live = Object({**live.raw, "status": {"pgDataImageInfo": {"majorVersion": 17}}})
     spec: dict[str, Any] = {"postgresVersion": "18", "instances": 3}
-    change = cnpg_cluster.upgrade(effective({"postgresVersion": "17"}, **spec), live)
+    change = cnpg_cluster.pending_upgrade(effective({"postgresVersion": "17"}, **spec), live)
     assert change is not None
-    assert change.hold is Hold.NOT_ALLOWED
+    assert change.blocker is UpgradeBlocker.NOT_ALLOWED
     assert difference(wanted(live, **spec), live) == {"instances": 3}
     allowed = {**spec, "postgresMajorUpgradeConfig": {"allow": True}}
     patch = {"instances": 3, "imageName": "ghcr.io/cloudnative-pg/postgresql:18"}
@@ -326,8 +326,8 @@ def roles(*items: dict[str, Any]) -> dict[str, Any]:
 def test_defaults_that_the_schema_adds_to_roles_are_no_difference() -> None:
     ours = {"name": "app_rw", "ensure": "present", "login": True, "passwordSecret": {"name": "app-rw"}}
     live = stored(wanted(), managed={"roles": [{**ours, "connectionLimit": -1, "inherit": True}]})
-    assert changes(cnpg_cluster.ROLES, roles(ours), live) is None
-    patch = changes(cnpg_cluster.ROLES, roles({**ours, "ensure": "absent"}), live)
+    assert build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles(ours), live) is None
+    patch = build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles({**ours, "ensure": "absent"}), live)
     assert patch == {
         "spec": {"managed": {"roles": [{**ours, "ensure": "absent"}]}},
         "metadata": {"resourceVersion": "7"},
@@ -336,4 +336,4 @@ def test_defaults_that_the_schema_adds_to_roles_are_no_difference() -> None:
 
 def test_the_order_of_roles_does_not_count() -> None:
     live = stored(wanted(), managed={"roles": [{"name": "b"}, {"name": "a"}]})
-    assert changes(cnpg_cluster.ROLES, roles({"name": "a"}, {"name": "b"}), live) is None
+    assert build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles({"name": "a"}, {"name": "b"}), live) is None

@@ -7,16 +7,16 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.postgres.cnpg_database import EXTENSIONS, FIELDS, desired, progress
+from freehold.postgres.cnpg_database import DATABASE_FIELDS, EXTENSIONS_ANNOTATION, build_database, database_progress
 from freehold.postgres.common import DATABASES
 from freehold.postgres.database import DatabaseDefinition
 from freehold.postgres.names import DatabaseNames
-from freehold.postgres.normal_form import changes
-from freehold.postgres.objects import Owner
-from freehold.postgres.placing import OWNER_UID
+from freehold.postgres.normal_form import build_merge_patch
+from freehold.postgres.objects import ChildOwner
+from freehold.postgres.placing import OWNER_UID_LABEL
 from tests.unit.postgres.live import merged, patched
 
-OWNER = Owner(DATABASES, "dbs", "orders-app", "d-1")
+OWNER = ChildOwner(DATABASES, "dbs", "orders-app", "d-1")
 
 
 def entry(**fields: Any) -> DatabaseDefinition:
@@ -27,7 +27,7 @@ def wanted(
     declared: DatabaseDefinition, live: Object | None = None, *, granted: bool = True, cluster_namespace: str = "dbs"
 ) -> dict[str, Any]:
     names = DatabaseNames("dbs", "orders-app", "kv", cluster_namespace)
-    return desired(declared, names, "orders", OWNER, live, granted=granted)
+    return build_database(declared, names, "orders", OWNER, live, granted=granted)
 
 
 def stored(declared: DatabaseDefinition, **spec: Any) -> Object:
@@ -37,7 +37,7 @@ def stored(declared: DatabaseDefinition, **spec: Any) -> Object:
 
 
 def change(declared: DatabaseDefinition, live: Object) -> dict[str, Any] | None:
-    return changes(FIELDS, wanted(declared, live), live)
+    return build_merge_patch(DATABASE_FIELDS, wanted(declared, live), live)
 
 
 def done(live: Object, **status: Any) -> Object:
@@ -62,7 +62,7 @@ def test_a_database_is_asked_for_with_its_owner_and_what_becomes_of_it() -> None
 
 def test_beside_a_cluster_of_another_namespace_a_label_says_whose_it_is() -> None:
     metadata = wanted(entry(), cluster_namespace="pg")["metadata"]
-    assert (metadata["namespace"], metadata["labels"][OWNER_UID]) == ("pg", "d-1")
+    assert (metadata["namespace"], metadata["labels"][OWNER_UID_LABEL]) == ("pg", "d-1")
     assert "ownerReferences" not in metadata
 
 
@@ -146,7 +146,7 @@ def test_a_schema_that_is_taken_out_is_no_longer_listed_and_stays() -> None:
 
 
 def test_what_we_have_listed_is_told_in_the_same_write() -> None:
-    assert wanted(entry(extensions=["b", "a"]))["metadata"]["annotations"] == {EXTENSIONS: "a,b"}
+    assert wanted(entry(extensions=["b", "a"]))["metadata"]["annotations"] == {EXTENSIONS_ANNOTATION: "a,b"}
 
 
 def test_a_database_is_closed_only_once_its_privileges_are_given() -> None:
@@ -176,10 +176,10 @@ def test_a_database_is_closed_only_once_its_privileges_are_given() -> None:
 def test_a_database_is_done_when_this_generation_was_applied(
     status: dict[str, Any], *, is_done: bool, message: str
 ) -> None:
-    found = progress(Object({**stored(entry()).raw, "status": status}))
+    found = database_progress(Object({**stored(entry()).raw, "status": status}))
     assert found.done is is_done
     assert message in found.message
 
 
 def test_a_database_that_isnt_there_isnt_done() -> None:
-    assert not progress(None).done
+    assert not database_progress(None).done

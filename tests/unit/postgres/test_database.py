@@ -55,7 +55,7 @@ def test_a_database_and_each_of_its_roles_is_claimed() -> None:
 def test_reserved_names_are_refused_before_they_reach_cloudnativepg(
     database: dict[str, Any], places: list[str]
 ) -> None:
-    found = DATABASE.faults(spec_of(database))
+    found = DATABASE.validate(spec_of(database))
     assert [each.split(":")[0] for each in found] == [f"spec.databases[0].{place}" for place in places]
 
 
@@ -68,7 +68,7 @@ def test_reserved_names_are_refused_before_they_reach_cloudnativepg(
     ],
 )
 def test_a_role_is_named_once(databases: list[dict[str, Any]]) -> None:
-    (fault,) = DATABASE.faults(spec_of(*databases))
+    (fault,) = DATABASE.validate(spec_of(*databases))
     assert "too: name another role" in fault
 
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from freehold.generate.crd import definition
-from freehold.kinds.utility.declaration import Utility
+from freehold.generate.crd import build_crd
+from freehold.kinds.utility.declaration import CustomKind
 from freehold.postgres.cluster import CLUSTER
 from freehold.postgres.clusterclass import CLUSTER_CLASS
 
 
-def _fields(kind: Utility) -> Mapping[str, Any]:
-    version: Mapping[str, Any] = definition(kind.resource)["spec"]["versions"][0]
+def _fields(kind: CustomKind) -> Mapping[str, Any]:
+    version: Mapping[str, Any] = build_crd(kind.resource)["spec"]["versions"][0]
     fields: Mapping[str, Any] = version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]
     return fields
 

@@ -8,17 +8,17 @@ from typing import Any
 
 import pytest
 
-from freehold.generate.crd import schema
-from freehold.kinds.resources import UTILITIES
+from freehold.generate.crd import structural_schema
+from freehold.kinds.resources import CUSTOM_KINDS
 from freehold.postgres.cluster import PostgresClusterSpec
 from freehold.postgres.clusterclass import PostgresClusterClassSpec
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.database import PostgresDatabaseSpec
 from freehold.postgres.destinations import DESTINATIONS
-from freehold.postgres.effective import merge
+from freehold.postgres.effective import merge_with_class
 from freehold.postgres.names import DatabaseNames
-from freehold.postgres.objects import Owner
-from freehold.postgres.wanted import of_cluster, of_database
+from freehold.postgres.objects import ChildOwner
+from freehold.postgres.wanted import desired_cluster_objects, desired_database
 from tests.unit.postgres.specs import STORE
 
 OURS = {
@@ -132,16 +132,18 @@ def _objects(kind: str, path: str, value: Any) -> list[Mapping[str, Any]]:
         entry = _put(ENTRY, path.removeprefix("databases[]."), value) if path.startswith("databases") else dict(ENTRY)
         reference = value if path == "clusterRef" else {"name": "orders"}
         declared = PostgresDatabaseSpec.model_validate({"clusterRef": reference, "databases": [entry]})
-        owner = Owner(DATABASES, "a", "app", "1")
+        owner = ChildOwner(DATABASES, "a", "app", "1")
         names = DatabaseNames("a", "app", "app", "a")
-        return [of_database(declared.databases[0], names, declared.cluster_ref.name, owner, None).body]
+        return [desired_database(declared.databases[0], names, declared.cluster_ref.name, owner, None).body]
     class_ = _put(CLASS, path, value) if path and kind == CLUSTER_CLASSES.kind else CLASS
     cluster = _put({"class": "standard"}, path, value) if path and kind == CLUSTERS.kind else {"class": "standard"}
     spec = PostgresClusterSpec.model_validate(cluster)
-    effective = merge(PostgresClusterClassSpec.model_validate(class_), spec)
+    effective = merge_with_class(PostgresClusterClassSpec.model_validate(class_), spec)
     config = spec.password_config
     secret = config.superuser_external_secret_ref.name if config else "orders-secret"
-    return [each.body for each in of_cluster(effective, Owner(CLUSTERS, "a", "orders", "1"), secret, None)]
+    return [
+        each.body for each in desired_cluster_objects(effective, ChildOwner(CLUSTERS, "a", "orders", "1"), secret, None)
+    ]
 
 
 def _found(objects: list[Mapping[str, Any]], kind: str, path: str) -> list[Any]:
@@ -177,7 +179,7 @@ def _within(leaf: str, place: str) -> bool:
 
 @pytest.mark.parametrize("kind", DESTINATIONS)
 def test_every_field_has_a_place_or_says_what_freehold_does(kind: str) -> None:
-    leaves = set(_leaves("", schema(UTILITIES[kind].resource.spec)))
+    leaves = set(_leaves("", structural_schema(CUSTOM_KINDS[kind].resource.spec)))
     placed = {leaf for leaf in leaves if any(_within(leaf, place) for place in DESTINATIONS[kind])}
     assert {
         leaf for leaf in leaves - placed if not any(_within(leaf, field) for of, field in OURS if of == kind)

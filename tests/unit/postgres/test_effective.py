@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from freehold.postgres.cluster import admits
-from freehold.postgres.effective import advice, faults, refused_change
+from freehold.postgres.cluster import allows_namespace
+from freehold.postgres.effective import effective_errors, effective_warnings, update_errors
 from tests.unit.postgres.specs import STORE, cluster_of, effective
 
 NAME = "orders"
@@ -63,19 +63,19 @@ def test_switches_of_poolers_are_taken_one_by_one(
 ) -> None:
     one = effective({"connectionPooler": class_}, connectionPooler=own, instances=instances)
     assert one.poolers == poolers
-    assert faults(one, NAME) == ()
+    assert effective_errors(one, NAME) == ()
 
 
 def test_a_cluster_that_switches_backups_off_takes_none_and_is_asked_for_no_schedule() -> None:
     one = effective({"backup": {"enabled": True}}, {"backup": {}}, backup={"enabled": False})
-    assert (one.backs_up, one.archive, one.snapshots) == (False, None, None)
-    assert faults(one, NAME) == ()
+    assert (one.backup_enabled, one.archive, one.snapshots) == (False, None, None)
+    assert effective_errors(one, NAME) == ()
 
 
 def test_a_cluster_may_take_backups_at_another_time_than_its_class() -> None:
     one = effective(NIGHTLY, backup={"schedule": "0 4 * * SUN"})
     assert one.settings.backup is not None
-    assert (one.backs_up, one.settings.backup.schedule) == (True, "0 4 * * SUN")
+    assert (one.backup_enabled, one.settings.backup.schedule) == (True, "0 4 * * SUN")
 
 
 def test_a_cluster_may_wait_for_nobody_though_its_class_has_it_wait() -> None:
@@ -83,7 +83,7 @@ def test_a_cluster_may_wait_for_nobody_though_its_class_has_it_wait() -> None:
     waiting, free = effective(config), effective(config, synchronousReplication={"number": 0})
     assert waiting.synchronous is not None
     assert free.synchronous is None
-    assert faults(effective(config, instances=1, synchronousReplication={"number": 0}), NAME) == ()
+    assert effective_errors(effective(config, instances=1, synchronousReplication={"number": 0}), NAME) == ()
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_a_cluster_may_wait_for_nobody_though_its_class_has_it_wait() -> None:
 def test_a_cluster_says_which_namespaces_may_have_databases_on_it(
     allowed: list[str] | None, namespace: str, admitted: bool
 ) -> None:
-    assert admits(cluster_of(allowedNamespaces=allowed), "dbs", namespace) is admitted
+    assert allows_namespace(cluster_of(allowedNamespaces=allowed), "dbs", namespace) is admitted
 
 
 def test_metrics_are_the_clusters_to_switch() -> None:
@@ -190,29 +190,29 @@ FAULTY: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]]
 @pytest.mark.parametrize("case", FAULTY)
 def test_what_can_not_be_is_told_with_field_and_remedy(case: str) -> None:
     config, cnpg, spec, why = FAULTY[case]
-    (fault,) = faults(effective(config, cnpg, **spec), NAME)
+    (fault,) = effective_errors(effective(config, cnpg, **spec), NAME)
     assert why in fault
 
 
 def test_no_cluster_is_named_as_the_poolers_of_another() -> None:
-    (fault,) = faults(effective(), "orders-pooler")
+    (fault,) = effective_errors(effective(), "orders-pooler")
     assert "the poolers of a cluster orders" in fault
 
 
 def test_postgresql_17_can_be_had() -> None:
     for one in (effective({"postgresVersion": "17"}), effective({"postgresVersion": "17"}, postgresVersion="17.6")):
-        assert faults(one, NAME) == ()
+        assert effective_errors(one, NAME) == ()
         assert one.image.startswith("ghcr.io/cloudnative-pg/postgresql:17")
 
 
 def test_snapshots_with_a_log_of_their_own_can_be_restored_where_there_is_a_volume_for_it() -> None:
     source = {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}
-    assert faults(effective(walStorage="10Gi", bootstrapFrom=source), NAME) == ()
+    assert effective_errors(effective(walStorage="10Gi", bootstrapFrom=source), NAME) == ()
 
 
 def test_an_archive_may_be_read_and_another_written() -> None:
     source = {"objectStorage": {"serverName": "orders-2025"}}
-    assert faults(effective(NIGHTLY, bootstrapFrom=source), NAME) == ()
+    assert effective_errors(effective(NIGHTLY, bootstrapFrom=source), NAME) == ()
 
 
 @pytest.mark.parametrize(
@@ -229,17 +229,17 @@ def test_an_archive_may_be_read_and_another_written() -> None:
 def test_volumes_only_grow_whoever_had_set_their_size(
     before: dict[str, Any], after: dict[str, Any], field: str | None
 ) -> None:
-    refused = refused_change(effective(**before), effective(**after))
+    refused = update_errors(effective(**before), effective(**after))
     assert [each.split(":")[0] for each in refused] == ([f"spec.{field}"] if field else [])
 
 
 def test_the_likely_wrong_is_warned_of() -> None:
     snapshots: dict[str, Any] = {"backup": {"volumeSnapshot": {}}}
     spec = {"instances": 2, "synchronousReplication": {"number": 1}, "pgHBA": ["host all all 10.0.0.0/8 trust"]}
-    found = advice(effective(NIGHTLY, snapshots, **spec))
+    found = effective_warnings(effective(NIGHTLY, snapshots, **spec))
     assert [each.split(":")[0] for each in found] == [
         "spec.synchronousReplication",
         "spec.backup.enabled",
         "spec.pgHBA[0]",
     ]
-    assert advice(effective(NIGHTLY, {"backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}})) == ()
+    assert effective_warnings(effective(NIGHTLY, {"backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}})) == ()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from freehold.postgres.names import LONGEST_NAME, DatabaseNames
+from freehold.postgres.names import MAX_NAME_LENGTH, DatabaseNames
 
 HERE = DatabaseNames("dbs", "orders-app", "kv", "dbs")
 ABROAD = DatabaseNames("team", "orders-app", "kv", "dbs")
@@ -27,5 +27,5 @@ def test_applications_find_their_secret_by_the_same_name_in_any_namespace() -> N
 
 
 def test_the_longest_names_are_names_of_objects() -> None:
-    names = DatabaseNames("n" * 63, "r" * LONGEST_NAME, "d" * 30, "dbs")
+    names = DatabaseNames("n" * 63, "r" * MAX_NAME_LENGTH, "d" * 30, "dbs")
     assert len(names.role_secret("admin")) <= 253

@@ -9,15 +9,15 @@ import pytest
 
 from freehold.claim_store import ClaimStore
 from freehold.claims import Account, Holder
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.kinds.utility.fieldexport import FIELD_EXPORT, FieldExportSpec
 from freehold.kube.objects import Object
 from freehold.postgres.common import CLUSTERS, POSTGRES_GROUP
 from freehold.postgres.database import DATABASE, PostgresDatabaseSpec
-from freehold.resolve import Unresolved, account_of, live
-from freehold.script import Policy
-from freehold_webhook.review import Cause, Outcome, Verdict
-from freehold_webhook.utilities import Utilities
+from freehold.resolve import Unresolved, live_getter, resolve_account
+from freehold.script import ScriptPolicy
+from freehold_webhook.review import AdmissionResult, Cause, Outcome
+from freehold_webhook.utilities import CustomKindValidator
 from tests.harness.memory import MemoryKube
 
 
@@ -38,9 +38,9 @@ def _spec(*databases: str | Mapping[str, Any], cluster: str = "orders") -> dict[
 
 async def ask(
     kube: MemoryKube, namespace: str, name: str, spec: dict[str, Any], old: dict[str, Any] | None = None
-) -> Verdict:
+) -> AdmissionResult:
     """What admission says of a PostgresDatabase; of an update when there is an old spec."""
-    utilities = Utilities(ClaimStore(kube), Detail.FULL, Policy(), frozenset())
+    utilities = CustomKindValidator(ClaimStore(kube), OwnerDetail.FULL, ScriptPolicy(), frozenset())
     asker = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace=namespace, name=name, uid=f"{namespace}-{name}")
     metadata = {"name": name, "namespace": namespace}
     new, before = (
@@ -71,9 +71,9 @@ async def test_clusters_have_nothing_to_do_with_one_another(kube: MemoryKube) ->
 
 async def test_a_cluster_that_was_made_anew_is_another_account(kube: MemoryKube) -> None:
     spec = PostgresDatabaseSpec.model_validate(_spec("app"))
-    before = await account_of(DATABASE, spec, "a", live(kube))
+    before = await resolve_account(DATABASE, spec, "a", live_getter(kube))
     kube.put(CLUSTERS, "orders", "dbs", metadata={"uid": "orders-2"}, spec={"class": "standard"})
-    after = await account_of(DATABASE, spec, "a", live(kube))
+    after = await resolve_account(DATABASE, spec, "a", live_getter(kube))
     assert isinstance(before, Account)
     assert isinstance(after, Account)
     assert (before.key, after.key) == ("dbs/orders/orders-1", "dbs/orders/orders-2")
@@ -85,7 +85,7 @@ async def test_a_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -
     assert verdict.outcome is Outcome.UNDECIDED
     assert "PostgresCluster dbs/missing in spec.clusterRef doesn't exist" in verdict.message
     spec = PostgresDatabaseSpec.model_validate(_spec("app", cluster="missing"))
-    assert isinstance(await account_of(DATABASE, spec, "a", live(kube)), Unresolved)
+    assert isinstance(await resolve_account(DATABASE, spec, "a", live_getter(kube)), Unresolved)
 
 
 async def test_a_change_that_claims_nothing_needs_no_cluster(kube: MemoryKube) -> None:
@@ -106,5 +106,5 @@ async def test_a_database_more_is_all_that_an_update_claims(kube: MemoryKube) ->
 async def test_what_lies_in_kubernetes_needs_no_resource_for_its_account(kube: MemoryKube) -> None:
     source = {"resource": {"kind": "Warehouse", "name": "wh"}, "path": ".status.account"}
     spec = FieldExportSpec.model_validate({"from": source, "to": {"kind": "Secret", "name": "x", "key": "y"}})
-    account = await account_of(FIELD_EXPORT, spec, "a", live(kube))
+    account = await resolve_account(FIELD_EXPORT, spec, "a", live_getter(kube))
     assert account == Account(key="kubernetes", name="Kubernetes")

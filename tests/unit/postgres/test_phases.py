@@ -8,7 +8,17 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.postgres.phases import HEALTHY, PHASES, SETTLING, Phase, Severity, Standing, Written, standing, usable
+from freehold.postgres.phases import (
+    HEALTHY_PHASE,
+    PHASE_MAPPINGS,
+    SETTLE_DELAY,
+    ClusterHealth,
+    LastWrite,
+    Phase,
+    PhaseSeverity,
+    cluster_health,
+    is_available,
+)
 from tests.unit.postgres.live import patched
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
@@ -40,7 +50,7 @@ CONSTANTS = (
 LITERALS = ("Not enough disk space", "Instance Status Extraction Error: HTTP communication issue")
 
 
-def cluster(phase: str = HEALTHY, *, generation: int = 3, ready: int = 3, **status: Any) -> Object:
+def cluster(phase: str = HEALTHY_PHASE, *, generation: int = 3, ready: int = 3, **status: Any) -> Object:
     """A Cluster of three servers, of which the first is the primary."""
     found = {
         "phase": phase,
@@ -53,19 +63,19 @@ def cluster(phase: str = HEALTHY, *, generation: int = 3, ready: int = 3, **stat
     return Object({"kind": "Cluster", "metadata": {"name": "orders", "generation": generation}, "status": found})
 
 
-def look(live: Object, written: Written | None = None) -> Standing:
-    return standing(live, 3, written, NOW)
+def look(live: Object, written: LastWrite | None = None) -> ClusterHealth:
+    return cluster_health(live, 3, written, NOW)
 
 
 def test_every_phase_of_cloudnativepg_has_a_meaning() -> None:
-    assert set(PHASES) == {"", *CONSTANTS, *LITERALS}
+    assert set(PHASE_MAPPINGS) == {"", *CONSTANTS, *LITERALS}
     assert len(CONSTANTS) == 22
 
 
 @pytest.mark.parametrize("phase", ["Invalid cluster definition", *LITERALS[:1], "Waiting for user action"])
 def test_a_phase_that_needs_people_is_a_failure_that_says_so(phase: str) -> None:
     found = look(cluster(phase, phaseReason="the disk\n is full"))
-    assert (found.phase, found.severity) == (Phase.FAILED, Severity.ERROR)
+    assert (found.phase, found.severity) == (Phase.FAILED, PhaseSeverity.ERROR)
     assert found.message == f"CloudNativePG says: {phase}: the disk is full"
 
 
@@ -98,7 +108,7 @@ def test_a_failover_differs_from_a_cluster_that_was_never_made() -> None:
     ],
 )
 def test_a_database_is_available_while_its_primary_is_healthy(live: Object, expected: bool) -> None:
-    assert usable(live) is expected
+    assert is_available(live) is expected
     assert look(live).available is expected
 
 
@@ -106,7 +116,7 @@ def test_a_cluster_that_waits_for_a_server_it_had_recovers() -> None:
     waiting = "Waiting for the instances to become active"
     assert look(cluster(waiting, ready=2)).reason == "CNPGClusterRecovery"
     assert look(cluster(waiting, instances=2)).reason == "CNPGClusterProvisioning"
-    assert look(cluster(waiting), Written(3, NOW)).reason == "CNPGClusterProvisioning"
+    assert look(cluster(waiting), LastWrite(3, NOW)).reason == "CNPGClusterProvisioning"
 
 
 @pytest.mark.parametrize(
@@ -123,35 +133,35 @@ def test_healthy_isnt_ready_while_servers_or_volumes_differ(live: Object, messag
 
 
 def test_healthy_right_after_our_own_write_isnt_believed() -> None:
-    written = Written(3, NOW)
+    written = LastWrite(3, NOW)
     assert not look(cluster(), written).settled
-    assert look(cluster(), written).again == SETTLING
-    assert not standing(cluster(), 3, written, NOW + SETTLING / 2).settled
-    assert standing(cluster(), 3, written, NOW + SETTLING).settled
+    assert look(cluster(), written).requeue_after == SETTLE_DELAY
+    assert not cluster_health(cluster(), 3, written, NOW + SETTLE_DELAY / 2).settled
+    assert cluster_health(cluster(), 3, written, NOW + SETTLE_DELAY).settled
 
 
 def test_healthy_is_believed_once_cloudnativepg_has_answered() -> None:
-    written = Written(3, NOW).seen(cluster("Applying configuration"))
+    written = LastWrite(3, NOW).after_observing(cluster("Applying configuration"))
     assert look(cluster(), written).settled
 
 
-@pytest.mark.parametrize("phase", [HEALTHY, ""])
+@pytest.mark.parametrize("phase", [HEALTHY_PHASE, ""])
 def test_no_change_of_phase_is_no_answer(phase: str) -> None:
-    assert not Written(3, NOW).seen(cluster(phase)).answered
+    assert not LastWrite(3, NOW).after_observing(cluster(phase)).acknowledged
 
 
 def test_what_cloudnativepg_was_doing_before_our_write_is_no_answer() -> None:
-    assert not Written(3, NOW, phase="Upgrading cluster").seen(cluster("Upgrading cluster")).answered
+    assert not LastWrite(3, NOW, phase="Upgrading cluster").after_observing(cluster("Upgrading cluster")).acknowledged
 
 
 def test_a_phase_of_an_earlier_generation_is_no_answer() -> None:
-    assert not Written(4, NOW).seen(cluster("Upgrading cluster", generation=3)).answered
+    assert not LastWrite(4, NOW).after_observing(cluster("Upgrading cluster", generation=3)).acknowledged
 
 
 def test_a_cluster_as_it_was_before_our_write_is_never_believed() -> None:
     later = NOW + timedelta(hours=1)
-    found = standing(cluster(generation=2), 3, Written(3, NOW, answered=True), later)
-    assert (found.settled, found.again) == (False, None)
+    found = cluster_health(cluster(generation=2), 3, LastWrite(3, NOW, acknowledged=True), later)
+    assert (found.settled, found.requeue_after) == (False, None)
 
 
 def test_a_hibernated_cluster_is_settled_and_can_t_be_used() -> None:

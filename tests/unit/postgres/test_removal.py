@@ -10,21 +10,28 @@ import pytest
 from freehold.kube.objects import Object
 from freehold.postgres.cluster_status import ManagedRolesStatus, RoleOwner
 from freehold.postgres.common import DATABASES
-from freehold.postgres.objects import Owner
-from freehold.postgres.placing import OWNER_UID, RETAINED_FROM, belongs, left_behind, returns, taken_back
-from freehold.postgres.removal import still_ours
+from freehold.postgres.objects import ChildOwner
+from freehold.postgres.placing import (
+    OWNER_UID_LABEL,
+    RETAINED_FROM_ANNOTATION,
+    adopt_child_patch,
+    is_owned_by,
+    retain_patch,
+    was_retained_by,
+)
+from freehold.postgres.removal import roles_owned_by
 from tests.unit.postgres.live import patched
 
-OWNER = Owner(DATABASES, "dbs", "app", "d-1")
-ELSEWHERE = Owner(DATABASES, "team", "app", "d-2")
+OWNER = ChildOwner(DATABASES, "dbs", "app", "d-1")
+ELSEWHERE = ChildOwner(DATABASES, "team", "app", "d-2")
 
 
-def thing(kind: str, name: str, *, owner: Owner | None = OWNER) -> Object:
+def thing(kind: str, name: str, *, owner: ChildOwner | None = OWNER) -> Object:
     metadata: dict[str, Any] = {"name": name, "namespace": "dbs", "uid": f"{name}-1", "resourceVersion": "7"}
     if owner is OWNER:
         metadata |= {"ownerReferences": [OWNER.reference]}
     elif owner is not None:
-        metadata |= {"labels": {OWNER_UID: owner.uid}}
+        metadata |= {"labels": {OWNER_UID_LABEL: owner.uid}}
     return Object({"kind": kind, "metadata": metadata})
 
 
@@ -46,24 +53,24 @@ def test_roles_are_waited_for_while_the_cluster_says_that_they_are_ours(
     status: ManagedRolesStatus | None, expected: set[str]
 ) -> None:
     owner = RoleOwner(namespace="dbs", name="app", uid="d-1")
-    assert still_ours(owner, ["kv_admin", "kv_rw"], status) == expected
+    assert roles_owned_by(owner, ["kv_admin", "kv_rw"], status) == expected
 
 
 @pytest.mark.parametrize("owner", [OWNER, ELSEWHERE], ids=["same-namespace", "another-namespace"])
-def test_what_was_left_behind_returns_to_a_resource_of_the_same_name(owner: Owner) -> None:
+def test_what_was_left_behind_returns_to_a_resource_of_the_same_name(owner: ChildOwner) -> None:
     live = thing("Database", "app-kv", owner=owner)
-    assert belongs(live, owner)
-    left = patched(live, left_behind(live, owner) or {})
-    assert not belongs(left, owner)
-    assert left.annotations[RETAINED_FROM] == f"{owner.namespace}/app"
+    assert is_owned_by(live, owner)
+    left = patched(live, retain_patch(live, owner) or {})
+    assert not is_owned_by(left, owner)
+    assert left.annotations[RETAINED_FROM_ANNOTATION] == f"{owner.namespace}/app"
     again = replace(owner, uid="new")
-    assert returns(left, again)
-    assert not returns(left, replace(again, name="other"))
-    back = patched(left, taken_back(left, again))
-    assert belongs(back, again)
-    assert RETAINED_FROM not in back.annotations
+    assert was_retained_by(left, again)
+    assert not was_retained_by(left, replace(again, name="other"))
+    back = patched(left, adopt_child_patch(left, again))
+    assert is_owned_by(back, again)
+    assert RETAINED_FROM_ANNOTATION not in back.annotations
 
 
 def test_what_somebody_else_controls_is_never_left_behind() -> None:
-    assert left_behind(thing("Secret", "x", owner=ELSEWHERE), OWNER) is None
-    assert left_behind(thing("Secret", "x", owner=None), OWNER) is None
+    assert retain_patch(thing("Secret", "x", owner=ELSEWHERE), OWNER) is None
+    assert retain_patch(thing("Secret", "x", owner=None), OWNER) is None

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, OBJECT_STORES, POOLERS
-from freehold_controllers.postgres.routing import Router
-from freehold_controllers.reconciler.following import Following
+from freehold_controllers.postgres.routing import EventMapper
+from freehold_controllers.reconciler.following import DependencyTracker
 from freehold_controllers.runtime.lines import Priority
 from tests.unit.postgres.live import OWNER
 
@@ -19,14 +19,14 @@ ORDERS = Key("PostgresCluster", "dbs", "orders")
 STANDARD = Key("PostgresClusterClass", "", "standard")
 
 
-def seen(path: GroupResource, name: str, metadata: dict[str, Any] | None = None, **parts: Any) -> Object:
+def seen(path: ResourceType, name: str, metadata: dict[str, Any] | None = None, **parts: Any) -> Object:
     about = {"name": name, "uid": f"{name}-1", "generation": 1, **(metadata or {})}
     about |= {"namespace": about.get("namespace", "dbs")} if path.namespaced else {}
     return Object({"apiVersion": path.api_version, "kind": path.kind, "metadata": about, **parts})
 
 
-def woken(router: Router, path: GroupResource, found: Object, *, gone: bool = False) -> set[Key]:
-    return {key for key, _ in router.wakes(path, found, gone=gone)}
+def woken(router: EventMapper, path: ResourceType, found: Object, *, gone: bool = False) -> set[Key]:
+    return {key for key, _ in router.map_event(path, found, deleted=gone)}
 
 
 @pytest.mark.parametrize(
@@ -45,34 +45,34 @@ def woken(router: Router, path: GroupResource, found: Object, *, gone: bool = Fa
     ],
     ids=lambda each: each.kind if isinstance(each, Object) else "",
 )
-def test_what_belongs_to_a_cluster_wakes_it(path: GroupResource, found: Object) -> None:
-    assert woken(Router(Following()), path, found) == {ORDERS}
-    assert woken(Router(Following()), path, found, gone=True) == {ORDERS}
+def test_what_belongs_to_a_cluster_wakes_it(path: ResourceType, found: Object) -> None:
+    assert woken(EventMapper(DependencyTracker()), path, found) == {ORDERS}
+    assert woken(EventMapper(DependencyTracker()), path, found, gone=True) == {ORDERS}
 
 
 def test_a_cluster_wakes_itself_and_its_class_which_counts_it() -> None:
     found = seen(CLUSTERS, "orders", spec={"class": "standard"})
-    router = Router(Following())
+    router = EventMapper(DependencyTracker())
     assert woken(router, CLUSTERS, found) == {ORDERS, STANDARD}
     assert woken(router, CLUSTERS, found, gone=True) == {ORDERS, STANDARD}
 
 
 def test_a_class_wakes_all_its_clusters() -> None:
-    following = Following()
-    following.follow(ORDERS, STANDARD)
-    assert woken(Router(following), CLUSTER_CLASSES, seen(CLUSTER_CLASSES, "standard")) == {STANDARD, ORDERS}
+    following = DependencyTracker()
+    following.track(ORDERS, STANDARD)
+    assert woken(EventMapper(following), CLUSTER_CLASSES, seen(CLUSTER_CLASSES, "standard")) == {STANDARD, ORDERS}
 
 
 def test_a_secret_that_people_bring_wakes_who_has_looked_for_it() -> None:
-    following = Following()
-    following.follow(ORDERS, Key("Secret", "dbs", "superuser"))
-    assert woken(Router(following), SECRETS, seen(SECRETS, "superuser")) == {ORDERS}
-    assert woken(Router(following), SECRETS, seen(SECRETS, "another")) == set()
+    following = DependencyTracker()
+    following.track(ORDERS, Key("Secret", "dbs", "superuser"))
+    assert woken(EventMapper(following), SECRETS, seen(SECRETS, "superuser")) == {ORDERS}
+    assert woken(EventMapper(following), SECRETS, seen(SECRETS, "another")) == set()
 
 
 def test_a_status_wakes_nobody_and_a_wish_does_at_once() -> None:
-    router, cluster = Router(Following()), {"class": "standard"}
-    (first, _) = router.wakes(CLUSTERS, seen(CLUSTERS, "orders", spec=cluster), gone=False)
+    router, cluster = EventMapper(DependencyTracker()), {"class": "standard"}
+    (first, _) = router.map_event(CLUSTERS, seen(CLUSTERS, "orders", spec=cluster), deleted=False)
     assert first == (ORDERS, Priority.CREATION)
     assert woken(router, CLUSTERS, seen(CLUSTERS, "orders", spec=cluster, status={"phase": "Ready"})) == set()
     assert woken(router, CLUSTERS, seen(CLUSTERS, "orders", {"finalizers": ["freehold.dev/claim"]})) == set()
@@ -90,15 +90,13 @@ def test_a_status_wakes_nobody_and_a_wish_does_at_once() -> None:
         (SECRETS, seen(SECRETS, "orders-secret", {"ownerReferences": [OWNER.reference]}), {ORDERS}),
     ],
 )
-def test_what_a_list_of_its_type_and_namespace_lacks_is_gone(
-    path: GroupResource, found: Object, keys: set[Key]
-) -> None:
-    router = Router(Following())
+def test_what_a_list_of_its_type_and_namespace_lacks_is_gone(path: ResourceType, found: Object, keys: set[Key]) -> None:
+    router = EventMapper(DependencyTracker())
     woken(router, path, found)
     assert not [
-        *router.listed(path, None, {found.key}),
-        *router.listed(path, "other", ()),
-        *router.listed(POOLERS, None, ()),
+        *router.map_list(path, None, {found.key}),
+        *router.map_list(path, "other", ()),
+        *router.map_list(POOLERS, None, ()),
     ]
-    assert {key for key, _ in router.listed(path, "dbs", ())} == keys
+    assert {key for key, _ in router.map_list(path, "dbs", ())} == keys
     assert not router.keys()

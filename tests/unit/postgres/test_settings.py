@@ -9,7 +9,7 @@ import pytest
 from freehold.postgres import hba, images, quantities, versions
 from freehold.postgres.clusterclass import CLUSTER_CLASS
 from freehold.postgres.recovery import RecoveryTarget
-from freehold.postgres.versions import Hold
+from freehold.postgres.versions import UpgradeBlocker
 from tests.unit.postgres.specs import class_of
 
 
@@ -22,20 +22,20 @@ from tests.unit.postgres.specs import class_of
     ],
 )
 def test_quantities_have_a_value(text: str, value: Decimal | int) -> None:
-    assert quantities.parse(text) == value
+    assert quantities.parse_quantity(text) == value
 
 
 @pytest.mark.parametrize("text", ["", "Gi", "1 Gi", "-1", "1gi", "1Kib", "1e", "1.2.3", "٣"])
 def test_other_texts_are_no_quantities(text: str) -> None:
     with pytest.raises(ValueError, match="is no quantity: write a number with a suffix"):
-        quantities.parse(text)
+        quantities.parse_quantity(text)
 
 
 @pytest.mark.parametrize(
     ("text", "bytes_"), [("128", 128 * 1024**2), ("128MB", 128 * 1024**2), ("1 GB", 1024**3), ("8kB", 8192), ("7B", 7)]
 )
 def test_sizes_of_postgresql_have_a_value(text: str, bytes_: int) -> None:
-    assert quantities.size(text) == bytes_
+    assert quantities.parse_postgres_size(text) == bytes_
 
 
 @pytest.mark.parametrize(
@@ -50,30 +50,30 @@ def test_sizes_of_postgresql_have_a_value(text: str, bytes_: int) -> None:
     ],
 )
 def test_an_image_tells_its_version(image: str, tag: str, major: int | None) -> None:
-    assert (images.tag(image), images.major(image)) == (tag, major)
+    assert (images.image_tag(image), images.image_major_version(image)) == (tag, major)
 
 
 @pytest.mark.parametrize(
     ("live", "wanted", "allowed", "hold"),
     [
         (17, 18, True, None),
-        (17, 18, False, Hold.NOT_ALLOWED),
-        (16, 18, True, Hold.TOO_FAR),
-        (18, 17, True, Hold.DOWNGRADE),
+        (17, 18, False, UpgradeBlocker.NOT_ALLOWED),
+        (16, 18, True, UpgradeBlocker.TOO_FAR),
+        (18, 17, True, UpgradeBlocker.DOWNGRADE),
     ],
 )
 def test_a_major_version_is_changed_upwards_one_at_a_time_and_when_allowed(
-    live: int, wanted: int, allowed: bool, hold: Hold | None
+    live: int, wanted: int, allowed: bool, hold: UpgradeBlocker | None
 ) -> None:
-    upgrade = versions.upgrade(live, wanted, allowed=allowed)
+    upgrade = versions.plan_upgrade(live, wanted, allowed=allowed)
     assert upgrade is not None
-    assert upgrade.hold is hold
+    assert upgrade.blocker is hold
     assert ("stays at" in str(upgrade)) is (hold is not None)
 
 
 def test_there_is_no_upgrade_of_the_same_version_or_of_nothing() -> None:
-    assert versions.upgrade(17, 17, allowed=True) is None
-    assert versions.upgrade(None, 17, allowed=True) is None
+    assert versions.plan_upgrade(17, 17, allowed=True) is None
+    assert versions.plan_upgrade(None, 17, allowed=True) is None
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_there_is_no_upgrade_of_the_same_version_or_of_nothing() -> None:
     ],
 )
 def test_rules_that_postgresql_reads_are_taken(line: str) -> None:
-    assert hba.fault(line) is None
+    assert hba.hba_line_error(line) is None
 
 
 @pytest.mark.parametrize(
@@ -116,7 +116,7 @@ def test_rules_that_postgresql_reads_are_taken(line: str) -> None:
     ],
 )
 def test_rules_that_postgresql_does_not_read_are_told_with_the_remedy(line: str, why: str) -> None:
-    assert why in (hba.fault(line) or "")
+    assert why in (hba.hba_line_error(line) or "")
 
 
 def test_a_class_that_sets_what_cloudnativepg_refuses_is_refused_itself() -> None:
@@ -124,7 +124,7 @@ def test_a_class_that_sets_what_cloudnativepg_refuses_is_refused_itself() -> Non
         {"postgresqlConfig": {"log_destination": "csvlog", "logging_collector": "on"}},
         {"connectionPooler": {"config": {"max_client_conn": "500", "admin_users": "me"}}},
     )
-    assert [each.split(": ")[:2] for each in CLUSTER_CLASS.faults(spec)] == [
+    assert [each.split(": ")[:2] for each in CLUSTER_CLASS.validate(spec)] == [
         ["spec.config.postgresqlConfig", "log_destination is CloudNativePG's own to set"],
         ["spec.config.postgresqlConfig", "logging_collector is CloudNativePG's own to set"],
         [

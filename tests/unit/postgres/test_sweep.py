@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.postgres.cluster_status import CredentialSweep
-from freehold.postgres.sweep import done, due
+from freehold.postgres.sweep import completed_sweep, is_sweep_due
 
 
 @pytest.mark.parametrize(
@@ -14,12 +14,12 @@ from freehold.postgres.sweep import done, due
         (None, False),
         (CredentialSweep(), True),
         (CredentialSweep(completed=False, cluster_uid="c-1"), True),
-        (done("c-1"), False),
-        (done("c-0"), True),
+        (completed_sweep("c-1"), False),
+        (completed_sweep("c-0"), True),
     ],
     ids=["never-restored", "restored", "cut-off", "swept", "made-anew"],
 )
 def test_a_cluster_is_swept_once_and_only_where_data_was_restored(
     marker: CredentialSweep | None, *, expected: bool
 ) -> None:
-    assert due(marker, "c-1") is expected
+    assert is_sweep_due(marker, "c-1") is expected

@@ -4,36 +4,40 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from freehold.postgres.versions import Hold, Upgrade
-from freehold_controllers.postgres.upgrades import LONGEST, history
+from freehold.postgres.versions import MajorVersionChange, UpgradeBlocker
+from freehold_controllers.postgres.upgrades import MAX_UPGRADE_HISTORY, update_upgrade_history
 
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
 LATER = NOW + timedelta(minutes=5)
-HELD = Upgrade(17, 18, Hold.NOT_ALLOWED)
-GOING = Upgrade(17, 18, None)
+HELD = MajorVersionChange(17, 18, UpgradeBlocker.NOT_ALLOWED)
+GOING = MajorVersionChange(17, 18, None)
 
 
 def test_an_upgrade_is_held_then_goes_on_and_is_completed_by_the_data_alone() -> None:
-    (held,) = history((), HELD, 17, NOW)
+    (held,) = update_upgrade_history((), HELD, 17, NOW)
     assert (held.phase, held.source_pg_version, held.target_pg_version) == ("Held", "17", "18")
-    assert history((held,), HELD, 17, LATER) == (held,)
-    (going,) = history((held,), GOING, 17, NOW)
+    assert update_upgrade_history((held,), HELD, 17, LATER) == (held,)
+    (going,) = update_upgrade_history((held,), GOING, 17, NOW)
     assert (going.phase, going.started_at) == ("Upgrading", NOW)
-    assert history((going,), GOING, 17, LATER) == (going,)
-    assert history((going,), None, 17, LATER) == (going,)
-    (done,) = history((going,), None, 18, LATER)
+    assert update_upgrade_history((going,), GOING, 17, LATER) == (going,)
+    assert update_upgrade_history((going,), None, 17, LATER) == (going,)
+    (done,) = update_upgrade_history((going,), None, 18, LATER)
     assert (done.phase, done.started_at, done.completed_at) == ("Completed", NOW, LATER)
-    assert history((done,), None, 18, LATER) == (done,)
+    assert update_upgrade_history((done,), None, 18, LATER) == (done,)
 
 
 def test_what_is_no_longer_wanted_isnt_told() -> None:
-    assert history(history((), HELD, 17, NOW), None, 17, LATER) == ()
+    assert update_upgrade_history(update_upgrade_history((), HELD, 17, NOW), None, 17, LATER) == ()
 
 
 def test_earlier_upgrades_are_remembered_but_not_for_ever() -> None:
-    told = history((), Upgrade(14, 15, None), 14, NOW)
-    told = history(history(told, None, 15, NOW), Upgrade(15, 16, None), 15, NOW)
+    told = update_upgrade_history((), MajorVersionChange(14, 15, None), 14, NOW)
+    told = update_upgrade_history(
+        update_upgrade_history(told, None, 15, NOW), MajorVersionChange(15, 16, None), 15, NOW
+    )
     assert [(each.target_pg_version, each.phase) for each in told] == [("15", "Completed"), ("16", "Upgrading")]
-    for major in range(15, 15 + 2 * LONGEST):
-        told = history(history(told, Upgrade(major, major + 1, None), major, NOW), None, major + 1, NOW)
-    assert len(told) == LONGEST
+    for major in range(15, 15 + 2 * MAX_UPGRADE_HISTORY):
+        told = update_upgrade_history(
+            update_upgrade_history(told, MajorVersionChange(major, major + 1, None), major, NOW), None, major + 1, NOW
+        )
+    assert len(told) == MAX_UPGRADE_HISTORY

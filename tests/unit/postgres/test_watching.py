@@ -12,15 +12,15 @@ from aiohttp.test_utils import RawTestServer
 from kopf._cogs.structs.references import Insights
 
 from freehold.kube.objects import Object
-from freehold.kube.transport import url_of
+from freehold.kube.transport import build_url
 from freehold.metrics import REGISTRY
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold_controllers.postgres import watching as module
-from freehold_controllers.postgres.kopf_session import login
-from freehold_controllers.postgres.main import _definition
-from freehold_controllers.postgres.routing import Router
-from freehold_controllers.postgres.watching import Watching
-from freehold_controllers.reconciler.following import Following
+from freehold_controllers.postgres.kopf_session import create_session
+from freehold_controllers.postgres.main import _crd_watch
+from freehold_controllers.postgres.routing import EventMapper
+from freehold_controllers.postgres.watching import KopfWatcher
+from freehold_controllers.reconciler.following import DependencyTracker
 from tests.chaos.waiting import until
 
 
@@ -32,14 +32,14 @@ async def test_a_kopf_that_has_died_is_started_anew_and_shows_in_readiness(monke
         raise RuntimeError("a watch has failed")
 
     monkeypatch.setattr(kopf, "operator", dying)
-    watching = Watching(Router(Following()), ())
-    assert watching.unready() is None
+    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
+    assert watching.readiness_error() is None
     async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
         running = tasks.create_task(watching.run(lambda _: None))
         for _ in range(2):
             await starts.acquire()
         running.cancel()
-    assert watching.unready()
+    assert watching.readiness_error()
 
 
 async def test_a_kopf_that_hangs_after_its_cleanup_is_restarted_and_shows_in_readiness(
@@ -54,14 +54,14 @@ async def test_a_kopf_that_hangs_after_its_cleanup_is_restarted_and_shows_in_rea
         await asyncio.to_thread(released.wait, 30)
 
     monkeypatch.setattr(kopf, "operator", hanging)
-    watching = Watching(Router(Following()), ())
+    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
     async with asyncio.timeout(20), asyncio.TaskGroup() as tasks:
         running = tasks.create_task(watching.run(lambda _: None))
         for _ in range(2):
             await starts.acquire()
         running.cancel()
     released.set()
-    assert watching.unready()
+    assert watching.readiness_error()
 
 
 @pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
@@ -76,23 +76,23 @@ async def test_liveness_fails_for_as_long_as_no_kopf_keeps_running(
         await asyncio.to_thread(stop_flag.wait)
 
     monkeypatch.setattr(kopf, "operator", operator)
-    monkeypatch.setattr(module, "_LASTED", 0.05)
-    monkeypatch.setattr(module, "_DEAD", 0.2)
-    watching = Watching(Router(Following()), ())
-    assert watching.hanging() is None
+    monkeypatch.setattr(module, "_STABLE_SECONDS", 0.05)
+    monkeypatch.setattr(module, "_LIVENESS_TIMEOUT_SECONDS", 0.2)
+    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
+    assert watching.liveness_error() is None
     async with asyncio.TaskGroup() as tasks:
         running = tasks.create_task(watching.run(lambda _: None))
-        await until(watching.hanging, "liveness to fail")
+        await until(watching.liveness_error, "liveness to fail")
         mended.set()
-        await until(lambda: not watching.hanging(), "liveness to hold again")
+        await until(lambda: not watching.liveness_error(), "liveness to hold again")
         running.cancel()
 
 
 async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "_FINDING", 0)
-    watching, insights = Watching(Router(Following()), ()), Insights()
-    watching.defined(CNPG_CLUSTERS, served=True)
-    overlooking = asyncio.create_task(watching._overlooking(insights))
+    monkeypatch.setattr(module, "_DISCOVERY_GRACE_SECONDS", 0)
+    watching, insights = KopfWatcher(EventMapper(DependencyTracker()), ()), Insights()
+    watching.set_served(CNPG_CLUSTERS, served=True)
+    overlooking = asyncio.create_task(watching._wait_for_missed_type(insights))
     for _ in range(10):
         await asyncio.sleep(0)
     assert not overlooking.done()
@@ -104,13 +104,13 @@ async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(m
 def test_kopf_is_not_expected_to_find_a_type_whose_definition_does_not_serve_our_version(
     version: str, served: bool, expected: int
 ) -> None:
-    watching = Watching(Router(Following()), ())
-    watch = _definition(CNPG_CLUSTERS, Following(), watching)
+    watching = KopfWatcher(EventMapper(DependencyTracker()), ())
+    watch = _crd_watch(CNPG_CLUSTERS, DependencyTracker(), watching)
     status = {"conditions": [{"type": "Established", "status": "True"}]}
-    watch.wakes(
-        None, watch.keep(Object({"spec": {"versions": [{"name": version, "served": served}]}, "status": status}))
+    watch.map_change(
+        None, watch.transform(Object({"spec": {"versions": [{"name": version, "served": served}]}, "status": status}))
     )
-    assert len(watching._defined) == expected
+    assert len(watching._served) == expected
 
 
 async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_ca(
@@ -121,7 +121,7 @@ async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_c
     monkeypatch.setattr(ssl, "create_default_context", lambda **_: strict)
     monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server="https://api", token="ours"))
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-    connection = await login(lambda *_: None, ())
+    connection = await create_session(lambda *_: None, ())
     assert connection is not None
     async with connection.aiohttp_session as session:
         assert (connection.server, session.headers["Authorization"]) == ("https://api", "Bearer ours")
@@ -145,8 +145,8 @@ async def test_watches_of_kopf_that_fail_are_counted(
     async with RawTestServer(answer) as server:
         monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server=str(server.make_url(""))))
         monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-        connection = await login(lambda *_: None, ())
+        connection = await create_session(lambda *_: None, ())
         assert connection is not None
         async with connection.aiohttp_session as session:
-            await session.get(server.make_url(url_of(CNPG_CLUSTERS, None)), params={"watch": "true"})
+            await session.get(server.make_url(build_url(CNPG_CLUSTERS, None)), params={"watch": "true"})
     assert failures() - before == counted

@@ -7,24 +7,34 @@ from datetime import timedelta
 import pytest
 
 from freehold import fingerprint, slots
-from freehold.claims import ClaimSpec, Evidence, Holder, Mark, new_claim
+from freehold.claims import ClaimSpec, CreateAttempt, Holder, OwnershipProof, new_claim
 from freehold.identity import Identity
 from freehold.kinds.account.networkpolicyattachment import NETWORK_POLICY_ATTACHMENT, NetworkPolicyAttachmentSpec
-from freehold.kinds.filling import UNDATED
+from freehold.kinds.filling import NO_TIMESTAMP
 from freehold.kinds.property import Target
-from freehold.lifecycle.decision import Absence, Create, Drop, InSync, Look, Record, Release, Stop, Subject
+from freehold.lifecycle.decision import (
+    Absence,
+    Blocked,
+    Create,
+    Drop,
+    InSync,
+    Observe,
+    ReconcileInput,
+    RecordOwnership,
+    Release,
+)
 from freehold.lifecycle.decision import Update as UpdateDecision
 from freehold.lifecycle.reasons import Reason
 from freehold.lifecycle.removal import decide_deletion
 from freehold.lifecycle.upkeep import decide
 from freehold.observation import Observation
-from freehold_controllers.reconciler.holding import Holding
+from freehold_controllers.reconciler.holding import ClaimHandle
 from tests.unit.reconciler.test_holding import EARLY, WITHIN, holding, store
 
 __all__ = ["holding", "store"]
 
 KIND = NETWORK_POLICY_ATTACHMENT
-SLOT = slots.attachment("NETWORK POLICY", slots.of("USER", "BOB"))
+SLOT = slots.attachment("NETWORK POLICY", slots.object_part("USER", "BOB"))
 HOLDER = Holder(group="snowflake.freehold.dev", kind=KIND.name, namespace="n", name="x", uid="u")
 ASKED = new_claim(Identity("R.A", KIND.object_class, SLOT), "O.A", HOLDER).spec
 
@@ -36,14 +46,14 @@ def spec(policy: str, *, adopt: bool = False) -> NetworkPolicyAttachmentSpec:
 
 
 def put(policy: str) -> str:
-    found = fingerprint.put(KIND, spec(policy))
+    found = fingerprint.desired_value_hash(KIND, spec(policy))
     assert found is not None
     return found
 
 
 def seen(policy: str, level: str = "USER") -> Observation | Absence:
-    row = KIND.row_of(
-        Target(KIND.object_type, (), slot=SLOT), [{"key": "NETWORK_POLICY", "value": policy, "level": level}]
+    row = KIND.find_row(
+        Target(KIND.object_type, (), binding=SLOT), [{"key": "NETWORK_POLICY", "value": policy, "level": level}]
     )
     return Observation(row) if row else Absence.PROVED
 
@@ -51,30 +61,32 @@ def seen(policy: str, level: str = "USER") -> Observation | Absence:
 def ours(*policies: str) -> ClaimSpec:
     """The claim of a slot that we have filled, one policy after the other."""
     holds = [put(each) for each in policies]
-    evidence = Evidence(how="created", created_on=UNDATED, role="R", time=EARLY, holds=holds)
+    evidence = OwnershipProof(how="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, holds=holds)
     return ASKED.model_copy(update={"evidence": evidence})
 
 
 def tried(*policies: str) -> ClaimSpec:
     """The claim while nobody knows what became of attempts to put these there."""
-    mark = Mark(attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent", holds=[put(each) for each in policies])
+    mark = CreateAttempt(
+        attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent", holds=[put(each) for each in policies]
+    )
     return ASKED.model_copy(update={"mark": mark})
 
 
-def subject(claim: ClaimSpec, policy: str = "OURS", *, adopt: bool = False, tracked: bool = True) -> Subject:
+def subject(claim: ClaimSpec, policy: str = "OURS", *, adopt: bool = False, tracked: bool = True) -> ReconcileInput:
     names = frozenset({"policyName"} if tracked else ())
-    return Subject(
-        kind=KIND, spec=spec(policy, adopt=adopt), target=KIND.target_of(SLOT), claim=claim, role="R", tracked=names
+    return ReconcileInput(
+        kind=KIND, spec=spec(policy, adopt=adopt), target=KIND.target_for(SLOT), claim=claim, role="R", tracked=names
     )
 
 
 def reason(decision: object) -> Reason:
-    assert isinstance(decision, Stop)
+    assert isinstance(decision, Blocked)
     return decision.reason
 
 
 def test_a_slot_is_looked_at_before_it_is_filled() -> None:
-    assert isinstance(decide(subject(ASKED), None), Look)
+    assert isinstance(decide(subject(ASKED), None), Observe)
 
 
 def test_an_empty_slot_is_filled() -> None:
@@ -91,7 +103,7 @@ def test_what_was_there_before_is_left_alone(policy: str) -> None:
 
 
 def test_what_was_there_before_is_adopted_where_that_is_wanted() -> None:
-    assert decide(subject(ASKED, adopt=True), seen("OTHER")) == Record("adopted")
+    assert decide(subject(ASKED, adopt=True), seen("OTHER")) == RecordOwnership("adopted")
 
 
 def test_what_we_have_put_there_is_ours() -> None:
@@ -111,14 +123,14 @@ def test_a_user_may_want_something_else_in_the_slot() -> None:
 @pytest.mark.parametrize("there", ["OURS", "NEW"], ids=["not sent", "sent"])
 def test_after_a_crash_around_a_change_both_are_ours(there: str) -> None:
     claim = ours("OURS", "NEW")
-    assert not isinstance(decide(subject(claim, "NEWEST"), seen(there)), Stop)
+    assert not isinstance(decide(subject(claim, "NEWEST"), seen(there)), Blocked)
     assert isinstance(decide_deletion(subject(claim), seen(there)), Drop)
 
 
 def test_after_a_crash_around_the_first_statement_what_it_has_put_there_is_ours() -> None:
-    assert decide(subject(tried("OURS")), seen("OURS")) == Record("created")
-    assert decide_deletion(subject(tried("OURS")), seen("OURS")) == Record("created")
-    assert decide(subject(tried("OURS", "NEW"), "NEW"), seen("OURS")) == Record("created")
+    assert decide(subject(tried("OURS")), seen("OURS")) == RecordOwnership("created")
+    assert decide_deletion(subject(tried("OURS")), seen("OURS")) == RecordOwnership("created")
+    assert decide(subject(tried("OURS", "NEW"), "NEW"), seen("OURS")) == RecordOwnership("created")
 
 
 def test_after_a_crash_around_the_first_statement_anything_else_is_not() -> None:
@@ -129,42 +141,42 @@ def test_after_a_crash_around_the_first_statement_anything_else_is_not() -> None
 def test_what_is_set_is_the_same_whether_it_is_asked_for_or_printed() -> None:
     printed = seen('"a b"')
     assert isinstance(printed, Observation)
-    assert fingerprint.held(KIND, printed) == put("a b") != put("A B")
+    assert fingerprint.observed_value_hash(KIND, printed) == put("a b") != put("A B")
 
 
-async def test_a_claim_tells_what_attempts_put_into_a_slot(holding: Holding) -> None:
+async def test_a_claim_tells_what_attempts_put_into_a_slot(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN, "a")
     await holding.begin_attempt(EARLY + timedelta(minutes=1), WITHIN, "b")
     assert holding.spec.mark is not None
     assert holding.spec.mark.holds == ["a", "b"]
-    await holding.refuse_attempt(None)
+    await holding.record_failed_attempt(None)
     assert holding.spec.mark.holds is None
 
 
-async def test_a_claim_tells_of_a_change_before_it_is_made_and_once(holding: Holding) -> None:
+async def test_a_claim_tells_of_a_change_before_it_is_made_and_once(holding: ClaimHandle) -> None:
     there = seen("OURS")
     assert isinstance(there, Observation)
-    await holding.record("created", there, "R", EARLY, holds="a")
-    await holding.refill("a", "b")
+    await holding.record_ownership("created", there, "R", EARLY, value_hash="a")
+    await holding.begin_rebind("a", "b")
     assert holding.spec.evidence is not None
     assert holding.spec.evidence.holds == ["a", "b"]
     before = holding.spec
-    await holding.refill("a", "b")
+    await holding.begin_rebind("a", "b")
     assert holding.spec is before
-    await holding.refill("b", "c")
+    await holding.begin_rebind("b", "c")
     assert holding.spec.evidence.holds == ["b", "c"]
 
 
 @pytest.mark.parametrize("holds", ["a", "b"], ids=["refused", "carried out"])
-async def test_after_a_change_only_what_a_slot_holds_is_ours(holding: Holding, holds: str) -> None:
+async def test_after_a_change_only_what_a_slot_holds_is_ours(holding: ClaimHandle, holds: str) -> None:
     there = seen("OURS")
     assert isinstance(there, Observation)
-    await holding.record("created", there, "R", EARLY, holds="a")
-    await holding.refill("a", "b")
-    await holding.refilled(holds)
+    await holding.record_ownership("created", there, "R", EARLY, value_hash="a")
+    await holding.begin_rebind("a", "b")
+    await holding.finish_rebind(holds)
     assert holding.spec.evidence is not None
     assert holding.spec.evidence.holds == [holds]
     before = holding.spec
-    await holding.refilled(holds)
-    await holding.refilled("theirs")
+    await holding.finish_rebind(holds)
+    await holding.finish_rebind("theirs")
     assert holding.spec is before

@@ -12,12 +12,12 @@ import pytest
 
 from freehold import urgency
 from freehold.claims import CLAIM
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import Object
-from freehold_controllers.reconciler.reconcile import Reconciler
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Copies, Fuse, World, services
 
 
@@ -31,14 +31,14 @@ class Behind:
         for each in copies.values():
             each.synced.set()
         for claim in world.stored_claims:
-            found.inventory.note(None, claim)
+            found.claim_index.on_change(None, claim)
         self.services = replace(found, reflectors={**found.reflectors, **copies})
         self.requests: list[tuple[str, str]] = []
         world.kube.before = lambda verb, plural, _name: self.requests.append((verb, plural))
 
     async def reconcile(self, priority: Priority = Priority.RESYNC) -> None:
-        with urgency.ranked(priority), suppress(Unfinished):
-            await Reconciler(self.services)(self._world.key)
+        with urgency.use_priority(priority), suppress(RetryableError):
+            await ManagedReconciler(self.services)(self._world.key)
 
 
 @pytest.fixture
@@ -50,7 +50,7 @@ async def world() -> World:
     return world
 
 
-def _rewrite(world: World, path: GroupResource, found: Object, **spec: Any) -> None:
+def _rewrite(world: World, path: ResourceType, found: Object, **spec: Any) -> None:
     parts = {"metadata": dict(found.metadata), "spec": {**found.spec, **spec}, "status": found.status}
     world.kube.put(path, found.name, found.namespace, **parts)
 
@@ -87,7 +87,7 @@ async def test_a_resync_that_finds_all_well_asks_the_api_server_nothing_and_foll
     assert world.kube.objects == before
     assert (process.requests, world.snowflake.looks) == ([], looks + 1)
     (claim,) = world.stored_claims
-    assert [key for key, _ in process.services.following.wakes(claim, None)] == [world.key]
+    assert [key for key, _ in process.services.tracker.keys_to_enqueue(claim, None)] == [world.key]
 
 
 @pytest.mark.parametrize("priority", [each for each in Priority if each is not Priority.RESYNC])

@@ -15,7 +15,7 @@ from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kube.objects import Object
 from freehold.snowflake.errors import SnowflakeError
-from freehold_controllers.runtime.work import Forget, Unfinished
+from freehold_controllers.runtime.work import Forget, RetryableError
 from tests.unit.reconciler.world import KEY, LONGEST, Died, Fuse, World, deleted_with_a_lost_answer, each_death
 
 
@@ -165,7 +165,7 @@ async def test_a_container_is_not_dropped_before_it_is_known_what_lies_inside(un
     world.delete()
     process = world.process()
     world.reflectors[unlisted].synced.clear()
-    with pytest.raises(Unfinished, match="isn't known yet"):
+    with pytest.raises(RetryableError, match="isn't known yet"):
         await process(world.key)
     assert not world.answers("DROP")
     world.reflectors[unlisted].synced.set()
@@ -183,7 +183,7 @@ async def test_an_object_whose_creation_got_a_vague_answer_is_ours(number: int) 
             raise SnowflakeError("vague", number=number)
 
     world.snowflake.before = answer
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert world.claims[0]["mark"]["outcome"] == "sent"
     await world.settle()
@@ -218,7 +218,7 @@ async def test_what_is_in_the_way_is_told_without_asking_what_the_role_sees() ->
     world.snowflake.content = ({"name": "S"},)
     world.delete()
     asked = world.snowflake.asked_what_it_sees
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert world.reason == "DeleteBlocked"
     assert world.snowflake.asked_what_it_sees == asked
@@ -228,7 +228,7 @@ async def test_a_drop_whose_answer_was_lost_is_over_before_the_next_one_is_sent(
     world = await deleted_with_a_lost_answer()
     process = world.process()
     for _ in range(2):
-        with pytest.raises(Unfinished, match="a DROP of"):
+        with pytest.raises(RetryableError, match="a DROP of"):
             await process(world.key)
     world.monotonic += LONGEST
     await process(world.key)
@@ -240,7 +240,7 @@ async def test_an_object_that_is_gone_after_a_lost_answer_is_released_only_when_
     world = await deleted_with_a_lost_answer()
     world.snowflake.rows.clear()
     process = world.process()
-    with pytest.raises(Unfinished, match="a DROP of"):
+    with pytest.raises(RetryableError, match="a DROP of"):
         await process(world.key)
     assert world.claims
     world.monotonic += LONGEST
@@ -260,7 +260,7 @@ async def test_a_drop_that_was_refused_is_sent_again_at_once() -> None:
 
     world.snowflake.before = refuse
     process = world.process()
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     assert world.reason == "DeleteBlocked"
     await process(world.key)
@@ -273,8 +273,8 @@ async def test_a_resource_that_is_gone_is_forgotten() -> None:
     await process(world.key)
     world.kube.remove(world.path, "x", "n")
     assert await process(world.key) == Forget()
-    assert not process._deep_at
-    assert not process._services.following._topics
+    assert not process._last_deep_observation
+    assert not process._deps.tracker._by_dependent
 
 
 async def test_an_error_that_repeats_is_written_once_although_its_ids_differ() -> None:
@@ -289,7 +289,7 @@ async def test_an_error_that_repeats_is_written_once_although_its_ids_differ() -
     process = world.process()
     versions = set()
     for _ in range(3):
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await process(world.key)
         versions.add(str(world.kube.objects[world.place]["status"]))
     (status,) = versions
@@ -316,7 +316,7 @@ async def test_who_owns_another_object_under_an_earlier_name_makes_no_second_one
     await process(world.key)
     world.kube.objects[world.place]["spec"]["name"] = "OTHER"
     (stored,) = await world.kube.list_all(CLAIM.path)
-    world.inventory.note(None, stored)
+    world.inventory.on_change(None, stored)
     await process(world.key)
     assert world.reason == "IdentityChanged"
     assert set(world.snowflake.rows) == {"W"}

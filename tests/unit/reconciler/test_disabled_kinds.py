@@ -13,16 +13,16 @@ from freehold.kinds import switches
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
-from freehold_controllers.account.providerconfig import ProviderConfigs
+from freehold_controllers.account.providerconfig import ProviderConfigReconciler
 from freehold_controllers.reconciler.finalizer import FINALIZER
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.account.test_providerconfig import Site
 from tests.unit.reconciler.world import ACCOUNT, Fuse, World, services
 
 
-def without(kind: str, whole: Services) -> Services:
+def without(kind: str, whole: Dependencies) -> Dependencies:
     watched = {name: each for name, each in whole.reflectors.items() if name != kind}
     return replace(whole, reflectors=watched, disabled=frozenset({kind}))
 
@@ -30,19 +30,19 @@ def without(kind: str, whole: Services) -> Services:
 async def reconcile_without(kind: str, world: World) -> None:
     outside = without(kind, services(world.kube, world.snowflake, lambda: 0.0, world.events))
     for claim in world.stored_claims:
-        outside.inventory.note(None, claim)
-    with suppress(Unfinished):
-        await Reconciler(outside)(world.key)
+        outside.claim_index.on_change(None, claim)
+    with suppress(RetryableError):
+        await ManagedReconciler(outside)(world.key)
 
 
 def test_kinds_are_named_with_commas() -> None:
-    assert switches.parse("Table, SQLStatement,") == {"Table", "SQLStatement"}
+    assert switches.parse_disabled_kinds("Table, SQLStatement,") == {"Table", "SQLStatement"}
 
 
 @pytest.mark.parametrize("kind", ["Tabel", "Claim", "ProviderConfig", "PostgresDatabase"])
 def test_a_typo_and_what_others_can_not_do_without_are_refused(kind: str) -> None:
     with pytest.raises(ValueError, match=f"'{kind}' is no kind that can be disabled"):
-        switches.parse(f"View,{kind}")
+        switches.parse_disabled_kinds(f"View,{kind}")
 
 
 async def test_a_reference_to_a_disabled_kind_says_so_and_nothing_is_sent() -> None:
@@ -74,5 +74,5 @@ async def test_a_provider_config_stays_for_the_resources_of_a_disabled_kind() ->
     await site.look()
     site.kube.put(KINDS["Table"].resource.path, "t", "n", metadata={"finalizers": [FINALIZER]})
     site.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["deletionTimestamp"] = "2030-01-01"
-    await ProviderConfigs(without("Table", site.outside))(Key(PROVIDER_CONFIG.kind, "n", "default"), 0.0)
+    await ProviderConfigReconciler(without("Table", site.outside))(Key(PROVIDER_CONFIG.kind, "n", "default"), 0.0)
     assert "go first: Table n/t" in str(site.config.status)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from freehold.lifecycle.reasons import AWAITED, PASSING, Reason
+from freehold.lifecycle.reasons import RETRYABLE, WAITING, Reason
 from freehold_controllers.reconciler import status
 
 ROOT = Path(__file__).parents[3]
@@ -58,8 +58,8 @@ def test_every_reason_is_explained() -> None:
 
 
 def test_what_is_awaited_is_told_apart_from_what_somebody_has_to_do() -> None:
-    assert explained(REASONS, "Retried automatically") == PASSING
-    assert explained(REASONS, "Waiting") == AWAITED | {Reason.IN_USE}
+    assert explained(REASONS, "Retried automatically") == RETRYABLE
+    assert explained(REASONS, "Waiting") == WAITING | {Reason.IN_USE}
 
 
 def test_every_condition_and_reason_of_postgresql_is_explained() -> None:

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.lifecycle.drop_cap import refusal
+from freehold.lifecycle.drop_cap import check_drop_limit
 from freehold.snowflake.errors import SnowflakeError
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Fuse, World, each_death
 
 NOW = datetime(2026, 11, 30, 12, tzinfo=UTC)
@@ -46,20 +46,20 @@ def config(cap: int | None, *ago: float, until: str | None = None) -> Object:
     ],
 )
 def test_room(config: Object, refused: bool) -> None:
-    assert (refusal(config, NOW) is not None) == refused
+    assert (check_drop_limit(config, NOW) is not None) == refused
 
 
 def test_who_waits_is_told_what_to_do_and_what_is_wrong_with_a_confirmation() -> None:
-    stop = refusal(config(3, 1, 2, 3, until="tomorrow"), NOW)
+    stop = check_drop_limit(config(3, 1, 2, 3, until="tomorrow"), NOW)
     assert stop is not None
-    assert stop.soon
+    assert stop.retryable
     assert "ProviderConfig n/default lets no more than 3 of the objects that hold data" in stop.message
     assert CONFIRM in stop.message
     assert "to a time to come, as 2006-01-02T15:04:05Z (it is 'tomorrow' now)" in stop.message
 
 
 def test_who_may_drop_nothing_is_not_told_to_wait() -> None:
-    stop = refusal(config(0), NOW)
+    stop = check_drop_limit(config(0), NOW)
     assert stop is not None
     assert "by itself" not in stop.message
     assert CONFIRM in stop.message
@@ -75,7 +75,7 @@ async def deleted(world: World) -> World:
     """After a pass over the resource, which is being deleted."""
     await world.settle()
     world.delete()
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     return world
 
@@ -108,7 +108,7 @@ async def test_the_status_decides_where_the_live_copy_is_behind() -> None:
     process = world.process()
     now = world.kube.clock.isoformat()
     world.kube.objects["providerconfigs", "n", "default"]["status"] = {"recentDrops": [now]}
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     assert not world.answers("DROP")
     assert world.recent_drops == [now]
@@ -125,7 +125,7 @@ async def test_a_refused_drop_is_given_back() -> None:
     await world.settle()
     world.delete()
     world.snowflake.refuse("DROP", SnowflakeError("no", number=3001, sqlstate="42501"))
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert world.alive
     assert not world.recent_drops
@@ -177,7 +177,7 @@ async def test_what_a_provider_config_says_counts_before_the_live_copy_knows_it(
     world.delete()
     process = world.process()
     world.provide(**wish)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     assert not world.answers("DROP")
     assert "W" in world.snowflake.rows

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from freehold.kube.objects import Key
 from freehold.metrics import REGISTRY
-from freehold_controllers.reconciler.freshness import Freshness
+from freehold_controllers.reconciler.freshness import LastSuccessMetrics
 from tests.unit.reconciler.test_updates import made
 
 AGE, OVERDUE = "freehold_last_success_age_seconds", "freehold_deep_observations_overdue"
@@ -16,13 +16,17 @@ def told(metric: str, kind: str = "Table") -> float | None:
 
 def test_the_oldest_success_counts_and_only_a_deep_one_ends_being_overdue() -> None:
     now = 0
-    freshness, sound, failing = Freshness(lambda: now), Key("Table", "n", "sound"), Key("Table", "n", "failing")
+    freshness, sound, failing = (
+        LastSuccessMetrics(lambda: now),
+        Key("Table", "n", "sound"),
+        Key("Table", "n", "failing"),
+    )
     for now, expected in (0, (0, 0)), (200, (200, 0)), (201, (201, 2)):
-        freshness.expect(sound, 100)
-        freshness.expect(failing, 100)
-        freshness.succeeded(sound, deep=False)
+        freshness.track(sound, 100)
+        freshness.track(failing, 100)
+        freshness.record_success(sound, deep=False)
         assert (told(AGE), told(OVERDUE)) == expected, now
-    freshness.succeeded(sound, deep=True)
+    freshness.record_success(sound, deep=True)
     assert told(OVERDUE) == 1
     freshness.forget(failing)
     assert (told(AGE), told(OVERDUE)) == (0, 0)

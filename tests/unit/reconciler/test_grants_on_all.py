@@ -104,7 +104,7 @@ async def test_all_of_it_is_handed_over_without_a_statement(rig: Rig, granted: K
 
 
 async def test_a_list_that_may_be_cut_changes_nothing(rig: Rig, granted: Key, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(expansion, "SHOW_LIMIT", 3)
+    monkeypatch.setattr(expansion, "SHOW_ROW_LIMIT", 3)
     rig.sql("CREATE TABLE D.S.C (N INT)", "R")
     assert not await rig.work(granted)
     assert "its limit" in rig.trouble(granted)

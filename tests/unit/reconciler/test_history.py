@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from freehold.claims import Evidence
+from freehold.claims import OwnershipProof
 from freehold.kinds.registry import KINDS
 from freehold.observation import Row
 from freehold.snowflake.errors import SnowflakeError
@@ -16,7 +16,7 @@ from freehold.sql import Sql
 
 BORN = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
-EVIDENCE = Evidence(how="created", created_on=BORN, role="R", time=BORN + SECOND)
+EVIDENCE = OwnershipProof(how="created", created_on=BORN, role="R", time=BORN + SECOND)
 HIDDEN = SnowflakeError("does not exist or not authorized", number=2003, sqlstate="02000")
 DOWN = SnowflakeError("no", number=253003, sqlstate="08001")
 

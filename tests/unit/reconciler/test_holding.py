@@ -7,11 +7,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from freehold.claim_store import ClaimStore
-from freehold.claims import Holder, Mark, new_claim
+from freehold.claims import CreateAttempt, Holder, new_claim
 from freehold.identity import Identity, Name
 from freehold.kube.errors import Conflict
 from freehold.observation import Observation
-from freehold_controllers.reconciler.holding import Holding
+from freehold_controllers.reconciler.holding import ClaimHandle
 from tests.harness.memory import MemoryKube
 
 EARLY = datetime(2026, 11, 30, 12, tzinfo=UTC)
@@ -26,55 +26,55 @@ def store() -> ClaimStore:
 
 
 @pytest.fixture
-async def holding(store: ClaimStore) -> Holding:
+async def holding(store: ClaimStore) -> ClaimHandle:
     holder = Holder(group="snowflake.freehold.dev", kind="Database", namespace="n", name="db", uid="u")
-    return Holding(store, await store.create(new_claim(IDENTITY, "O.A", holder)))
+    return ClaimHandle(store, await store.create(new_claim(IDENTITY, "O.A", holder)))
 
 
-async def test_an_attempt_is_unknown_until_its_outcome_is_written(holding: Holding) -> None:
+async def test_an_attempt_is_unknown_until_its_outcome_is_written(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
-    assert holding.spec.mark == Mark(attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent")
+    assert holding.spec.mark == CreateAttempt(attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent")
 
 
-async def test_what_is_unknown_lasts_from_the_oldest_attempt_to_the_end_of_the_latest(holding: Holding) -> None:
+async def test_what_is_unknown_lasts_from_the_oldest_attempt_to_the_end_of_the_latest(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
     await holding.begin_attempt(LATE, WITHIN)
-    assert holding.spec.mark == Mark(attempt=2, since=EARLY, until=LATE + WITHIN, outcome="sent")
+    assert holding.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=LATE + WITHIN, outcome="sent")
 
 
-async def test_a_refused_attempt_leaves_nothing_unknown(holding: Holding) -> None:
+async def test_a_refused_attempt_leaves_nothing_unknown(holding: ClaimHandle) -> None:
     before = holding.spec.mark
     await holding.begin_attempt(EARLY, WITHIN)
-    await holding.refuse_attempt(before)
-    assert holding.spec.mark == Mark(attempt=1, outcome="refused")
-    assert not holding.spec.unsettled
+    await holding.record_failed_attempt(before)
+    assert holding.spec.mark == CreateAttempt(attempt=1, outcome="refused")
+    assert not holding.spec.in_flight
 
 
-async def test_a_refused_attempt_does_not_settle_an_earlier_one(holding: Holding) -> None:
+async def test_a_refused_attempt_does_not_settle_an_earlier_one(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
     before = holding.spec.mark
     await holding.begin_attempt(LATE, WITHIN)
-    await holding.refuse_attempt(before)
-    assert holding.spec.mark == Mark(attempt=2, since=EARLY, until=EARLY + WITHIN, outcome="refused")
+    await holding.record_failed_attempt(before)
+    assert holding.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=EARLY + WITHIN, outcome="refused")
 
 
-async def test_evidence_settles_everything_in_one_step(holding: Holding, store: ClaimStore) -> None:
+async def test_evidence_settles_everything_in_one_step(holding: ClaimHandle, store: ClaimStore) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
-    await holding.intend("DROP", EARLY)
-    await holding.record("created", Observation({"created_on": LATE}), "R", LATE)
+    await holding.record_intent("DROP", EARLY)
+    await holding.record_ownership("created", Observation({"created_on": LATE}), "R", LATE)
     stored = await store.read(IDENTITY.hash)
     assert stored is not None
     assert stored.spec.evidence is not None
     assert stored.spec.evidence.created_on == LATE
-    assert stored.spec.mark == Mark(attempt=1, outcome="done")
-    assert not stored.spec.unsettled
+    assert stored.spec.mark == CreateAttempt(attempt=1, outcome="done")
+    assert not stored.spec.in_flight
 
 
-async def test_who_is_behind_writes_nothing(holding: Holding, store: ClaimStore) -> None:
+async def test_who_is_behind_writes_nothing(holding: ClaimHandle, store: ClaimStore) -> None:
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
     await holding.begin_attempt(EARLY, WITHIN)
     with pytest.raises(Conflict):
-        await Holding(store, claim).begin_attempt(LATE, WITHIN)
+        await ClaimHandle(store, claim).begin_attempt(LATE, WITHIN)
     with pytest.raises(Conflict):
-        await Holding(store, claim).give_up()
+        await ClaimHandle(store, claim).release()

@@ -8,25 +8,25 @@ from typing import Any
 
 import pytest
 
-from freehold.claims import Claim, Evidence, Holder, Mark, new_claim
+from freehold.claims import Claim, CreateAttempt, Holder, OwnershipProof, new_claim
 from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from freehold.lifecycle.surplus import surplus_of
-from freehold.slots import grant, of
+from freehold.lifecycle.surplus import find_stale_claims
+from freehold.slots import grant, object_part
 from freehold_controllers.reconciler import naming
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.ownership import Owned, hold
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.ownership import HeldClaims, acquire_claims
 from tests.harness.declarations import ALL_KINDS, GRANT, OWNERSHIP, ROLE_ASSIGNMENT, TABLE
 from tests.unit.reconciler.world import Fuse, World
 
 NOON = datetime(2026, 11, 30, 12, tzinfo=UTC)
-EVIDENCE = Evidence(how="created", created_on=NOON, role="R", time=NOON)
+EVIDENCE = OwnershipProof(how="created", created_on=NOON, role="R", time=NOON)
 ME = Holder(group="snowflake.freehold.dev", kind="Grant", namespace="n", name="g", uid="u")
 SELECT, INSERT = (
-    Identity("R.A", "GRANT", grant(privilege, of("TABLE", "D", "S", "T"), of("ROLE", "READER")))
+    Identity("R.A", "GRANT", grant(privilege, object_part("TABLE", "D", "S", "T"), object_part("ROLE", "READER")))
     for privilege in ("SELECT", "INSERT")
 )
 SELECT_ELSEWHERE = Identity("R.B", "GRANT", SELECT.name)
@@ -45,13 +45,13 @@ SURPLUS = [
     ("a filled slot", [claim(INSERT, evidence=EVIDENCE)], [SELECT], ((), (INSERT,), ())),
     (
         "a slot that may be filled",
-        [claim(INSERT, mark=Mark(attempt=1, since=NOON, outcome="sent"))],
+        [claim(INSERT, mark=CreateAttempt(attempt=1, since=NOON, outcome="sent"))],
         [SELECT],
         ((), (INSERT,), ()),
     ),
     (
         "a slot that was refused",
-        [claim(INSERT, mark=Mark(attempt=1, outcome="refused"))],
+        [claim(INSERT, mark=CreateAttempt(attempt=1, outcome="refused"))],
         [SELECT],
         ((INSERT,), (), ()),
     ),
@@ -65,8 +65,8 @@ SURPLUS = [
 def test_what_is_known_of_a_claim_decides_what_becomes_of_it(
     held: list[Claim], wanted: list[Identity], expected: tuple[tuple[Identity, ...], ...]
 ) -> None:
-    found = surplus_of(held, wanted)
-    hashes = tuple(tuple(each.name for each in claims) for claims in (found.idle, found.filled, found.pinned))
+    found = find_stale_claims(held, wanted)
+    hashes = tuple(tuple(each.name for each in claims) for claims in (found.unused, found.bound, found.pinned))
     assert hashes == tuple(tuple(each.hash for each in claims) for claims in expected)
 
 
@@ -80,30 +80,30 @@ class Place(World):
         self.kube.put(KINDS["Schema"].resource.path, "s", "n", spec={"name": "S", "databaseName": "D"})
         self.reconciler = self.process()
 
-    def managed(self, kind: Kind, name: str, /, **spec: Any) -> Managed:
-        return Managed.read(self.kube.put(kind.resource.path, name, "n", spec=spec), kind)
+    def managed(self, kind: Kind, name: str, /, **spec: Any) -> ManagedResource:
+        return ManagedResource.parse(self.kube.put(kind.resource.path, name, "n", spec=spec), kind)
 
     def limit(self, **lists: Any) -> None:
         """Have the ProviderConfig allow less, as far as a new process knows."""
         self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["spec"].update(lists)
         self.reconciler = self.process()
 
-    def grant(self, *privileges: str, name: str = "g") -> Managed:
+    def grant(self, *privileges: str, name: str = "g") -> ManagedResource:
         return self.managed(
             GRANT, name, privileges=list(privileges), schemaRef={"name": "s"}, tableName="T", roleName="READER"
         )
 
-    async def hold(self, managed: Managed) -> Owned:
-        services = self.reconciler._services
-        resolved = await naming.resolved(services, managed)
-        login = await services.providers.login(managed.key, *managed.provider, winding_up=False)
-        return await hold(services, managed, naming.identities(resolved, login), login.account.name)
+    async def hold(self, managed: ManagedResource) -> HeldClaims:
+        services = self.reconciler._deps
+        resolved = await naming.resolve_names(services, managed)
+        login = await services.connector.login(managed.key, *managed.provider, deleting=False)
+        return await acquire_claims(services, managed, naming.verified_identities(resolved, login), login.account.name)
 
-    async def stop(self, managed: Managed) -> tuple[str, str]:
+    async def stop(self, managed: ManagedResource) -> tuple[str, str]:
         """Reason and message of what keeps a resource from its claims."""
-        with pytest.raises(Stopped) as stopped:
+        with pytest.raises(ReconcileError) as stopped:
             await self.hold(managed)
-        return stopped.value.stop.reason, stopped.value.stop.message
+        return stopped.value.blocked.reason, stopped.value.blocked.message
 
     @property
     def held(self) -> dict[str, str]:
@@ -122,11 +122,11 @@ def fqns(claims: Sequence[Any]) -> list[str]:
 
 async def test_all_that_a_resource_stands_for_is_held_in_sorted_order(place: Place) -> None:
     owned = await place.hold(place.grant("SELECT", "INSERT", "DELETE"))
-    assert [each.spec.identity.identity for each in owned.holdings] == sorted(
-        each.spec.identity.identity for each in owned.holdings
+    assert [each.spec.identity.identity for each in owned.handles] == sorted(
+        each.spec.identity.identity for each in owned.handles
     )
     assert place.held == {"SELECT": "g", "INSERT": "g", "DELETE": "g"}
-    assert not owned.surplus
+    assert not owned.stale
 
 
 async def test_a_conflict_on_one_names_it_and_leaves_nothing_held(place: Place) -> None:
@@ -141,7 +141,7 @@ async def test_a_conflict_on_one_names_it_and_leaves_nothing_held(place: Place) 
 async def test_a_conflict_on_what_is_added_keeps_what_is_known_to_be_ours_alone(place: Place) -> None:
     await place.hold(place.grant("INSERT", name="first"))
     owned = await place.hold(place.grant("SELECT", "DELETE", name="second"))
-    (filled,) = (each for each in owned.holdings if "SELECT" in each.spec.identity.fqn)
+    (filled,) = (each for each in owned.handles if "SELECT" in each.spec.identity.fqn)
     await filled._write(evidence=EVIDENCE)
     reason, _ = await place.stop(place.grant("SELECT", "DELETE", "INSERT", name="second"))
     assert reason == "ConflictDetected"
@@ -150,19 +150,19 @@ async def test_a_conflict_on_what_is_added_keeps_what_is_known_to_be_ours_alone(
 
 async def test_each_of_several_has_evidence_of_its_own(place: Place) -> None:
     owned = await place.hold(place.grant("SELECT", "INSERT"))
-    await owned.holdings[0]._write(evidence=EVIDENCE)
+    await owned.handles[0]._write(evidence=EVIDENCE)
     again = await place.hold(place.grant("SELECT", "INSERT"))
-    assert [each.spec.evidence for each in again.holdings] == [EVIDENCE, None]
+    assert [each.spec.evidence for each in again.handles] == [EVIDENCE, None]
 
 
 async def test_what_is_not_asked_for_any_more_is_given_up_or_told_to_be_taken_away(place: Place) -> None:
     owned = await place.hold(place.grant("SELECT", "INSERT", "DELETE"))
-    (filled,) = (each for each in owned.holdings if "INSERT" in each.spec.identity.fqn)
+    (filled,) = (each for each in owned.handles if "INSERT" in each.spec.identity.fqn)
     await filled._write(evidence=EVIDENCE)
     place.learn()
     owned = await place.hold(place.grant("SELECT"))
-    assert fqns(owned.holdings) == ["SELECT"]
-    assert fqns(owned.surplus) == ["INSERT"]
+    assert fqns(owned.handles) == ["SELECT"]
+    assert fqns(owned.stale) == ["INSERT"]
     assert place.held == {"SELECT": "g", "INSERT": "g"}
 
 
@@ -221,7 +221,7 @@ async def test_of_what_may_not_be_referred_to_not_even_the_absence_is_told(place
 async def test_an_object_that_is_ours_costs_one_read(place: Place) -> None:
     managed = place.managed(KINDS["Warehouse"], "x", name="W")
     owned = await place.hold(managed)
-    await owned.holdings[0]._write(evidence=EVIDENCE)
+    await owned.handles[0]._write(evidence=EVIDENCE)
     asked: list[str] = []
     place.kube.before = lambda verb, plural, _name: asked.append(f"{verb} {plural}")
     await place.hold(managed)

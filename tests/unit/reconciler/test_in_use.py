@@ -11,8 +11,8 @@ import pytest
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kube.objects import ROLE_BINDINGS, SECRETS, Object
 from freehold_controllers.reconciler import finalizer
-from freehold_controllers.reconciler.in_use import InUse
-from freehold_controllers.reconciler.secret import Secret
+from freehold_controllers.reconciler.in_use import CredentialProtector
+from freehold_controllers.reconciler.secret import CachedSecret
 from tests.unit.reconciler.world import Api, Died, Fuse
 
 CREDENTIALS = {"credentials": {"secretRef": {"name": "s", "key": "password"}}}
@@ -41,12 +41,14 @@ class Namespace:
     async def hold(self) -> None:
         assert self.config is not None
         head = Object(self.kube.objects[HELD[0]])
-        await InUse(self.kube, "m", "freehold").hold(self.config, Secret(head.resource_version, {}, head))
+        await CredentialProtector(self.kube, "m", "freehold").protect(
+            self.config, CachedSecret(head.resource_version, {}, head)
+        )
 
     async def let_go(self) -> None:
         if self.config is not None:
             self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "p"]["metadata"]["deletionTimestamp"] = "now"
-            await InUse(self.kube, "m", "freehold").let_go(self.config)
+            await CredentialProtector(self.kube, "m", "freehold").finalize(self.config)
 
 
 async def survive(work: Any) -> None:
@@ -96,6 +98,6 @@ async def test_an_installation_that_protects_secrets_no_more_releases_what_it_he
     namespace = Namespace(Fuse(0, done=False))
     await namespace.hold()
     assert namespace.config is not None
-    config = await InUse(namespace.kube, "m", "freehold").unhold(namespace.config)
+    config = await CredentialProtector(namespace.kube, "m", "freehold").remove_protection(namespace.config)
     assert namespace.finalizers() == [[], []]
     assert "heldSecret" not in config.status

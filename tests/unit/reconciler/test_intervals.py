@@ -8,27 +8,27 @@ from datetime import timedelta
 import pytest
 
 from freehold.observation import Depth
-from freehold_controllers.reconciler.provider import Intervals
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.runtime.work import Done
+from freehold_controllers.reconciler.provider import ResyncIntervals
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.runtime.work import Result
 from tests.unit.reconciler.world import Access, Fuse, World
 
 HOUR = 3600.0
 
 
-async def settled(intervals: Intervals) -> tuple[World, Reconciler]:
+async def settled(intervals: ResyncIntervals) -> tuple[World, ManagedReconciler]:
     world = World(Fuse(0, done=False))
     await world.settle()
     process = world.process()
-    access = process._services.providers
+    access = process._deps.connector
     assert isinstance(access, Access)
     access.given = intervals
     return world, process
 
 
 async def test_a_resource_comes_back_at_its_providers_interval() -> None:
-    world, process = await settled(Intervals(resync=timedelta(minutes=1)))
-    assert await process(world.key) == Done(every=timedelta(minutes=1))
+    world, process = await settled(ResyncIntervals(resync=timedelta(minutes=1)))
+    assert await process(world.key) == Result(interval=timedelta(minutes=1))
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ async def test_a_resource_comes_back_at_its_providers_interval() -> None:
 async def test_all_of_an_object_is_read_at_its_providers_interval(
     deep: timedelta | None, ago: float, depth: Depth
 ) -> None:
-    world, process = await settled(Intervals(deep=deep))
-    process._deep_at[world.key] = time.monotonic() - ago
+    world, process = await settled(ResyncIntervals(deep=deep))
+    process._last_deep_observation[world.key] = time.monotonic() - ago
     found = await world.kube.get(world.path, world.key.name, world.key.namespace)
-    assert process._depth(found) == depth
+    assert process._choose_depth(found) == depth

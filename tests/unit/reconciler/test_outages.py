@@ -11,26 +11,25 @@ from types import SimpleNamespace
 from typing import cast
 
 from freehold.kube.objects import Key
-from freehold.snowflake.breaker import FAILURES, FIRST, MOST
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.driver import Result
+from freehold.snowflake.breaker import FAILURE_THRESHOLD, INITIAL_OPEN_SECONDS, MAX_OPEN_SECONDS
+from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import CircuitOpen, SnowflakeError, Unreachable
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.sql import Sql, words
-from freehold_controllers.controller import _breaker_moved
-from freehold_controllers.runtime.lines import Lines, Priority, Workers
-from freehold_controllers.runtime.process import Process
-from freehold_controllers.runtime.queue import RETRIES, Queue
-from freehold_controllers.runtime.watches import Wake
-from freehold_controllers.runtime.work import Hold
-
-from .world import SETTINGS, Fuse, World
+from freehold.sql import Sql, keywords
+from freehold_controllers.controller import _on_breaker_change
+from freehold_controllers.runtime.lines import FairQueue, Priority, WorkerLimits
+from freehold_controllers.runtime.process import Manager
+from freehold_controllers.runtime.queue import RETRY_BACKOFF, WorkQueue
+from freehold_controllers.runtime.watches import ReconcileRequest
+from freehold_controllers.runtime.work import PauseGroup
+from tests.unit.reconciler.world import SETTINGS, Fuse, World
 
 OPEN = CircuitOpen("nothing is sent", retry_in=42)
-HELD = Hold(timedelta(seconds=42))
+HELD = PauseGroup(timedelta(seconds=42))
 
 
 async def test_a_resource_that_is_held_back_says_why_and_goes_on_where_it_was() -> None:
@@ -57,7 +56,7 @@ async def test_a_deletion_that_is_held_back_keeps_resource_and_object() -> None:
     assert not world.snowflake.rows
 
 
-class Account(Snowflake):
+class Account(SnowflakeClient):
     """An account that can be out of reach, with a clock of its own.
 
     Attributes:
@@ -74,16 +73,16 @@ class Account(Snowflake):
         self.logins = 0
         self.sent = 0
 
-    async def _open(self, _settings: ConnectionSettings) -> Session:
+    async def _open_session(self, _settings: ConnectionSettings) -> Session:
         self.logins += 1
         if not self.up:
             raise Unreachable("no log-in to h:443", error_class=ErrorClass.TRANSIENT)
         connection = SimpleNamespace(lost=False, execute=self._answer, close=self._close)
         return cast("Session", SimpleNamespace(connection=connection))
 
-    async def _answer(self, _statement: Sql, _tag: str, _limit: timedelta | None) -> Result:
+    async def _answer(self, _statement: Sql, _tag: str, _limit: timedelta | None) -> StatementResult:
         self.sent += 1
-        return Result((), None)
+        return StatementResult((), None)
 
     async def _close(self) -> None:
         return
@@ -102,19 +101,19 @@ class Crowd:
         self.account = account
         self.passes: Counter[Key] = Counter()
         self.done: set[Key] = set()
-        lines = Lines(Workers())
-        self.queue = Queue(RETRIES, lines, group=lambda _: SETTINGS.provider, clock=lambda: account.now)
-        self.woken: list[Wake] = []
-        controller = cast("Process", self)
-        account.breakers.listen(partial(_breaker_moved, controller, account, verifies=True))
+        lines = FairQueue(WorkerLimits())
+        self.queue = WorkQueue(RETRY_BACKOFF, lines, group=lambda _: SETTINGS.provider, clock=lambda: account.now)
+        self.woken: list[ReconcileRequest] = []
+        controller = cast("Manager", self)
+        account.breakers.add_listener(partial(_on_breaker_change, controller, account, reconciles_configs=True))
         for number in range(count):
             self.queue.add(Key("Warehouse", "n", str(number)))
 
-    def wake(self, wakes: Iterable[Wake]) -> None:
+    def wake(self, wakes: Iterable[ReconcileRequest]) -> None:
         self.woken += wakes
 
     def release(self, group: str) -> None:
-        self.queue.release(group)
+        self.queue.resume_group(group)
 
     async def work(self) -> None:
         """Work on all that is ready now."""
@@ -139,9 +138,9 @@ class Crowd:
         self.passes[key] += 1
         tag = QueryTag(kind=key.kind, namespace=key.namespace, name=key.name, uid="u")
         try:
-            await self.account.query(SETTINGS, words("SHOW WAREHOUSES"), tag)
+            await self.account.query(SETTINGS, keywords("SHOW WAREHOUSES"), tag)
         except CircuitOpen as error:
-            self.queue.hold(key, error.retry_in)
+            self.queue.park(key, error.retry_in)
         except SnowflakeError:
             self.queue.failed(key)
         else:
@@ -158,13 +157,13 @@ async def test_one_tries_again_for_all_and_all_follow_at_once_when_the_account_i
     async with Account() as account:
         crowd = Crowd(account, 500)
         await crowd.work()
-        await crowd.until(FIRST / 2)
-        assert account.logins == FAILURES
+        await crowd.until(INITIAL_OPEN_SECONDS / 2)
+        assert account.logins == FAILURE_THRESHOLD
         passes = crowd.passes.total()
 
         await crowd.until(3600)
-        probes = account.logins - FAILURES
-        assert 3600 / MOST <= probes <= 10
+        probes = account.logins - FAILURE_THRESHOLD
+        assert 3600 / MAX_OPEN_SECONDS <= probes <= 10
         assert crowd.passes.total() == passes + probes
 
         account.up = True
@@ -173,6 +172,6 @@ async def test_one_tries_again_for_all_and_all_follow_at_once_when_the_account_i
         assert len(crowd.done) == 500
         # The one that tried may come again: it was under way when the others were let go.
         assert account.sent <= 501
-        assert account.logins == FAILURES + probes + 1
+        assert account.logins == FAILURE_THRESHOLD + probes + 1
         # Once when it opened, once when it closed: the ProviderConfig tells of it.
         assert crowd.woken == [(Key("ProviderConfig", *SETTINGS.provider.split("/")), Priority.RETRY)] * 2

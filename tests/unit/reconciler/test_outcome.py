@@ -9,13 +9,13 @@ from typing import Literal
 import pytest
 
 from freehold.kube.objects import Object
-from freehold.lifecycle.decision import Stop
-from freehold.lifecycle.reasons import PASSING, Reason
+from freehold.lifecycle.decision import Blocked
+from freehold.lifecycle.reasons import RETRYABLE, Reason
 from freehold.snowflake import errors
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import ConfigurationError, LoginFailed, OutcomeUnknown, SnowflakeError
-from freehold_controllers.reconciler.managed import foreign_provider
-from freehold_controllers.reconciler.outcome import deletion_stop_for, stop_for, undeletable
+from freehold_controllers.reconciler.managed import cross_namespace_provider
+from freehold_controllers.reconciler.outcome import blocked_by_error, deletion_blocked, deletion_blocked_by_error
 
 REPORTED = [
     each
@@ -26,7 +26,7 @@ REPORTED = [
 
 @pytest.mark.parametrize("error", REPORTED, ids=lambda each: each.__name__)
 def test_every_failure_on_the_way_into_an_account_has_its_reason(error: type[LoginFailed | ConfigurationError]) -> None:
-    assert stop_for(error("why"), "database").reason == error.reason
+    assert blocked_by_error(error("why"), "database").reason == error.reason
 
 
 @dataclass(frozen=True)
@@ -62,37 +62,37 @@ MEANT = {
 }
 
 
-def again(stop: Stop) -> Literal["soon", "later", "rarely"]:
+def again(stop: Blocked) -> Literal["soon", "later", "rarely"]:
     """When the reconciler tries again after a stop."""
-    if not (stop.soon or stop.reason in PASSING):
+    if not (stop.retryable or stop.reason in RETRYABLE):
         return "rarely"
-    return "later" if stop.slowly else "soon"
+    return "later" if stop.delay_first_retry else "soon"
 
 
 @pytest.mark.parametrize("kind", ErrorClass, ids=lambda kind: kind.name)
 def test_an_answer_stops_by_its_class(kind: ErrorClass) -> None:
     error = SnowflakeError("text", number=999999, error_class=kind)
-    stop, deletion = stop_for(error, 'database "X"'), deletion_stop_for(error, 'database "X"')
+    stop, deletion = blocked_by_error(error, 'database "X"'), deletion_blocked_by_error(error, 'database "X"')
 
-    found = Meant(stop.reason, again(stop), deletion.reason is Reason.DELETE_BLOCKED, stop.passing)
+    found = Meant(stop.reason, again(stop), deletion.reason is Reason.DELETE_BLOCKED, stop.keeps_ready)
     assert found == MEANT[kind]
     assert deletion.reason in (Reason.DELETE_BLOCKED, Reason.DELETING)
     assert again(deletion) == again(stop)
-    deletion = undeletable(deletion, read_only=False)
-    assert not deletion.passing
+    deletion = deletion_blocked(deletion, read_only=False)
+    assert not deletion.keeps_ready
     assert stop.message == 'database "X": Snowflake says 999999: text'
     assert deletion.message.startswith('not dropped yet: database "X": Snowflake says 999999: text. To delete')
 
 
 def test_an_account_that_can_not_be_reached_leaves_objects_as_ready_as_they_were() -> None:
-    assert stop_for(errors.Unreachable("no log-in", error_class=ErrorClass.TRANSIENT), "x").passing
-    assert not stop_for(errors.CredentialsRefused("refused", number=390100), "x").passing
+    assert blocked_by_error(errors.Unreachable("no log-in", error_class=ErrorClass.TRANSIENT), "x").keeps_ready
+    assert not blocked_by_error(errors.CredentialsRefused("refused", number=390100), "x").keeps_ready
 
 
 @pytest.mark.parametrize("error", REPORTED, ids=lambda each: each.__name__)
-@pytest.mark.parametrize("stops", [stop_for, deletion_stop_for])
+@pytest.mark.parametrize("stops", [blocked_by_error, deletion_blocked_by_error])
 def test_what_is_wrong_with_another_namespaces_provider_is_not_told(
-    error: type[LoginFailed | ConfigurationError], stops: Callable[..., Stop]
+    error: type[LoginFailed | ConfigurationError], stops: Callable[..., Blocked]
 ) -> None:
     stop = stops(error("key private_key.pem of user CARL [5d0c9e1a-0000-4000-8000-0123456789ab]"), "x", "other/default")
     assert "CARL" not in stop.message
@@ -112,8 +112,8 @@ def test_what_is_wrong_with_another_namespaces_provider_is_not_told(
 )
 def test_a_provider_of_another_namespace_is_foreign(reference: dict[str, str] | None, foreign: str | None) -> None:
     spec = {"providerRef": reference} if reference else {}
-    assert foreign_provider(Object({"kind": "X", "metadata": {"namespace": "n"}, "spec": spec})) == foreign
+    assert cross_namespace_provider(Object({"kind": "X", "metadata": {"namespace": "n"}, "spec": spec})) == foreign
 
 
 def test_an_unknown_outcome_is_tried_again_soon() -> None:
-    assert stop_for(OutcomeUnknown("no answer"), "x").reason in PASSING
+    assert blocked_by_error(OutcomeUnknown("no answer"), "x").reason in RETRYABLE

@@ -13,20 +13,20 @@ from typing import Any
 import pytest
 
 from freehold import slots
-from freehold.claim_rules import GRACE
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.claim_store import ClaimStore
-from freehold.claims import Evidence, Holder, new_claim
-from freehold.identity import Identity, Name, Slot
+from freehold.claims import Holder, OwnershipProof, new_claim
+from freehold.identity import Binding, Identity, Name
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Object
 from freehold.lifecycle.reasons import Reason
 from freehold_controllers.reconciler.finalizer import FINALIZER
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.ownership import require_recorded
-from freehold_controllers.reconciler.sweeping import go_round
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.ownership import check_ownership_recorded
+from freehold_controllers.reconciler.sweeping import collect_once
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import BEGIN, LONGEST, Fuse, World, deleted_with_a_lost_answer, each_death
 
 UNSETTLED = {"attempt": 1, "since": "2026-11-30T12:00:00Z", "outcome": "sent"}
@@ -38,38 +38,38 @@ TABLE = Identity("R.A", "TABLE", Name(("D", "S", "T")))
 @pytest.mark.parametrize(
     ("slot", "recorded", "waits"),
     [
-        (slots.ownership(slots.of("TABLE", "D", "S", "T")), False, True),
-        (slots.ownership(slots.of("VIEW", "D", "S", "T")), False, True),
-        (slots.ownership(slots.of("TABLE", "D", "S", "T")), True, False),
-        (slots.ownership(slots.of("TABLE", "D", "S", "OTHER")), False, False),
-        (slots.ownership(slots.future_in("TABLES", slots.of("SCHEMA", "D", "S"))), False, False),
+        (slots.ownership(slots.object_part("TABLE", "D", "S", "T")), False, True),
+        (slots.ownership(slots.object_part("VIEW", "D", "S", "T")), False, True),
+        (slots.ownership(slots.object_part("TABLE", "D", "S", "T")), True, False),
+        (slots.ownership(slots.object_part("TABLE", "D", "S", "OTHER")), False, False),
+        (slots.ownership(slots.future_in("TABLES", slots.object_part("SCHEMA", "D", "S"))), False, False),
     ],
 )
 async def test_ownership_is_moved_once_it_is_recorded_whose_an_object_is(
-    slot: Slot, *, recorded: bool, waits: bool
+    slot: Binding, *, recorded: bool, waits: bool
 ) -> None:
     world = quiet()
     holder = Holder(group="g", kind="Table", namespace="n", name="t", uid="u")
     claim = new_claim(TABLE, "O.A", holder)
     if recorded:
-        evidence = Evidence(how="created", created_on=BEGIN, role="R", time=BEGIN)
+        evidence = OwnershipProof(how="created", created_on=BEGIN, role="R", time=BEGIN)
         claim = replace(claim, spec=claim.spec.model_copy(update={"evidence": evidence}))
     store = ClaimStore(world.kube)
     await store.create(claim)
-    services: Any = SimpleNamespace(store=store, following=Following(), reflectors={})
+    services: Any = SimpleNamespace(store=store, following=DependencyTracker(), reflectors={})
     manifest = {"objectType": "TABLE", "objectName": "D.S.T", "accountRole": "X"}
     metadata = {"name": "x", "namespace": "n"}
-    managed = Managed.read(
+    managed = ManagedResource.parse(
         Object({"kind": "GrantOwnership", "metadata": metadata, "spec": manifest}), KINDS["GrantOwnership"]
     )
-    moving = require_recorded(services, managed, Identity("R.A", "GRANT", slot))
+    moving = check_ownership_recorded(services, managed, Identity("R.A", "GRANT", slot))
     if not waits:
         await moving
         return
-    with pytest.raises(Stopped) as stopped:
+    with pytest.raises(ReconcileError) as stopped:
         await moving
-    assert stopped.value.stop.reason is Reason.DEPENDENCY_NOT_READY
-    assert "is declared by Table n/t, which hasn't made it yet" in stopped.value.stop.message
+    assert stopped.value.blocked.reason is Reason.DEPENDENCY_NOT_READY
+    assert "is declared by Table n/t, which hasn't made it yet" in stopped.value.blocked.message
 
 
 def quiet() -> World:
@@ -135,7 +135,7 @@ async def test_the_holder_stays_until_its_heir_has_come() -> None:
     world.annotate(hand_over_to="m/y")
     world.delete()
     process = world.process()
-    with pytest.raises(Unfinished, match="isn't there"):
+    with pytest.raises(RetryableError, match="isn't there"):
         await process(world.key)
     heir = world.join()
     await process(world.key)
@@ -152,7 +152,7 @@ async def test_nobody_is_given_an_object_that_he_does_not_ask_for(spec: dict[str
     world.annotate(hand_over_to="m/y")
     world.join(**spec)
     world.delete()
-    with pytest.raises(Unfinished, match="doesn't stand for"):
+    with pytest.raises(RetryableError, match="doesn't stand for"):
         await world.process()(world.key)
     assert [claim["holder"]["name"] for claim in world.claims] == ["x"]
 
@@ -162,7 +162,7 @@ async def test_without_the_annotation_the_deletion_policy_decides_again() -> Non
     await world.settle()
     world.annotate(hand_over_to="m/y")
     world.delete()
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     world.annotate()
     await world.settle()
@@ -194,7 +194,7 @@ async def test_nothing_is_handed_over_while_a_drop_may_be_under_way() -> None:
     world.annotate(hand_over_to="m/y")
     world.join()
     process = world.process()
-    with pytest.raises(Unfinished, match="a DROP of"):
+    with pytest.raises(RetryableError, match="a DROP of"):
         await process(world.key)
     world.monotonic += LONGEST
     await process(world.key)
@@ -262,10 +262,10 @@ async def test_the_second_of_two_waits_and_makes_the_object_anew_once_the_first_
     await world.settle()
     second, process = world.join(), world.process()
     for _ in range(2):
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await process(second)
         assert world.reason_of(second) == "ConflictDetected"
-        world.kube.advance(GRACE)
+        world.kube.advance(GRACE_PERIOD)
     world.delete()
     await process(world.key)
     await process(second)
@@ -277,7 +277,7 @@ async def test_who_was_refused_an_object_takes_nothing_along_when_it_goes() -> N
     world = quiet()
     await world.settle()
     second, process = world.join(comment="theirs"), world.process()
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(second)
     assert world.reason_of(second) == "ConflictDetected"
     place = (world.path.plural, "m", "y")
@@ -315,7 +315,7 @@ async def test_who_goes_while_another_one_comes_takes_nothing_along(seed: int) -
     world.delete()
     other = world.join()
     await asyncio.gather(world.process()(world.key), world.process()(other), return_exceptions=True)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(other)
     assert not world.alive
     assert world.reason_of(other) == "Available"
@@ -345,13 +345,13 @@ async def test_a_claim_that_is_taken_while_it_is_swept_is_not_missing_to_its_own
     other = world.join()
     world.snowflake.rows.clear()
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     sweeper, process = world.process(), world.process()
     world.learn()
-    sweeper._services.inventory.note(None, next(world.stored_claims))
-    sweep = go_round(sweeper._services, timedelta(0), pace=timedelta(0))
+    sweeper._deps.claim_index.on_change(None, next(world.stored_claims))
+    sweep = collect_once(sweeper._deps, timedelta(0), min_check_interval=timedelta(0))
     await asyncio.gather(sweep, process(other), return_exceptions=True)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(other)
     assert world.reason_of(other) == "Available"
     assert [claim["holder"]["name"] for claim in world.claims] == ["y"]

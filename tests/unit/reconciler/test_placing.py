@@ -7,17 +7,17 @@ from typing import Any
 
 import pytest
 
-from freehold.claims import Mark
-from freehold.kinds.names import Level
+from freehold.claims import CreateAttempt
+from freehold.kinds.names import Scope
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Object
-from freehold.tenure import Tenure, under
-from freehold_controllers.reconciler.attempts import Attempts
-from freehold_controllers.reconciler.placing import place, require_placed, scope_fields
+from freehold.tenure import FencingToken, use_fencing_token
+from freehold_controllers.reconciler.attempts import InFlightStatements
+from freehold_controllers.reconciler.placing import check_shard, scope_fields, shard_key
 from freehold_controllers.runtime.partitions import NotActive
 
 RAW = {"schemaRef": {"name": "raw"}}
-UNKNOWN = Mark(attempt=1, since=datetime(2026, 1, 1, tzinfo=UTC), outcome="sent")
+UNKNOWN = CreateAttempt(attempt=1, since=datetime(2026, 1, 1, tzinfo=UTC), outcome="sent")
 
 
 def resource(kind: str, name: str, **spec: Any) -> Object:
@@ -41,38 +41,38 @@ def test_resources_of_one_scope_lie_in_the_partition_that_every_version_computes
     partition: int, together: list[Object]
 ) -> None:
     """With other numbers, an old and a new member would work on one resource during an upgrade."""
-    assert {place(each) for each in together} == {partition}
+    assert {shard_key(each) for each in together} == {partition}
 
 
 def test_every_kind_that_lies_in_something_is_spread_by_that() -> None:
-    inside = [name for name, kind in KINDS.items() if kind.slots or kind.level is not Level.ACCOUNT]
+    inside = [name for name, kind in KINDS.items() if kind.slots or kind.level is not Scope.ACCOUNT]
     assert not [name for name in inside if not scope_fields(name)]
 
 
 def test_a_pass_leaves_a_namesake_in_another_partition_alone() -> None:
     cached, live = resource("Table", "a", **RAW), resource("Table", "a", schemaRef={"name": "other"})
-    with under(Tenure(place(cached), 1)):
-        require_placed(cached)
+    with use_fencing_token(FencingToken(shard_key(cached), 1)):
+        check_shard(cached)
         with pytest.raises(NotActive):
-            require_placed(live)
+            check_shard(live)
 
 
 def test_that_a_statement_is_over_is_not_known_any_more_once_another_member_has_held_the_partition() -> None:
-    attempts = Attempts(timedelta(seconds=60), lambda: 0.0)
-    with under(Tenure(0, 1)):
-        attempts.over("uid", "DROP")
-        assert not attempts.under_way("uid", "DROP")
-    with under(Tenure(0, 3)):
-        assert attempts.under_way("uid", "DROP")
+    attempts = InFlightStatements(timedelta(seconds=60), lambda: 0.0)
+    with use_fencing_token(FencingToken(0, 1)):
+        attempts.finish("uid", "DROP")
+        assert not attempts.is_in_flight("uid", "DROP")
+    with use_fencing_token(FencingToken(0, 3)):
+        assert attempts.is_in_flight("uid", "DROP")
 
 
 def test_a_create_waits_for_that_of_an_earlier_holder_but_not_for_our_own() -> None:
     now = 0.0
-    attempts = Attempts(timedelta(seconds=60), lambda: now)
-    with under(Tenure(0, 1)):
+    attempts = InFlightStatements(timedelta(seconds=60), lambda: now)
+    with use_fencing_token(FencingToken(0, 1)):
         assert attempts.may_create("uid", None)
         assert attempts.may_create("uid", UNKNOWN)
-    with under(Tenure(0, 3)):
+    with use_fencing_token(FencingToken(0, 3)):
         assert not attempts.may_create("uid", UNKNOWN)
         now = 60.0
         assert not attempts.may_create("uid", UNKNOWN)
@@ -85,4 +85,4 @@ def test_tasks_that_may_be_of_one_graph_are_one_members() -> None:
     tasks = [
         Object({"kind": "Task", "metadata": {"namespace": team}, "spec": spec}) for team in "ab" for spec in spellings
     ]
-    assert len(set(map(place, tasks))) == 1
+    assert len(set(map(shard_key, tasks))) == 1

@@ -11,14 +11,14 @@ import pytest
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.kinds.registry import KINDS
-from freehold.lifecycle.decision import Stop
+from freehold.lifecycle.decision import Blocked
 from freehold.observation import Observation
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.preflight import missing_parent, missing_sight, raw_parents
+from freehold.snowflake.preflight import check_parents, missing_show_privilege, parents_given_by_name
 from freehold.snowflake.query_tag import QueryTag
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.sight import Observer
 from tests.harness.declarations import TABLE
 from tests.unit.reconciler.world import SETTINGS
 
@@ -38,10 +38,10 @@ PARENTS = [
 
 @pytest.mark.parametrize(("kind", "spec", "expected"), PARENTS)
 def test_what_is_given_by_reference_needs_no_look(kind: Kind, spec: dict[str, Any], expected: tuple[str, ...]) -> None:
-    assert tuple(each.name for each in raw_parents(kind, kind.spec.model_validate(spec))) == expected
+    assert tuple(each.name for each in parents_given_by_name(kind, kind.spec.model_validate(spec))) == expected
 
 
-class Account(Snowflake):
+class Account(SnowflakeClient):
     """An account with some objects, seen by a role that sees all or only those."""
 
     def __init__(self, *there: tuple[str, ...], sees_everything: bool, refuses: SnowflakeError | None = None) -> None:
@@ -66,18 +66,18 @@ class Account(Snowflake):
             raise self.refuses
         return Observation({"created_on": datetime(2026, 1, 1, tzinfo=UTC)}) if target.parts in self.there else None
 
-    async def sees_all(self, *_: Any) -> bool:
+    async def can_see_all_objects(self, *_: Any) -> bool:
         return self.sees_everything
 
-    async def holds_on_account(self, _settings: Any, privileges: Collection[str], *_: Any) -> bool:
+    async def has_account_privilege(self, _settings: Any, privileges: Collection[str], *_: Any) -> bool:
         assert privileges == {"IMPORT SHARE"}
         return self.sees_everything
 
 
-async def look(account: Account) -> Stop | None:
+async def look(account: Account) -> Blocked | None:
     tag = QueryTag(kind="Table", namespace="n", name="x", uid="u")
-    sight = Sight(account, SETTINGS, "R", TABLE, TABLE.target(("D", "S", "T")), tag, frozenset({"x"}))
-    return await missing_parent(sight, TABLE.spec.model_validate(BY_NAME))
+    sight = Observer(account, SETTINGS, "R", TABLE, TABLE.target(("D", "S", "T")), tag, frozenset({"x"}))
+    return await check_parents(sight, TABLE.spec.model_validate(BY_NAME))
 
 
 @pytest.mark.parametrize(
@@ -119,10 +119,10 @@ async def test_what_nobody_would_see_is_not_created() -> None:
     kind = KINDS["Share"]
     tag = QueryTag(kind="Share", namespace="n", name="x", uid="u")
 
-    def sight(account: Account) -> Sight:
-        return Sight(account, SETTINGS, "R", kind, kind.target(("S",)), tag)
+    def sight(account: Account) -> Observer:
+        return Observer(account, SETTINGS, "R", kind, kind.target(("S",)), tag)
 
-    assert await missing_sight(sight(Account(sees_everything=True))) is None
-    stop = await missing_sight(sight(Account(sees_everything=False)))
+    assert await missing_show_privilege(sight(Account(sees_everything=True))) is None
+    stop = await missing_show_privilege(sight(Account(sees_everything=False)))
     assert stop is not None
     assert 'GRANT IMPORT SHARE ON ACCOUNT TO ROLE "R"' in stop.message

@@ -9,18 +9,18 @@ from typing import Any
 import pytest
 
 from freehold import slots
-from freehold.claims import Evidence
-from freehold.identity import Slot
+from freehold.claims import OwnershipProof
+from freehold.identity import Binding
 from freehold.kinds.registry import KINDS
 from freehold.lifecycle.decision import Absence
 from freehold.snowflake.errors import SnowflakeError
 from freehold.snowflake.query_tag import QueryTag
-from freehold_controllers.reconciler.remote import Remote
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.remote import ExternalClient
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import BEGIN, SETTINGS, Fuse, MemorySnowflake, World
 
 WAREHOUSE = KINDS["Warehouse"]
-EVIDENCE = Evidence(how="created", created_on=BEGIN, role="R", time=BEGIN)
+EVIDENCE = OwnershipProof(how="created", created_on=BEGIN, role="R", time=BEGIN)
 
 
 @pytest.mark.parametrize(("shown", "view"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])
@@ -29,8 +29,8 @@ async def test_what_show_leaves_out_for_everybody_is_never_proved_by_it(shown: b
     world = World(Fuse(0, done=False))
     kind = replace(WAREHOUSE, shown_to_all_seeing=shown)
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
-    remote = Remote(world.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
-    assert await remote.view_anyway(EVIDENCE) is view
+    remote = ExternalClient(world.snowflake, SETTINGS, "R", kind, kind.target(("W",)), tag, require_active=lambda: None)
+    assert await remote.observe_ignoring_parent(EVIDENCE) is view
 
 
 class Blind(MemorySnowflake):
@@ -39,11 +39,11 @@ class Blind(MemorySnowflake):
     async def observe(self, *_: Any, **__: Any) -> None:
         return None
 
-    async def sees_all(self, *_: Any) -> bool:
+    async def can_see_all_objects(self, *_: Any) -> bool:
         return False
 
 
-ROLE, HOLDER = slots.of("ROLE", "A"), slots.of("ROLE", "R")
+ROLE, HOLDER = slots.object_part("ROLE", "A"), slots.object_part("ROLE", "R")
 
 
 @pytest.mark.parametrize(
@@ -51,20 +51,26 @@ ROLE, HOLDER = slots.of("ROLE", "A"), slots.of("ROLE", "R")
     [
         (
             "GrantPrivilegesToAccountRole",
-            slots.grant("SELECT", slots.of("TABLE", "D", "S", "T"), HOLDER),
+            slots.grant("SELECT", slots.object_part("TABLE", "D", "S", "T"), HOLDER),
             Absence.PROVED,
         ),
-        ("AccountRoleAssignment", slots.assignment(ROLE, slots.of("USER", "U")), Absence.PROVED),
+        ("AccountRoleAssignment", slots.assignment(ROLE, slots.object_part("USER", "U")), Absence.PROVED),
         ("AccountRoleAssignment", slots.assignment(ROLE, HOLDER), Absence.UNPROVED),
-        ("DatabaseRoleAssignment", slots.assignment(slots.of("DATABASE ROLE", "D", "A"), HOLDER), Absence.UNPROVED),
+        (
+            "DatabaseRoleAssignment",
+            slots.assignment(slots.object_part("DATABASE ROLE", "D", "A"), HOLDER),
+            Absence.UNPROVED,
+        ),
     ],
 )
-async def test_a_grant_counts_as_gone_where_what_it_is_of_is_seen(kind: str, slot: Slot, view: Absence) -> None:
+async def test_a_grant_counts_as_gone_where_what_it_is_of_is_seen(kind: str, slot: Binding, view: Absence) -> None:
     """SHOW GRANTS TO leaves out the roles that the asking role doesn't see, and says nothing of that."""
     tag = QueryTag(kind=kind, namespace="n", name="x", uid="u")
-    target = KINDS[kind].target_of(slot)
-    remote = Remote(Blind(Fuse(0, done=False)), SETTINGS, "R", KINDS[kind], target, tag, require_active=lambda: None)
-    assert await remote.view_anyway(EVIDENCE) is view
+    target = KINDS[kind].target_for(slot)
+    remote = ExternalClient(
+        Blind(Fuse(0, done=False)), SETTINGS, "R", KINDS[kind], target, tag, require_active=lambda: None
+    )
+    assert await remote.observe_ignoring_parent(EVIDENCE) is view
 
 
 @pytest.mark.parametrize(
@@ -85,7 +91,7 @@ async def test_what_cannot_be_looked_for_before_a_drop(number: int, sqlstate: st
             raise SnowflakeError("no", number=number, sqlstate=sqlstate)
 
     world.snowflake.before = answer
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert ("W" not in world.snowflake.rows) == dropped
     assert world.alive != dropped

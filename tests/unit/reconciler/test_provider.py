@@ -13,23 +13,23 @@ from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kube.objects import Key, Object
 from freehold.lifecycle.reasons import Reason
 from freehold.login_policy import LoginPolicy
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.provider import Intervals, Login, Providers
-from freehold_controllers.reconciler.secret import Secret, Secrets
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.provider import Connector, ResyncIntervals, VerifiedLogin
+from freehold_controllers.reconciler.secret import CachedSecret, SecretCache
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Fuse, World
 
 ASKER = Key("Warehouse", "n", "x")
 
 
-class Told(Secrets):
+class Told(SecretCache):
     """One Secret, as a test says."""
 
     def __init__(self) -> None:
-        self.secret = Secret("1", {"password": b"one"})
+        self.secret = CachedSecret("1", {"password": b"one"})
 
-    async def read(self, *_: Any) -> Secret:
+    async def read(self, *_: Any) -> CachedSecret:
         return self.secret
 
 
@@ -62,12 +62,14 @@ class Site:
     def __init__(self) -> None:
         self.configs = {("n", "default"): config()}
         self.secrets = Told()
-        self.providers = Providers(self.configs, self.secrets, Following(), LoginPolicy((".snowflakecomputing.com",)))
+        self.providers = Connector(
+            self.configs, self.secrets, DependencyTracker(), LoginPolicy((".snowflakecomputing.com",))
+        )
 
     def put(self, config: Object) -> None:
         self.configs["n", "default"] = config
 
-    async def login(self) -> Login:
+    async def login(self) -> VerifiedLogin:
         return await self.providers.login(ASKER, "n", "default")
 
 
@@ -79,7 +81,7 @@ def site() -> Site:
 async def test_a_provider_that_is_being_deleted_is_used_without_its_secret(site: Site) -> None:
     login = await site.login()
     site.put(config(deletionTimestamp="2026-11-30T13:00:00Z"))
-    site.secrets.secret = Secret(None, None)
+    site.secrets.secret = CachedSecret(None, None)
     assert await site.login() == login
 
 
@@ -87,22 +89,25 @@ async def test_another_provider_of_the_same_name_never_gets_the_log_in_of_the_fo
     await site.login()
     site.put(config("v", account="R.B", deletionTimestamp="2026-11-30T13:00:00Z"))
     assert (await site.login()).account.key == "R.B"
-    assert set(site.providers._used) == {"v"}
+    assert set(site.providers._logins) == {"v"}
 
 
 @pytest.mark.parametrize(
     ("given", "intervals"),
     [
-        ({}, Intervals()),
-        ({"resyncInterval": "90s"}, Intervals(resync=timedelta(seconds=90))),
-        ({"deepResyncInterval": "12h"}, Intervals(deep=timedelta(hours=12))),
-        ({"resyncInterval": "1m", "deepResyncInterval": "1h"}, Intervals(timedelta(minutes=1), timedelta(hours=1))),
+        ({}, ResyncIntervals()),
+        ({"resyncInterval": "90s"}, ResyncIntervals(resync=timedelta(seconds=90))),
+        ({"deepResyncInterval": "12h"}, ResyncIntervals(deep=timedelta(hours=12))),
+        (
+            {"resyncInterval": "1m", "deepResyncInterval": "1h"},
+            ResyncIntervals(timedelta(minutes=1), timedelta(hours=1)),
+        ),
     ],
 )
 def test_a_provider_says_how_often_its_objects_are_looked_at(
-    site: Site, given: dict[str, str], intervals: Intervals
+    site: Site, given: dict[str, str], intervals: ResyncIntervals
 ) -> None:
-    assert site.providers.intervals("n", "gone") == Intervals()
+    assert site.providers.intervals("n", "gone") == ResyncIntervals()
     site.put(Object({"spec": given}))
     assert site.providers.intervals("n", "default") == intervals
 
@@ -120,7 +125,7 @@ async def test_nothing_is_sent_when_the_claim_would_be_for_another_account(
     world = World(Fuse(0, done=False))
     spec = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
     world.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=spec, status=status)
-    with pytest.raises(Unfinished, match="ProviderConfig n/default"):
+    with pytest.raises(RetryableError, match="ProviderConfig n/default"):
         await world.process()(world.key)
     assert world.reason == reason
     assert not world.snowflake.sent
@@ -141,7 +146,7 @@ async def test_a_provider_that_leads_to_another_account_leaves_both_alone_until_
     world.account = Account(key="R.B", name="O.B")
     process = world.process()
     world.learn()
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     assert (world.reason, world.snowflake.sent) == (reason, sent)
     stored["status"], world.account = before, Account(key="R.A", name="O.A")
@@ -158,14 +163,14 @@ async def test_only_what_nobody_is_at_yet_earns_a_warning(site: Site) -> None:
         ([{**ready, "status": "False"}], False),
     ):
         site.configs["n", "default"].raw["status"]["conditions"] = told
-        with pytest.raises(Stopped) as stopped:
+        with pytest.raises(ReconcileError) as stopped:
             await site.login()
-        assert stopped.value.stop.brief is brief
+        assert stopped.value.blocked.suppress_event is brief
 
 
 async def test_a_secret_that_was_only_touched_is_used_on(site: Site) -> None:
     login = await site.login()
-    site.secrets.secret = Secret("2", {"password": b"one", "another key": b"x"})
+    site.secrets.secret = CachedSecret("2", {"password": b"one", "another key": b"x"})
     assert await site.login() == login
 
 
@@ -173,17 +178,17 @@ async def test_a_secret_with_another_value_is_used_only_when_verified_and_leaves
     site: Site,
 ) -> None:
     await site.login()
-    site.secrets.secret = Secret("2", {"password": b"two"})
+    site.secrets.secret = CachedSecret("2", {"password": b"two"})
     for _ in range(2):
-        with pytest.raises(Stopped, match="isn't verified yet with its present Secret") as stopped:
+        with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret") as stopped:
             await site.login()
-        assert stopped.value.stop.passing
-        assert stopped.value.stop.brief
+        assert stopped.value.blocked.keeps_ready
+        assert stopped.value.blocked.suppress_event
 
 
 async def test_a_secret_that_this_process_never_used_is_used_only_when_verified(site: Site) -> None:
-    site.secrets.secret = Secret("2", {"password": b"one"})
-    with pytest.raises(Stopped, match="isn't verified yet with its present Secret"):
+    site.secrets.secret = CachedSecret("2", {"password": b"one"})
+    with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret"):
         await site.login()
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Died, Fuse, World, each_death
 
 
@@ -50,7 +50,7 @@ async def test_an_order_that_is_taken_back_in_the_middle_never_leaves_nothing(do
             await world.process()(world.key)
         world.annotate()
         world.edit(transient=False)
-        with suppress(Unfinished, Died):
+        with suppress(RetryableError, Died):
             await world.settle()
         assert "W" in world.snowflake.rows
         (claim,) = world.claims
@@ -78,13 +78,13 @@ async def test_a_drop_whose_answer_was_lost_never_hits_the_new_object(world: Wor
 
     world.snowflake.before = lose
     process = world.process()
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     # It arrives while we wait.
-    with pytest.raises(Unfinished, match="a DROP of"):
+    with pytest.raises(RetryableError, match="a DROP of"):
         await process(world.key)
     del world.snowflake.rows["W"]
-    with pytest.raises(Unfinished, match="a DROP of"):
+    with pytest.raises(RetryableError, match="a DROP of"):
         await process(world.key)
     assert world.answers("CREATE") == ["ok"]
     await world.settle()
@@ -95,7 +95,7 @@ async def test_a_drop_whose_answer_was_lost_never_hits_the_new_object(world: Wor
 async def test_a_drop_that_is_refused_is_no_intent_any_more(world: World) -> None:
     await ordered(world)
     world.snowflake.refuse("DROP", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert "intent" not in world.claims[0]
     assert world.snowflake.rows["W"]["options"] == ""
@@ -135,7 +135,7 @@ async def test_a_drop_of_what_is_seen_but_said_not_to_exist_is_sent_once_and_tol
             raise SnowflakeError("does not exist or not authorized", number=2003, sqlstate="02000")
 
     world.snowflake.before = refuse
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert len(asked) == 1
     assert "not authorized" in world.message
@@ -147,7 +147,7 @@ async def test_a_creation_that_is_refused_after_the_drop_is_told_and_tried_again
     world.snowflake.refuse("CREATE", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
     process = world.process()
     for _ in range(2):
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await process(world.key)
         assert "insufficient privileges" in world.message
     world.snowflake.before = lambda _text: None
@@ -158,7 +158,7 @@ async def test_a_creation_that_is_refused_after_the_drop_is_told_and_tried_again
 async def test_what_nobody_declares_is_not_dropped_along(world: World) -> None:
     await ordered(world)
     world.snowflake.content = ({"name": "S"},)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert world.reason == "DeleteBlocked"
     assert "not dropped and created anew yet" in world.message
@@ -172,7 +172,7 @@ async def test_what_the_provider_config_has_stay_is_not_recreated(world: World, 
     await ordered(world)
     process = world.process()
     world.provide(**wish)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     assert world.reason == "DeleteBlocked"
     assert "stays: " in world.message
@@ -183,7 +183,7 @@ async def test_nothing_is_recreated_while_the_kind_is_being_deleted(world: World
     await ordered(world)
     (definition,) = (body for place, body in world.kube.objects.items() if place[0] == "customresourcedefinitions")
     definition["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert not world.answers("DROP")
 

@@ -9,12 +9,12 @@ from typing import Any
 import pytest
 
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Object
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.references import resolved
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.references import resolve_references
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Fuse, World
 
 SPEC = {"name": "WH", "warehouseType": "INTERACTIVE", "fallbackWarehouseRef": {"name": "other"}}
@@ -34,11 +34,11 @@ def _ready(status: str = "True", generation: int = 2) -> list[dict[str, Any]]:
     return [{**facts, "observedGeneration": generation}]
 
 
-async def _resolve(target: Object | None) -> Managed:
-    async def get(path: GroupResource, _namespace: str, _name: str) -> Object | None:
+async def _resolve(target: Object | None) -> ManagedResource:
+    async def get(path: ResourceType, _namespace: str, _name: str) -> Object | None:
         return PROVIDER if path.kind == "ProviderConfig" else target
 
-    return await resolved(Managed.read(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
+    return await resolve_references(ManagedResource.parse(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
 
 
 @pytest.mark.parametrize(
@@ -59,9 +59,9 @@ async def _resolve(target: Object | None) -> Managed:
     ],
 )
 async def test_what_can_not_be_used_yet_is_named(target: Object | None, message: str) -> None:
-    with pytest.raises(Stopped) as stopped:
+    with pytest.raises(ReconcileError) as stopped:
         await _resolve(target)
-    assert str(stopped.value.stop.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
+    assert str(stopped.value.blocked.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
 
 
 async def test_a_reference_is_replaced_by_the_stored_name() -> None:
@@ -73,11 +73,13 @@ async def test_a_resource_that_refers_to_itself_waits_for_nobody() -> None:
     spec = {**SPEC, "fallbackWarehouseRef": {"name": "wh"}}
     asked = []
 
-    async def get(path: GroupResource, _namespace: str, _name: str) -> Object | None:
+    async def get(path: ResourceType, _namespace: str, _name: str) -> Object | None:
         asked.append(path.kind)
         return PROVIDER
 
-    managed = await resolved(Managed.read(_warehouse("wh", spec), KINDS["Warehouse"]), "ORG.ACC", get)
+    managed = await resolve_references(
+        ManagedResource.parse(_warehouse("wh", spec), KINDS["Warehouse"]), "ORG.ACC", get
+    )
     assert managed.spec.model_dump()["fallback_warehouse"] == "WH"
     assert "Warehouse" not in asked
 
@@ -85,7 +87,7 @@ async def test_a_resource_that_refers_to_itself_waits_for_nobody() -> None:
 async def test_references_are_told_to_be_resolved_and_the_manifest_stays_as_it_is() -> None:
     world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     written = copy.deepcopy(world.kube.objects[world.place]["spec"])
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert _told(world) == (
         "False",
@@ -113,7 +115,7 @@ async def test_an_object_stays_as_ready_as_it_was_while_what_it_refers_to_change
     await world.process()(world.key)
     assert world.reason == "Available"
     world.kube.put(world.path, "other", "n", metadata={"generation": 3}, spec=other.spec, status=status)
-    with pytest.raises(Unfinished, match="isn't reconciled yet"):
+    with pytest.raises(RetryableError, match="isn't reconciled yet"):
         await world.process()(world.key)
     assert world.reason == "Available"
     assert _told(world)[0] == "False"
@@ -129,7 +131,7 @@ async def test_an_object_is_not_vouched_for_behind_one_that_somebody_has_to_mend
     for conditions in ([ready], failed, [ready]):
         status = {"conditions": conditions, "account": "O.A"}
         world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await world.process()(world.key)
         reasons.append(world.reason)
     assert reasons == ["Available", "DependencyNotReady" if stalled else "Available", "Available"]
@@ -167,15 +169,15 @@ def _chain(**others: dict[str, Any]) -> dict[str, Object]:
     ids=["two", "three", "another's own", "a gap", "unreadable", "one is ready"],
 )
 async def test_resources_that_wait_for_one_another_are_named(chain: dict[str, Object], circle: str | None) -> None:
-    async def get(path: GroupResource, _namespace: str, name: str) -> Object | None:
+    async def get(path: ResourceType, _namespace: str, name: str) -> Object | None:
         return PROVIDER if path.kind == "ProviderConfig" else chain.get(name)
 
-    with pytest.raises(Stopped) as stopped:
-        await resolved(Managed.read(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
+    with pytest.raises(ReconcileError) as stopped:
+        await resolve_references(ManagedResource.parse(_warehouse("wh", SPEC), KINDS["Warehouse"]), "ORG.ACC", get)
     named = circle and " -> ".join(f"Warehouse team/{name}" for name in circle.split(" -> "))
     told = f"waits for this resource in turn ({named}): leave one" if circle else "isn't reconciled yet"
-    assert told in stopped.value.stop.message
-    assert stopped.value.stop.brief is not bool(circle)
+    assert told in stopped.value.blocked.message
+    assert stopped.value.blocked.suppress_event is not bool(circle)
 
 
 @pytest.mark.parametrize(
@@ -197,7 +199,7 @@ async def test_what_refers_to_an_object_that_is_lost_is_not_ready_any_more(reaso
     (told,) = _ready("False")
     lost = {**status, "conditions": [{**told, "reason": reason}]}
     world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=lost)
-    with pytest.raises(Unfinished, match=f"isn't ready: {reason}"):
+    with pytest.raises(RetryableError, match=f"isn't ready: {reason}"):
         await world.process()(world.key)
     assert (world.reason == "Available") is ready
 
@@ -210,13 +212,13 @@ async def test_a_task_refers_to_none_of_another_schema(schema: str, *, meant: bo
         status = {"conditions": _ready(), "account": "ORG.ACC"}
         return Object({"kind": "Task", "metadata": metadata, "spec": body, "status": status})
 
-    async def get(path: GroupResource, _namespace: str, _name: str) -> Object | None:
+    async def get(path: ResourceType, _namespace: str, _name: str) -> Object | None:
         return PROVIDER if path.kind == "ProviderConfig" else task("root", schema)
 
-    managed = Managed.read(task("last", "S", finalizeRef={"name": "root"}), KINDS["Task"])
+    managed = ManagedResource.parse(task("last", "S", finalizeRef={"name": "root"}), KINDS["Task"])
     if meant:
-        assert (await resolved(managed, "ORG.ACC", get)).spec.model_dump()["finalize_name"] == "ROOT"
+        assert (await resolve_references(managed, "ORG.ACC", get)).spec.model_dump()["finalize_name"] == "ROOT"
         return
-    with pytest.raises(Stopped) as stopped:
-        await resolved(managed, "ORG.ACC", get)
-    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in stopped.value.stop.message
+    with pytest.raises(ReconcileError) as stopped:
+        await resolve_references(managed, "ORG.ACC", get)
+    assert 'lies in schema "D"."ELSEWHERE", and not in "D"."S"' in stopped.value.blocked.message

@@ -11,15 +11,14 @@ from freehold import slots
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key
-from freehold.planning import grant_to_create
+from freehold.planning import build_create_grant
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError, Unreachable
 from freehold.sql import Sql
-from freehold_controllers.reconciler.creation import _remedy
-from freehold_controllers.reconciler.dropping import explained
-from freehold_controllers.reconciler.reconcile import SLOW
-from freehold_controllers.runtime.work import Done, Unfinished
-
-from .world import Fuse, World
+from freehold_controllers.reconciler.creation import _permission_hint
+from freehold_controllers.reconciler.dropping import explain_drop_error
+from freehold_controllers.reconciler.reconcile import STALLED_RESYNC_INTERVAL
+from freehold_controllers.runtime.work import Result, RetryableError
+from tests.unit.reconciler.world import Fuse, World
 
 
 @pytest.fixture
@@ -52,7 +51,7 @@ async def test_a_refused_drop_is_explained_by_what_uses_the_object(
     policy = KINDS["MaskingPolicy"]
     remote: Any = SimpleNamespace(kind=policy, target=policy.target(("D", "S", "P")), query=query)
 
-    assert told in str(await explained(remote, refusal))
+    assert told in str(await explain_drop_error(remote, refusal))
 
 
 def told_by(world: World) -> str:
@@ -75,7 +74,7 @@ async def test_a_role_that_may_not_create_is_told_the_grant_to_run(
     text += added and f" Your primary role R must have {added}"
     world.snowflake.refuse("CREATE", SnowflakeError(text, number=3001, sqlstate="42501"))
 
-    with pytest.raises(Unfinished):
+    with pytest.raises(RetryableError):
         await world.process()(world.key)
 
     assert told_by(world).endswith(told)
@@ -90,7 +89,7 @@ async def test_a_role_that_may_not_create_is_told_the_grant_to_run(
     ],
 )
 def test_the_right_to_create_is_one_on_what_contains_the_object(kind: str, parts: tuple[str, ...], grant: str) -> None:
-    assert str(grant_to_create(KINDS[kind], KINDS[kind].target(parts), "my role")) == grant
+    assert str(build_create_grant(KINDS[kind], KINDS[kind].target(parts), "my role")) == grant
 
 
 def test_what_only_a_system_role_creates_is_told_with_that_role() -> None:
@@ -98,7 +97,7 @@ def test_what_only_a_system_role_creates_is_told_with_that_role() -> None:
     remote: Any = SimpleNamespace(kind=kind, target=kind.target(("RM",)), role="R")
     refusal = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
 
-    assert _remedy(remote, refusal).startswith("Only ACCOUNTADMIN may: name it in useRole")
+    assert _permission_hint(remote, refusal).startswith("Only ACCOUNTADMIN may: name it in useRole")
 
 
 @pytest.mark.parametrize(
@@ -106,32 +105,34 @@ def test_what_only_a_system_role_creates_is_told_with_that_role() -> None:
     [
         ("EXECUTE TASK", slots.ACCOUNT, "Only ACCOUNTADMIN can grant EXECUTE TASK on the account: set useRole to it"),
         ("EXECUTE AUTO CLASSIFICATION", slots.ACCOUNT, "Only ACCOUNTADMIN can grant"),
-        ("EXECUTE AUTO CLASSIFICATION", slots.of("SCHEMA", "D", "S"), ""),
+        ("EXECUTE AUTO CLASSIFICATION", slots.object_part("SCHEMA", "D", "S"), ""),
         ("CREATE ROLE", slots.ACCOUNT, ""),
-        ("CREATE DATABASE ROLE", slots.of("DATABASE", "D"), ""),
+        ("CREATE DATABASE ROLE", slots.object_part("DATABASE", "D"), ""),
     ],
 )
-def test_what_manage_grants_does_not_help_with_is_told(privilege: str, securable: slots.Phrase, helps: str) -> None:
+def test_what_manage_grants_does_not_help_with_is_told(
+    privilege: str, securable: slots.BindingPart, helps: str
+) -> None:
     kind = KINDS["GrantPrivilegesToAccountRole"]
-    target = kind.target_of(slots.grant(privilege, securable, slots.of("ROLE", "R")))
+    target = kind.target_for(slots.grant(privilege, securable, slots.object_part("ROLE", "R")))
     remote: Any = SimpleNamespace(kind=kind, target=target, role="R")
     refusal = SnowflakeError("Grant not executed: Insufficient privileges.", number=3102, sqlstate="42501")
 
     assert "MANAGE GRANTS" in refusal.remedy
-    assert _remedy(remote, refusal).startswith(helps)
-    assert bool(_remedy(remote, refusal)) is bool(helps)
+    assert _permission_hint(remote, refusal).startswith(helps)
+    assert bool(_permission_hint(remote, refusal)) is bool(helps)
 
 
 async def test_a_statement_that_nothing_but_a_change_helps_is_sent_once_until_there_is_one(world: World) -> None:
     world.snowflake.refuse("CREATE", SnowflakeError("invalid value", number=1008, sqlstate="22023"), times=1)
     process = world.process()
 
-    assert await process(world.key) == Done(resync=SLOW)
+    assert await process(world.key) == Result(requeue_after=STALLED_RESYNC_INTERVAL)
     assert world.reason == "TerminalError"
     assert not world.snowflake.rows
 
     world.edit(comment="mended")
-    assert await process(world.key) == Done()
+    assert await process(world.key) == Result()
     assert world.reason == "Available"
 
 
@@ -144,7 +145,7 @@ async def test_what_is_refused_to_one_keeps_no_other_from_working(world: World) 
 
     for _ in range(20):
         await process(world.key)
-    assert await process(other) == Done()
+    assert await process(other) == Result()
 
     assert (world.reason, world.reason_of(other)) == ("TerminalError", "Available")
 
@@ -153,10 +154,10 @@ async def test_what_is_refused_to_one_keeps_no_other_from_working(world: World) 
 async def test_what_is_unheard_of_or_too_much_is_not_hurried(world: World, number: int, slowly: bool) -> None:
     world.snowflake.refuse("CREATE", SnowflakeError("no", number=number))
 
-    with pytest.raises(Unfinished) as end:
+    with pytest.raises(RetryableError) as end:
         await world.process()(world.key)
 
-    assert end.value.slowly is slowly
+    assert end.value.delay_first_retry is slowly
 
 
 @pytest.mark.parametrize(
@@ -185,7 +186,7 @@ async def test_an_outage_while_deleting_keeps_object_and_resource_and_the_drop_c
             outage.setattr(world.snowflake, "observe", look)
         else:
             world.snowflake.refuse("DROP", error)
-        with pytest.raises(Unfinished):
+        with pytest.raises(RetryableError):
             await process(world.key)
         assert (world.alive, list(world.snowflake.rows)) == (True, ["W"])
         assert told_by(world).startswith("not dropped yet: ")
@@ -205,7 +206,7 @@ async def test_nothing_is_dropped_while_it_is_unknown_whether_the_kind_itself_go
             raise Forbidden(403, "Forbidden", f"freehold-account cannot {verb} it")
 
     world.kube.before = forbid
-    with pytest.raises(Unfinished):
+    with pytest.raises(RetryableError):
         await world.process()(world.key)
     assert not world.answers("DROP")
     assert world.reason == "DeleteBlocked"

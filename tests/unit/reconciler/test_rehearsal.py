@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from freehold.metrics import REGISTRY
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import LONGEST, Fuse, World
 
 ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -29,7 +29,7 @@ async def watched(world: World) -> list[str]:
             written.append(f"{verb} {plural}")
 
     world.kube.before = note
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     return written
 
@@ -167,7 +167,7 @@ async def test_an_intent_that_was_never_carried_out_is_nothing_to_tell() -> None
     world.monotonic = -LONGEST
     world.read_only = True
     process = world.process()
-    with pytest.raises(Unfinished, match="a DROP of"):
+    with pytest.raises(RetryableError, match="a DROP of"):
         await process(world.key)
     world.monotonic = 0.0
     await process(world.key)

@@ -13,15 +13,15 @@ from freehold import altering, planning
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
 from freehold.observation import Observation, Row
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.driver import Result
+from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.errors import SnowflakeError
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 from freehold_controllers.reconciler import remote
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.remote import Remote
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.remote import ExternalClient
 from tests.unit.reconciler.world import SETTINGS
 
 WAREHOUSE = KINDS["Warehouse"]
@@ -30,7 +30,7 @@ BORN = datetime(2026, 11, 30, tzinfo=UTC)
 RUNNING = {"created_on": BORN, "name": "W", "type": "STANDARD", "state": "STARTED"}
 
 
-class Running(Snowflake):
+class Running(SnowflakeClient):
     """A running warehouse, which suspends when told to, or never does."""
 
     def __init__(self, refused: str = "", *, suspends: bool = True) -> None:
@@ -46,33 +46,33 @@ class Running(Snowflake):
         statement: Sql,
         _tag: QueryTag,
         *,
-        limit: timedelta | None = None,
-        require: Callable[[], None] = lambda: None,  # noqa: ARG002  # the parent's own word
-    ) -> Result:
-        self.limits.add(limit)
+        timeout: timedelta | None = None,
+        precondition: Callable[[], None] = lambda: None,  # noqa: ARG002  # the parent's own word
+    ) -> StatementResult:
+        self.limits.add(timeout)
         text = statement.text.removeprefix('ALTER WAREHOUSE "W" ')
         self.sent.append(text)
         if text == self._refused:
             raise SnowflakeError("no", number=3001)
         if text == "SUSPEND" and self._suspends:
             self.row = {**self.row, "state": "SUSPENDED"}
-        return Result((), None)
+        return StatementResult((), None)
 
     async def observe(self, *_: Any, **__: Any) -> Observation:
         return Observation(self.row)
 
 
-async def change_type(snowflake: Snowflake, kind: Kind = WAREHOUSE) -> None:
+async def change_type(snowflake: SnowflakeClient, kind: Kind = WAREHOUSE) -> None:
     """Carry out the plan of a change of type."""
     spec = WAREHOUSE.spec.model_validate({"name": "W", "warehouseType": "SNOWPARK-OPTIMIZED"})
     seen = Observation(RUNNING)
-    steps = altering.alter(WAREHOUSE, TARGET, spec, seen, planning.differences(WAREHOUSE, spec, seen, ()))
-    await _remote(snowflake, kind).take_all(steps, seen)
+    steps = altering.build_alter(WAREHOUSE, TARGET, spec, seen, planning.diff_fields(WAREHOUSE, spec, seen, ()))
+    await _remote(snowflake, kind).run_steps(steps, seen)
 
 
-def _remote(snowflake: Snowflake, kind: Kind = WAREHOUSE) -> Remote:
+def _remote(snowflake: SnowflakeClient, kind: Kind = WAREHOUSE) -> ExternalClient:
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
-    return Remote(snowflake, SETTINGS, "R", kind, TARGET, tag, require_active=lambda: None)
+    return ExternalClient(snowflake, SETTINGS, "R", kind, TARGET, tag, require_active=lambda: None)
 
 
 SET = "SET WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED'"
@@ -102,9 +102,9 @@ async def test_statements_may_run_for_as_long_as_the_kind_says(limit: timedelta 
 
 
 async def test_an_effect_that_does_not_show_is_told_and_undone(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(remote, "SETTLING", timedelta(seconds=0.01))
+    monkeypatch.setattr(remote, "STEP_WAIT_TIMEOUT", timedelta(seconds=0.01))
     snowflake = Running(suspends=False)
-    with pytest.raises(Stopped, match="state STARTED and not yet SUSPENDED"):
+    with pytest.raises(ReconcileError, match="state STARTED and not yet SUSPENDED"):
         await change_type(snowflake)
     assert snowflake.sent == ["SUSPEND", RESUME]
 
@@ -116,6 +116,6 @@ async def test_an_effect_that_does_not_show_is_told_and_undone(monkeypatch: pyte
 def test_a_refusal_tells_who_owns_an_object_by_now(owner: str | None, number: int, *, told: bool) -> None:
     mine = _remote(Running())
     seen = Observation({**RUNNING, "owner": owner})
-    with pytest.raises(SnowflakeError) as refused, mine.as_owner(seen):
+    with pytest.raises(SnowflakeError) as refused, mine.explain_owner_errors(seen):
         raise SnowflakeError("Insufficient privileges to operate on warehouse 'W'", number=number, sqlstate="42501")
     assert ("belongs to role OTHER by now: grant that role to R" in str(refused.value)) is told

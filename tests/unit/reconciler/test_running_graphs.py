@@ -7,11 +7,11 @@ from contextlib import suppress
 
 import pytest
 
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.errors import SnowflakeError
 from freehold.sql import Sql
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.runtime.work import RetryableError
 from tests.harness.rig import Rig
 from tests.model.account import OURS, InProcess, Wire
 from tests.model.statements import Client
@@ -35,10 +35,10 @@ class Graph(World):
         self._engine.sql("CREATE DATABASE D", OURS)
         self._engine.sql("CREATE TASK D.PUBLIC.ROOT SCHEDULE = '5 MINUTE' AS SELECT 1", OURS)
 
-    def process(self) -> Reconciler:
+    def process(self) -> ManagedReconciler:
         born = self.fuse.count
 
-        async def execute(wire: Wire, statement: Sql, tag: str) -> Result:
+        async def execute(wire: Wire, statement: Sql, tag: str) -> StatementResult:
             # Who was killed doesn't put anything back on its way out.
             if born < self.fuse.at <= self.fuse.count:
                 raise Died
@@ -50,7 +50,7 @@ class Graph(World):
             return result
 
         client = Client(self._engine, execute, lambda: self.monotonic)
-        return Reconciler(services(self.kube, client, lambda: self.monotonic, self.events))
+        return ManagedReconciler(services(self.kube, client, lambda: self.monotonic, self.events))
 
     @property
     def states(self) -> dict[str, str]:
@@ -67,7 +67,7 @@ class Graph(World):
     async def refusing(self, beginning: str) -> None:
         """One pass in which some statements are refused."""
         self.refused = (beginning,)
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await self.process()(self.key)
         self.refused = ()
 

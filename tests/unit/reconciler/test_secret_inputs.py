@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from freehold.snowflake.errors import SnowflakeError
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Fuse, World, each_death
 
 PASSWORD = "canary-9f2c"  # a word
@@ -22,7 +22,7 @@ def world_of(fuse: Fuse | None = None, **spec: Any) -> World:
 
 
 async def pass_over(world: World) -> None:
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
 
 

@@ -10,9 +10,9 @@ from aiohttp import web
 from freehold.kube.errors import ApiError, Forbidden, Unavailable
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.kube.reflector import Reflector
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.secret import Secrets
-from freehold_controllers.runtime.process import Process
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.secret import SecretCache
+from freehold_controllers.runtime.process import Manager
 from freehold_controllers.runtime.watches import Watch
 from tests.harness.memory import MemoryKube
 from tests.unit.kube.script import client_of, listed, until, watched
@@ -21,7 +21,7 @@ from tests.unit.runtime.test_process import SETTINGS, Reconciled, Server
 USER = Key("User", "n", "anna")
 
 
-class Watching(Process):
+class Watching(Manager):
     """A process with one watch, which lists when it is told to."""
 
     def __init__(self, kube: MemoryKube) -> None:
@@ -31,10 +31,10 @@ class Watching(Process):
 
     def watch(self, watch: Watch) -> Reflector:
         def changed(before: Object | None, after: Object | None) -> None:
-            self.woken += [key for key, _ in watch.wakes(before, after)]
+            self.woken += [key for key, _ in watch.map_change(before, after)]
 
         def failed(failure: ApiError | None) -> None:
-            self.woken += [key for key, _ in watch.fails(failure)]
+            self.woken += [key for key, _ in watch.map_failure(failure)]
 
         reflector = Reflector(self._kube, watch.path, namespace=watch.namespace, on_change=changed, on_failure=failed)
         self.begun.put_nowait(reflector)
@@ -45,10 +45,10 @@ async def test_who_reads_a_secret_is_woken_by_its_change_and_not_by_its_first_li
     kube = MemoryKube()
     kube.put(SECRETS, "password", "n")
     process = Watching(kube)
-    reading = asyncio.create_task(Secrets(process, Following()).read(USER, "n", "password"))
+    reading = asyncio.create_task(SecretCache(process, DependencyTracker()).read(USER, "n", "password"))
     reflector = await process.begun.get()
     await reflector._list()
-    assert (await reading).head is not None
+    assert (await reading).partial is not None
     assert process.woken == []
     kube.put(SECRETS, "password", "n")
     await reflector._list()
@@ -60,11 +60,11 @@ async def test_who_has_read_a_secret_is_woken_by_the_beginning_and_end_of_a_refu
     failure: ApiError, woken: list[Key]
 ) -> None:
     process = Watching(MemoryKube())
-    reading = asyncio.create_task(Secrets(process, Following()).read(USER, "n", "password"))
+    reading = asyncio.create_task(SecretCache(process, DependencyTracker()).read(USER, "n", "password"))
     reflector = await process.begun.get()
     await reflector._list()
     await reading
-    reflector._fail(failure)
+    reflector._record_failure(failure)
     assert process.woken == woken
     await reflector._list()
     assert process.woken == 2 * woken
@@ -72,9 +72,9 @@ async def test_who_has_read_a_secret_is_woken_by_the_beginning_and_end_of_a_refu
 
 async def test_who_could_not_read_a_secret_in_an_outage_is_woken_by_its_end() -> None:
     process = Watching(MemoryKube())
-    reading = asyncio.create_task(Secrets(process, Following()).read(USER, "n", "password"))
+    reading = asyncio.create_task(SecretCache(process, DependencyTracker()).read(USER, "n", "password"))
     reflector = await process.begun.get()
-    reflector._fail(Unavailable(0, "", "away"))
+    reflector._record_failure(Unavailable(0, "", "away"))
     with pytest.raises(Unavailable):
         await reading
     process.woken.clear()
@@ -92,19 +92,19 @@ async def test_a_secret_is_watched_by_its_name_for_as_long_as_somebody_names_it(
         return await listed(version="1")(request)
 
     async with client_of(Server(secrets=(nothing, watched(hold=True))).handle) as kube:
-        process, following = Process(kube, SETTINGS, []), Following()
-        secrets = Secrets(process, following)
+        process, following = Manager(kube, SETTINGS, []), DependencyTracker()
+        secrets = SecretCache(process, following)
         running = asyncio.create_task(process.run(Reconciled()))
-        await until(lambda: process.member.active)
+        await until(lambda: process.replica.active)
         others = set(process._running)
         for _ in range(3):
-            await secrets.follow(USER, "n", "password")
+            await secrets.track(USER, "n", "password")
             following.forget(USER)
-            secrets._sweep()
+            secrets._evict_unused()
         assert lists == ["metadata.name=password"]
         assert process._running.keys() > others
-        monkeypatch.setattr("freehold_controllers.reconciler.secret._SWEEP", 0.01)
-        sweeping = asyncio.create_task(secrets.sweeping())
+        monkeypatch.setattr("freehold_controllers.reconciler.secret._EVICTION_INTERVAL_SECONDS", 0.01)
+        sweeping = asyncio.create_task(secrets.run_eviction())
         await until(lambda: process._running.keys() == others)
         sweeping.cancel()
         process.stop()

@@ -15,13 +15,13 @@ import pytest
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.observation import Depth, Observation
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
-from freehold_controllers.reconciler.reconcile import Reconciler
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
 from tests.unit.reconciler.world import Fuse, MemorySnowflake, World
 
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -54,7 +54,7 @@ class Stage(MemorySnowflake):
             },
         )
 
-    async def answer(self, statement: Sql) -> Result:
+    async def answer(self, statement: Sql) -> StatementResult:
         verb, privilege = re.findall(r"^(GRANT|REVOKE) (\w+) ON STAGE", statement.text)[0]
         first, second = self.order
         early = (verb, privilege) == ("GRANT", second) and first not in self.granted
@@ -67,7 +67,7 @@ class Stage(MemorySnowflake):
         elif self.granted.get(privilege, {}).get("granted_by") == "R":
             del self.granted[privilege]
         self.fuse.after()
-        return Result((), "query")
+        return StatementResult((), "query")
 
     async def observe(
         self,
@@ -81,12 +81,12 @@ class Stage(MemorySnowflake):
         not_before: float | None = None,  # noqa: ARG002  # likewise
     ) -> Observation | None:
         self.fuse.before()
-        row = kind.row_of(target, self.granted.values())
+        row = kind.find_row(target, self.granted.values())
         return Observation(dict(row), {}, {}) if row else None
 
-    async def clock(self, *_: Any) -> datetime:
+    async def current_time(self, *_: Any) -> datetime:
         self.between()
-        return await super().clock()
+        return await super().current_time()
 
 
 @dataclass
@@ -109,7 +109,7 @@ class Granting(World):
         spec = {"accountRole": "READER", "privileges": list(self.privileges), "onSchemaObject": on_stage, **self.spec}
         self.kube.put(self.path, "x", "n", metadata={"generation": 1}, spec=spec)
 
-    def process(self) -> Reconciler:
+    def process(self) -> ManagedReconciler:
         found = super().process()
         self.learn()
         return found

@@ -9,17 +9,17 @@ import pytest
 
 from freehold.claims import CLAIM, ClaimSpec
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.resources import UTILITIES
-from freehold.kinds.utility.sqlstatement import SQL_STATEMENT, SQLStatementSpec, text_hash
+from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.kinds.utility.sqlstatement import SQL_STATEMENT, SQLStatementSpec, execute_hash
 from freehold.kube.objects import Key
 from freehold.observation import Row
-from freehold.script import Policy
-from freehold.snowflake.driver import Result
+from freehold.script import ScriptPolicy
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
 from freehold.sql import Sql
-from freehold_controllers.runtime.work import Unfinished
-from freehold_controllers.schema.sqlstatement import SQLStatements
+from freehold_controllers.runtime.work import RetryableError
+from freehold_controllers.schema.sqlstatement import SQLStatementReconciler
 from tests.unit.reconciler.world import ACCOUNT, DEFINITIONS, LONGEST, Api, Died, Fuse, MemorySnowflake, services
 
 PATH = SQL_STATEMENT.resource.path
@@ -42,12 +42,12 @@ class Account(MemorySnowflake):
         self.shown: Callable[[], tuple[Row, ...]] = lambda: ()
         self.lose: Callable[[str, str], None] = lambda _text, _when: None
 
-    async def answer(self, statement: Sql) -> Result:
+    async def answer(self, statement: Sql) -> StatementResult:
         self.lose(statement.text, "before")
         self.ran.append(statement.text)
         self.lose(statement.text, "after")
         self.fuse.after()
-        return Result((), "query")
+        return StatementResult((), "query")
 
     async def query(self, *_: Any, **__: Any) -> tuple[Row, ...]:
         return self.shown()
@@ -64,16 +64,16 @@ class Place:
         self.read_only = False
         config = {"account": "O-A", "authenticationType": "KeyPair", "role": "R"}
         self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=config, status={"account": ACCOUNT.model_dump()})
-        self.kube.put(DEFINITIONS, PATH.definition)
+        self.kube.put(DEFINITIONS, PATH.crd_name)
         self.spec = {"execute": INSERT, **spec}
         self.kube.put(PATH, "x", "n", metadata={"generation": 1}, spec=self.spec)
 
-    def process(self) -> SQLStatements:
+    def process(self) -> SQLStatementReconciler:
         found = services(self.kube, self.snowflake, lambda: self.monotonic, self.events, read_only=self.read_only)
-        object.__setattr__(found, "statements", Policy(enabled=True))
-        return SQLStatements(found)
+        object.__setattr__(found, "statements", ScriptPolicy(enabled=True))
+        return SQLStatementReconciler(found)
 
-    async def settle(self, process: SQLStatements | None = None) -> SQLStatements:
+    async def settle(self, process: SQLStatementReconciler | None = None) -> SQLStatementReconciler:
         """Reconcile, by a new process whenever one has died, until one says that it is done."""
         process = process or self.process()
         for _ in range(30):
@@ -81,7 +81,7 @@ class Place:
                 await process(KEY, 0.0)
             except Died:
                 process = self.process()
-            except Unfinished:
+            except RetryableError:
                 self.monotonic += LONGEST / 3
             else:
                 return process
@@ -259,7 +259,7 @@ async def test_another_text_runs_only_by_order_and_after_the_revert() -> None:
     place.edit(execute=SECOND)
     await place.settle()
     assert place.condition()[1] == "ImmutableField"
-    order = text_hash(SQLStatementSpec(execute=SECOND))
+    order = execute_hash(SQLStatementSpec(execute=SECOND))
     assert order in place.condition()[2]
     place.edit({"freehold.dev/force-new": order}, execute=SECOND)
     await place.settle()
@@ -452,6 +452,8 @@ async def test_what_has_begun_is_undone_also_after_a_refused_revert() -> None:
 
 
 def test_a_statement_that_makes_what_a_kind_stands_for_is_warned_of() -> None:
-    (advice,) = UTILITIES["SQLStatement"].advice(SQLStatementSpec(execute="CREATE OR REPLACE TRANSIENT DATABASE d"))
+    (advice,) = CUSTOM_KINDS["SQLStatement"].warnings(
+        SQLStatementSpec(execute="CREATE OR REPLACE TRANSIENT DATABASE d")
+    )
     assert "makes what a Database stands for" in advice
-    assert UTILITIES["SQLStatement"].advice(SQLStatementSpec(execute=INSERT)) == ()
+    assert CUSTOM_KINDS["SQLStatement"].warnings(SQLStatementSpec(execute=INSERT)) == ()

@@ -6,11 +6,11 @@ from contextlib import suppress
 
 import pytest
 
-from freehold.snowflake.driver import Result
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
 from freehold.sql import Sql
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import MemorySnowflake, World, each_death
 
 BUSY = SnowflakeError("is being changed", number=1, sqlstate="55000", error_class=ErrorClass.TRANSIENT)
@@ -19,7 +19,7 @@ BUSY = SnowflakeError("is being changed", number=1, sqlstate="55000", error_clas
 class Running(MemorySnowflake):
     """A warehouse that runs, or stands still."""
 
-    async def answer(self, statement: Sql) -> Result:
+    async def answer(self, statement: Sql) -> StatementResult:
         told = statement.text.partition('ALTER WAREHOUSE "W" ')[2]
         if not told.startswith(("SUSPEND", "RESUME", "SET WAREHOUSE_TYPE")):
             return await super().answer(statement)
@@ -30,7 +30,7 @@ class Running(MemorySnowflake):
             self.rows["W"]["state"] = "SUSPENDED" if told == "SUSPEND" else "STARTED"
         self._note(told.split()[0], statement.text, "ok")
         self.fuse.after()
-        return Result((), "query")
+        return StatementResult((), "query")
 
 
 async def changed(world: World, state: str) -> None:
@@ -71,7 +71,7 @@ async def test_after_a_refused_change_it_runs_again_wherever_the_process_dies(do
         world.snowflake.rows["W"] |= {"type": "STANDARD", "state": "STARTED"}
         world.edit(warehouseType="SNOWPARK-OPTIMIZED")
         world.snowflake.refuse('ALTER WAREHOUSE "W" SET', BUSY, times=1)
-        with suppress(Unfinished):
+        with suppress(RetryableError):
             await world.settle()
         assert world.snowflake.rows["W"]["state"] == "STARTED"
 

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from freehold.claim_rules import GRACE
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.claims import CLAIM
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import Object
 from freehold.metrics import REGISTRY
-from freehold_controllers.reconciler.sweeping import Census, census, go_round, sweeping
+from freehold_controllers.reconciler.sweeping import ClaimStats, collect_once, compute_claim_stats, run_claim_gc
 from tests.unit.reconciler.world import Fuse, World
 
 NONE = timedelta(0)
@@ -45,7 +45,7 @@ async def sweep(world: World) -> list[str]:
         meddle(verb, plural, name)
 
     world.kube.before = before
-    await go_round(process._services, NONE, pace=NONE)
+    await collect_once(process._deps, NONE, min_check_interval=NONE)
     world.kube.before = meddle
     return read
 
@@ -55,14 +55,14 @@ async def test_a_claim_that_binds_nobody_is_removed_after_the_grace() -> None:
     world.kube.remove(world.path, "x", "n")
     await sweep(world)
     assert world.claims
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     await sweep(world)
     assert not world.claims
 
 
 async def test_a_claim_whose_resource_asks_for_the_object_stays() -> None:
     world = await held()
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     assert await sweep(world)
     assert world.claims
 
@@ -71,7 +71,7 @@ async def test_a_claim_whose_resource_asks_for_the_object_stays() -> None:
 async def test_a_claim_whose_resource_does_not_ask_for_the_object_is_removed(change: dict[str, Any]) -> None:
     world = await held()
     world.kube.objects[world.place]["spec"] |= change
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     await sweep(world)
     assert not world.claims
 
@@ -80,7 +80,7 @@ async def test_a_claim_whose_resource_does_not_ask_for_the_object_is_removed(cha
 async def test_a_claim_that_tells_of_an_object_is_not_even_looked_at(part: dict[str, Any]) -> None:
     world = await held(**part)
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     assert await sweep(world) == []
     assert world.claims
 
@@ -88,7 +88,7 @@ async def test_a_claim_that_tells_of_an_object_is_not_even_looked_at(part: dict[
 async def test_a_claim_that_tells_of_an_object_since_it_was_listed_stays() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     (claim,) = world.claims
     world.kube.before = lambda verb, plural, _name: (
         claim.update(evidence=EVIDENCE) if (verb, plural) == ("get", "claims") else None
@@ -100,7 +100,7 @@ async def test_a_claim_that_tells_of_an_object_since_it_was_listed_stays() -> No
 async def test_a_claim_that_is_taken_meanwhile_stays() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     (place,) = [place for place in world.kube.objects if place[0] == "claims"]
 
     def taken(verb: str, plural: str, _name: str) -> None:
@@ -117,7 +117,7 @@ async def test_a_claim_that_is_taken_meanwhile_stays() -> None:
 async def test_a_claim_whose_holder_cannot_be_read_stays() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
 
     def fail(_verb: str, plural: str, _name: str) -> None:
         if plural == world.path.plural:
@@ -131,7 +131,7 @@ async def test_a_claim_whose_holder_cannot_be_read_stays() -> None:
 async def test_a_claim_that_cannot_be_read_holds_up_no_other() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     first = min(place[2] for place in world.kube.objects if place[0] == "claims")
     body = world.kube.objects[CLAIM.path.plural, "", first]
     world.kube.put(CLAIM.path, "zzz", metadata={"labels": body["metadata"]["labels"]}, spec=body["spec"])
@@ -141,7 +141,7 @@ async def test_a_claim_that_cannot_be_read_holds_up_no_other() -> None:
             raise Unavailable(503, "ServiceUnavailable", "no answer")
 
     world.kube.before = fail
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     await sweep(world)
     assert [place[2] for place in world.kube.objects if place[0] == "claims"] == [first]
 
@@ -149,11 +149,11 @@ async def test_a_claim_that_cannot_be_read_holds_up_no_other() -> None:
 async def test_nothing_is_removed_before_the_claims_are_listed() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     process = world.process()
     world.learn()
     world.reflectors[CLAIM.kind].synced.clear()
-    await go_round(process._services, NONE, pace=NONE)
+    await collect_once(process._deps, NONE, min_check_interval=NONE)
     assert world.claims
 
 
@@ -167,10 +167,10 @@ async def test_who_holds_nothing_and_what_is_held_by_nobody_is_counted_by_kind()
     world.learn()
     watching = resource("watching", managementPolicies={"observeOnly": True})
     going = Object({"metadata": {"name": "going", "namespace": "n", "deletionTimestamp": "2026-11-30T13:00:00Z"}})
-    there = census(world.inventory, {"Warehouse": [resource("x"), watching, going], "Database": []})
-    assert there == Census({"Warehouse": 0, "Database": 0}, {"Warehouse": 0, "Database": 0}, [])
-    gone = census(world.inventory, {"Warehouse": [resource("y"), resource("z")]})
-    assert gone == Census({"Warehouse": 2}, {"Warehouse": 1}, [])
+    there = compute_claim_stats(world.inventory, {"Warehouse": [resource("x"), watching, going], "Database": []})
+    assert there == ClaimStats({"Warehouse": 0, "Database": 0}, {"Warehouse": 0, "Database": 0}, [])
+    gone = compute_claim_stats(world.inventory, {"Warehouse": [resource("y"), resource("z")]})
+    assert gone == ClaimStats({"Warehouse": 2}, {"Warehouse": 1}, [])
 
 
 async def test_what_another_release_works_on_is_neither_counted_nor_removed() -> None:
@@ -179,11 +179,11 @@ async def test_what_another_release_works_on_is_neither_counted_nor_removed() ->
     world.learn()
     world.kube.remove(world.path, "x", "n")
     resources = {"Warehouse": [resource("y")]}
-    assert census(world.inventory, resources, lambda namespace: namespace != "n") == Census(
+    assert compute_claim_stats(world.inventory, resources, lambda namespace: namespace != "n") == ClaimStats(
         {"Warehouse": 0}, {"Warehouse": 0}, []
     )
-    world.kube.advance(GRACE)
-    await go_round(process._services, NONE, lambda namespace: namespace != "n", NONE)
+    world.kube.advance(GRACE_PERIOD)
+    await collect_once(process._deps, NONE, lambda namespace: namespace != "n", NONE)
     assert world.claims
 
 
@@ -191,14 +191,14 @@ async def test_a_kind_that_is_not_listed_yet_counts_nothing_as_absent() -> None:
     world = await held(evidence=EVIDENCE)
     world.process()
     world.learn()
-    assert census(world.inventory, {"Database": []}) == Census({"Database": 0}, {"Database": 0}, [])
+    assert compute_claim_stats(world.inventory, {"Database": []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
 
 
 async def test_the_counts_are_told_while_this_process_sweeps() -> None:
     world = await held(evidence=EVIDENCE)
     process = world.process()
     world.learn()
-    sweeper = asyncio.create_task(sweeping(process._services, NONE))
+    sweeper = asyncio.create_task(run_claim_gc(process._deps, NONE))
     await asyncio.sleep(0)
     told = ("freehold_claims_without_holder", {"kind": "Warehouse"})
     assert REGISTRY.get_sample_value(*told) == 1

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.snowflake.errors import SnowflakeError
-from freehold_controllers.reconciler.taken import VALIDITY, Taken
+from freehold_controllers.reconciler.taken import NAME_TAKEN_TTL, NameTakenCache
 from tests.unit.reconciler.world import Fuse, World
 
 
@@ -66,11 +66,11 @@ async def test_while_the_name_is_known_to_be_taken_by_something_invisible_no_oth
 
 def test_an_answer_holds_for_the_same_question_until_it_is_too_old() -> None:
     now = 0.0
-    taken = Taken(lambda: now)
-    assert not taken.holds("claim", "asked")
-    taken.note("claim", "asked")
-    assert taken.holds("claim", "asked")
-    assert not taken.holds("claim", "asked otherwise")
-    assert not taken.holds("another", "asked")
-    now = VALIDITY.total_seconds()
-    assert not taken.holds("claim", "asked")
+    taken = NameTakenCache(lambda: now)
+    assert not taken.contains("claim", "asked")
+    taken.add("claim", "asked")
+    assert taken.contains("claim", "asked")
+    assert not taken.contains("claim", "asked otherwise")
+    assert not taken.contains("another", "asked")
+    now = NAME_TAKEN_TTL.total_seconds()
+    assert not taken.contains("claim", "asked")

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from freehold.kube.objects import Object
 from freehold.metrics import REGISTRY
-from freehold_controllers.reconciler.tally import Tally
+from freehold_controllers.reconciler.tally import ResourceMetrics
 
 
 def resource(status: str = "", reason: str = "") -> Object:
@@ -23,26 +23,31 @@ def series() -> Iterator[tuple[str, str, float]]:
 
 
 def test_a_resource_counts_as_what_its_condition_says_until_it_is_gone() -> None:
-    tally, new, failed, ready = Tally(), resource(), resource("False", "TerminalError"), resource("True", "Available")
+    tally, new, failed, ready = (
+        ResourceMetrics(),
+        resource(),
+        resource("False", "TerminalError"),
+        resource("True", "Available"),
+    )
 
-    tally.note(None, new)
-    tally.note(None, new)
+    tally.on_change(None, new)
+    tally.on_change(None, new)
     assert list(series()) == [("", "", 2)]
-    tally.note(new, failed)
-    tally.note(new, ready)
+    tally.on_change(new, failed)
+    tally.on_change(new, ready)
     assert sorted(series()) == [("False", "TerminalError", 1), ("True", "Available", 1)]
-    tally.note(failed, None)
+    tally.on_change(failed, None)
     assert list(series()) == [("True", "Available", 1)]
 
 
 def test_what_somebody_else_wrote_for_a_reason_makes_no_series() -> None:
-    Tally().note(None, resource("False", "WrittenByAStranger"))
+    ResourceMetrics().on_change(None, resource("False", "WrittenByAStranger"))
 
     assert list(series()) == [("", "", 1)]
 
 
 def test_postgresqls_kinds_have_reasons_of_their_own() -> None:
-    Tally().note(
+    ResourceMetrics().on_change(
         None, Object({"kind": "PostgresCluster", "metadata": {}, "status": resource("False", "CNPGDiskFull").status})
     )
 
@@ -50,15 +55,18 @@ def test_postgresqls_kinds_have_reasons_of_their_own() -> None:
 
 
 def test_what_another_release_works_on_is_not_counted() -> None:
-    Tally(lambda _: False).note(None, resource())
+    ResourceMetrics(lambda _: False).on_change(None, resource())
 
     assert list(series()) == []
 
 
 def test_drift_counts_while_it_lasts() -> None:
     condition = {"type": "DriftDetected", "status": "True", "reason": "DriftDetected"}
-    tally, drifted = Tally(), Object({"kind": "Warehouse", "metadata": {}, "status": {"conditions": [condition]}})
+    tally, drifted = (
+        ResourceMetrics(),
+        Object({"kind": "Warehouse", "metadata": {}, "status": {"conditions": [condition]}}),
+    )
 
     for before, after, count in (None, drifted, 1), (drifted, resource(), None):
-        tally.note(before, after)
+        tally.on_change(before, after)
         assert REGISTRY.get_sample_value("freehold_drifted_resources", {"kind": "Warehouse"}) == count

@@ -10,7 +10,7 @@ from freehold import fingerprint, recreation
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
 from freehold.observation import Observation
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from tests.harness.rig import Rig
 
 Tree = dict[str, Any]
@@ -53,7 +53,7 @@ async def test_a_change_is_refused_until_another_object_is_ordered(
     rig: Rig, kind: str, before: Tree, after: Tree, said: str
 ) -> None:
     old, new = (KINDS[kind].spec.model_validate(BASES[kind] | each) for each in (before, after))
-    assert len(recreation.changes(KINDS[kind], old, new)) == 1
+    assert len(recreation.recreate_errors(KINDS[kind], old, new)) == 1
     key = rig.apply(kind, "x", BASES[kind] | before)
     await rig.work(key)
     rig.stored(key)["spec"] = BASES[kind] | after
@@ -77,14 +77,14 @@ async def test_nothing_is_dropped_where_it_is_not_remembered_what_was_said(rig: 
 async def test_nothing_is_put_on_a_table_of_another_sort(
     rig: Rig, monkeypatch: pytest.MonkeyPatch, kind: str, sort: str
 ) -> None:
-    observe = Snowflake.observe
+    observe = SnowflakeClient.observe
 
     async def flagged(*given: Any, **named: Any) -> Observation | None:
         """The endpoint has the column, and no such tables."""
         seen = await observe(*given, **named)
         return Observation({**seen.row, f"is_{sort}": "Y"}) if seen and f"is_{sort}" in seen.row else seen
 
-    monkeypatch.setattr(Snowflake, "observe", flagged)
+    monkeypatch.setattr(SnowflakeClient, "observe", flagged)
     key = rig.apply(kind, "x", BASES[kind])
     assert not await rig.work(key)
     assert f"{sort} table" in rig.trouble(key)

@@ -11,7 +11,7 @@ from freehold.kube.errors import Conflict
 from freehold.observation import Parameter
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import LONGEST, Died, Fuse, World
 
 WHOLE: dict[str, Any] = {"managementPolicies": {"createOrAlter": True}}
@@ -27,7 +27,7 @@ async def test_drift_that_cannot_be_corrected_is_told_while_it_lasts() -> None:
     await world.settle()
     world.snowflake.rows["W"]["comment"] = "theirs"
     world.snowflake.refuse("ALTER", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     assert world.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
     assert world.reason != "Available"
@@ -123,12 +123,12 @@ async def test_nothing_is_dropped_while_an_update_that_could_make_it_anew_may_be
     world.edit(comment="new")
     lost = OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
     world.snowflake.refuse("CREATE OR ALTER", lost)
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await process(world.key)
     world.delete()
     if restarted:
         process = world.process()
-    with pytest.raises(Unfinished, match="a CREATE OR ALTER of"):
+    with pytest.raises(RetryableError, match="a CREATE OR ALTER of"):
         await process(world.key)
     assert not world.answers("DROP")
     world.monotonic += LONGEST

@@ -14,42 +14,42 @@ from typing import Any
 from freehold import fingerprint
 from freehold.claim_store import ClaimStore
 from freehold.claims import CLAIM, Account
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kinds.resources import RESOURCES
-from freehold.kube.events import Recorder
+from freehold.kube.events import EventRecorder
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.kube.reflector import Reflector
 from freehold.observation import Depth, Observation, Parameter, Row
-from freehold.snowflake.client import Snowflake
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.credentials import Password
-from freehold.snowflake.driver import STATEMENT_TIMEOUT, Result
+from freehold.snowflake.driver import STATEMENT_TIMEOUT, StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
-from freehold_controllers.reconciler.attempts import ARRIVAL, Attempts
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.inventory import Inventory
-from freehold_controllers.reconciler.provider import Intervals, Login, Providers
-from freehold_controllers.reconciler.reconcile import Reconciler
-from freehold_controllers.reconciler.secret import Secret, Secrets
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.runtime.work import Unfinished
+from freehold_controllers.reconciler.attempts import MAX_TRANSIT_TIME, InFlightStatements
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.inventory import ClaimIndex
+from freehold_controllers.reconciler.provider import Connector, ResyncIntervals, VerifiedLogin
+from freehold_controllers.reconciler.reconcile import ManagedReconciler
+from freehold_controllers.reconciler.secret import CachedSecret, SecretCache
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.runtime.work import RetryableError
 from tests.harness.memory import MemoryKube, copied
 
 KEY = Key("Warehouse", "n", "x")
-LONGEST = (STATEMENT_TIMEOUT + ARRIVAL).total_seconds()
+LONGEST = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
 """Seconds after which nothing that was sent is under way any more."""
 BEGIN = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SETTINGS = ConnectionSettings("n/default", "O-A", "host", 443, "U", "R", None, Password("Secret n/default", "p"))
 ACCOUNT = Account(key="R.A", name="O.A")
-DEFINITIONS = GroupResource(
+DEFINITIONS = ResourceType(
     "apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", namespaced=False
 )
 
@@ -103,31 +103,31 @@ class Api(MemoryKube):
             await asyncio.sleep(0)
         self.fuse.before()
 
-    async def get(self, path: GroupResource, name: str, namespace: str | None = None) -> Object:
+    async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
         await self._arrive()
         return await super().get(path, name, namespace)
 
     async def create(
-        self, path: GroupResource, body: Mapping[str, Any], namespace: str | None = None, **_: Any
+        self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any
     ) -> Object:
         await self._arrive()
         created = await super().create(path, body, namespace)
         self.fuse.after()
         return created
 
-    async def replace(self, path: GroupResource, body: Mapping[str, Any], **_: Any) -> Object:
+    async def replace(self, path: ResourceType, body: Mapping[str, Any], **_: Any) -> Object:
         await self._arrive()
         replaced = await super().replace(path, body)
         self.fuse.after()
         return replaced
 
-    async def delete(self, path: GroupResource, name: str, namespace: str | None = None, **preconditions: Any) -> None:
+    async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
         await self._arrive()
         await super().delete(path, name, namespace, **preconditions)
         self.fuse.after()
 
     async def apply(
-        self, path: GroupResource, name: str, namespace: str | None, body: Mapping[str, Any], **_: Any
+        self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **_: Any
     ) -> Object:
         await self._arrive()
         found = self._find_as_read(path, namespace, name, body)
@@ -137,7 +137,7 @@ class Api(MemoryKube):
 
     async def patch(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         namespace: str | None,
         body: Any,
@@ -159,7 +159,7 @@ class Api(MemoryKube):
         return changed
 
 
-class MemorySnowflake(Snowflake):
+class MemorySnowflake(SnowflakeClient):
     """An account with objects of one name part, and a schema PUBLIC in each database.
 
     Attributes:
@@ -216,19 +216,19 @@ class MemorySnowflake(Snowflake):
         statement: Sql,
         _tag: QueryTag,
         *,
-        limit: timedelta | None = None,  # noqa: ARG002  # the parent's own word
-        require: Callable[[], None] = lambda: None,
-    ) -> Result:
-        require()
+        timeout: timedelta | None = None,  # noqa: ARG002  # the parent's own word
+        precondition: Callable[[], None] = lambda: None,
+    ) -> StatementResult:
+        precondition()
         self.fuse.before()
         return await self.answer(statement)
 
-    async def answer(self, statement: Sql) -> Result:
+    async def answer(self, statement: Sql) -> StatementResult:
         """What Snowflake does and says, where whoever asks lives on."""
         self.before(statement.text)
         if statement.text.startswith("SHOW") or "PUBLIC" in statement.text:
             self._note(statement.text, statement.text, "ok")
-            return Result(self.content, "query")
+            return StatementResult(self.content, "query")
         pattern = r'^(\w+(?: OR ALTER)?)(?: (TRANSIENT))? (?:WAREHOUSE|DATABASE|USER) "(\w+)"'
         verb, options, name = re.findall(pattern, statement.text)[0]
         comment = re.findall(r"COMMENT = '(\w*)'", statement.text)
@@ -246,7 +246,7 @@ class MemorySnowflake(Snowflake):
         elif comment:
             self.rows[name]["comment"] = comment[0]
         self.fuse.after()
-        return Result((), "query")
+        return StatementResult((), "query")
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
         return (await self.execute(settings, query, tag)).rows
@@ -264,17 +264,17 @@ class MemorySnowflake(Snowflake):
     ) -> Observation | None:
         self.fuse.before()
         if not_before is not None and (row := self.snapshot.get(target.parts[-1])):
-            return Observation(dict(row), dict(self.parameters), {}, shared=True)
+            return Observation(dict(row), dict(self.parameters), {}, cached=True)
         self.looks += 1
         row = self.rows.get(target.parts[-1])
-        return Observation(dict(row), dict(self.parameters), {}, kind.unreadable(row)) if row else None
+        return Observation(dict(row), dict(self.parameters), {}, kind.unreadable_reason(row)) if row else None
 
-    async def sees_all(self, *_: Any) -> bool:
+    async def can_see_all_objects(self, *_: Any) -> bool:
         self.fuse.before()
         self.asked_what_it_sees += 1
         return True
 
-    async def clock(self, *_: Any) -> datetime:
+    async def current_time(self, *_: Any) -> datetime:
         self.fuse.before()
         return next(self._now)
 
@@ -282,7 +282,7 @@ class MemorySnowflake(Snowflake):
 class Copies(Reflector):
     """The objects of a type as they were when the process began."""
 
-    def __init__(self, kube: MemoryKube, path: GroupResource) -> None:
+    def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
         super().__init__(kube, path)
         found = ((namespace, name, body) for (plural, namespace, name), body in kube.objects.items())
         self._found = {(at, name): Object(copied(body)) for at, name, body in found if body["kind"] == path.kind}
@@ -292,17 +292,17 @@ class Copies(Reflector):
         return self._found
 
 
-class Notes(Recorder):
+class Notes(EventRecorder):
     """Events that are only taken down, as (reason, note)."""
 
     def __init__(self, events: list[tuple[str, str]]) -> None:
         self._events = events
 
-    def record(self, about: Object, type: str, reason: str, note: str, **_: str) -> None:  # noqa: A002, ARG002
+    def record(self, regarding: Object, type: str, reason: str, note: str, **_: str) -> None:  # noqa: A002, ARG002
         self._events.append((str(reason), note))
 
 
-class Access(Providers):
+class Access(Connector):
     """A ProviderConfig that is always verified.
 
     Attributes:
@@ -310,17 +310,17 @@ class Access(Providers):
     """
 
     def __init__(self, account: Account) -> None:
-        self.given = Intervals()
+        self.given = ResyncIntervals()
         self._account = account
 
-    def intervals(self, *_: str) -> Intervals:
+    def intervals(self, *_: str) -> ResyncIntervals:
         return self.given
 
-    async def login(self, *_: Any, **__: Any) -> Login:
-        return Login(SETTINGS, "R", self._account)
+    async def login(self, *_: Any, **__: Any) -> VerifiedLogin:
+        return VerifiedLogin(SETTINGS, "R", self._account)
 
 
-class Held(Secrets):
+class Held(SecretCache):
     """Secrets that are there, by name: their uid and data.
 
     Attributes:
@@ -330,45 +330,45 @@ class Held(Secrets):
     def __init__(self, data: Mapping[str, tuple[str, Mapping[str, str]]]) -> None:
         self.data = data
 
-    async def read(self, _asker: Key, namespace: str, name: str) -> Secret:
+    async def read(self, _asker: Key, namespace: str, name: str) -> CachedSecret:
         if name not in self.data:
-            return Secret(None, None)
+            return CachedSecret(None, None)
         uid, values = self.data[name]
         head = Object({"metadata": {"namespace": namespace, "name": name, "uid": uid}})
-        return Secret("1", {key: value.encode() for key, value in values.items()}, head)
+        return CachedSecret("1", {key: value.encode() for key, value in values.items()}, head)
 
 
 def services(
     kube: MemoryKube,
-    snowflake: Snowflake,
+    snowflake: SnowflakeClient,
     monotonic: Callable[[], float],
     events: list[tuple[str, str]],
     *,
     read_only: bool = False,
     account: Account = ACCOUNT,
     secrets: Mapping[str, tuple[str, Mapping[str, str]]] | None = None,
-) -> Services:
+) -> Dependencies:
     """What a process that has just started works with."""
     watched = (NAMESPACES, *(each.path for each in RESOURCES))
     reflectors = {path.kind: Reflector(kube, path) for path in watched}
     reflectors[PROVIDER_CONFIG.kind] = Copies(kube, PROVIDER_CONFIG.path)
     for each in reflectors.values():
         each.synced.set()
-    return Services(
+    return Dependencies(
         kube=kube,
         namespace="freehold",
         manager="freehold-account",
         store=ClaimStore(kube),
         snowflake=snowflake,
-        providers=Access(account),
+        connector=Access(account),
         secrets=Held(secrets or {}),
         recorder=Notes(events),
-        following=Following(),
-        inventory=Inventory(),
+        tracker=DependencyTracker(),
+        claim_index=ClaimIndex(),
         reflectors=reflectors,
         allowed_privileged_roles=frozenset(),
-        conflict_detail=Detail.NAMESPACE,
-        attempts=Attempts(STATEMENT_TIMEOUT, monotonic),
+        conflict_detail=OwnerDetail.NAMESPACE,
+        in_flight=InFlightStatements(STATEMENT_TIMEOUT, monotonic),
         require_active=lambda: None,
         read_only=read_only,
     )
@@ -409,7 +409,7 @@ class World:
         spec = {"name": "W", "comment": "ours", **self.spec}
         self.kube.put(self.path, "x", "n", metadata={"generation": 1}, spec=spec)
 
-    def process(self) -> Reconciler:
+    def process(self) -> ManagedReconciler:
         found = services(
             self.kube,
             self.snowflake,
@@ -419,8 +419,8 @@ class World:
             account=self.account,
             secrets=self.secrets,
         )
-        self.inventory, self.reflectors = found.inventory, found.reflectors
-        return Reconciler(found)
+        self.inventory, self.reflectors = found.claim_index, found.reflectors
+        return ManagedReconciler(found)
 
     async def settle(self) -> None:
         """Reconcile, by a new process whenever one has died, until one says that it is done."""
@@ -430,7 +430,7 @@ class World:
                 await reconcile(self.key)
             except Died:
                 reconcile = self.process()
-            except Unfinished:
+            except RetryableError:
                 self.monotonic += LONGEST / 4
             else:
                 return
@@ -468,7 +468,7 @@ class World:
     def learn(self) -> None:
         """Let the live index of claims catch up."""
         for each in self.stored_claims:
-            self.inventory.note(None, each)
+            self.inventory.on_change(None, each)
 
     def provide(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
         """Change the ProviderConfig."""
@@ -552,7 +552,7 @@ async def deleted_with_a_lost_answer() -> World:
             raise OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
 
     world.snowflake.before = lose
-    with suppress(Unfinished):
+    with suppress(RetryableError):
         await world.process()(world.key)
     world.snowflake.before = lambda _text: None
     return world

@@ -10,15 +10,15 @@ from datetime import timedelta
 from functools import partial
 from typing import Any, TypeVar
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Unavailable
 from freehold.kube.objects import Object, Page
-from freehold.placement import PARTITIONS
-from freehold_controllers.runtime.member import Member
+from freehold.placement import SHARD_COUNT
+from freehold_controllers.runtime.member import Replica as Member
 from freehold_controllers.runtime.partitions import NotActive
-from freehold_controllers.runtime.rivals import Rivals
-from freehold_controllers.runtime.settings import Settings
+from freehold_controllers.runtime.rivals import OverlappingInstallations
+from freehold_controllers.runtime.settings import ManagerSettings
 from tests.harness.memory import MemoryKube, Place
 
 T = TypeVar("T")
@@ -30,7 +30,7 @@ GRACE = 25
 TICK = 0.05
 
 
-class Link(Kube):
+class Link(KubeClient):
     """A member's way to the API server.
 
     Attributes:
@@ -50,7 +50,7 @@ class Link(Kube):
             setattr(self, verb, partial(self._carry, verb, getattr(world.kube, verb)))
 
     async def list(
-        self, path: GroupResource, namespace: str | None = None, *, field_selector: str | None = None, **_: Any
+        self, path: ResourceType, namespace: str | None = None, *, field_selector: str | None = None, **_: Any
     ) -> AsyncGenerator[Page, None]:
         async def read() -> Page:
             stored = (Object(each) for each in self._world.kube.objects.values() if each["kind"] == path.kind)
@@ -97,14 +97,14 @@ class Replica:
         self.exits: list[int] = []
         self.aborted: list[int] = []
         self.losses: list[frozenset[int]] = []
-        self.rivals = Rivals(self.link, namespace, NAME, works_in)
+        self.rivals = OverlappingInstallations(self.link, namespace, NAME, works_in)
         times: dict[str, Any] = {"lease_duration": timedelta(seconds=LEASE), "grace": timedelta(seconds=GRACE)}
         self.member: Member = Member(
-            *(self.link, Settings(NAME, namespace, "pod", **times), self.rivals),
-            lost=lambda: self.losses.append(frozenset(self.member.partitions.held)),
+            *(self.link, ManagerSettings(NAME, namespace, "pod", **times), self.rivals),
+            on_lost=lambda: self.losses.append(frozenset(self.member.shards.held)),
             clock=lambda: booted + speed * loop.time(),
             wall_clock=lambda: self.skew + speed * loop.time(),
-            end=self.exits.append,
+            exit_process=self.exits.append,
         )
         self.running = loop.create_task(self.member.run())
         self._watched: dict[Place, dict[str, Any]] = {}
@@ -112,15 +112,15 @@ class Replica:
     @property
     def acting(self) -> frozenset[int]:
         """Partitions in which a pass is under way, or could begin."""
-        return self.member.partitions.open | self.member.partitions.busy
+        return self.member.shards.open | self.member.shards.busy
 
     def begin(self, partition: int, work: Callable[[], Awaitable[object]]) -> asyncio.Task[None]:
         """Begin a pass, if the partition is open."""
 
         async def one_pass() -> None:
-            if partition in self.member.partitions.open:
+            if partition in self.member.shards.open:
                 try:
-                    async with self.member.partitions.passing(partition):
+                    async with self.member.shards.reconciling(partition):
                         await work()
                 except NotActive:
                     self.aborted.append(partition)
@@ -138,7 +138,7 @@ class Replica:
         for place in stored | self._watched:
             before, after = self._watched.get(place), stored.get(place)
             if before is not after and place[1] == self.namespace:
-                self.member.note(Object(before) if before else None, Object(after) if after else None)
+                self.member.on_lease_change(Object(before) if before else None, Object(after) if after else None)
         self._watched = dict(stored)
 
 
@@ -173,8 +173,8 @@ class World:
 
     def even(self) -> bool:
         """Whether all partitions are open, in equal shares."""
-        shares = [len(each.member.partitions.open) for each in self.replicas]
-        return sum(shares) == PARTITIONS and max(shares) - min(shares) <= 1
+        shares = [len(each.member.shards.open) for each in self.replicas]
+        return sum(shares) == SHARD_COUNT and max(shares) - min(shares) <= 1
 
     def until(self, condition: Callable[[], object], within: float) -> float:
         """Let time pass until a condition holds; answers with the seconds that it took."""

@@ -11,16 +11,16 @@ import pytest
 from freehold import tenure
 from freehold.kube.backoff import Backoff
 from freehold.kube.objects import Key
-from freehold_controllers.runtime.dispatch import Dispatch, Keys, by_key
-from freehold_controllers.runtime.lines import Lines, Priority, Workers
-from freehold_controllers.runtime.partitions import Partitions
-from freehold_controllers.runtime.queue import Queue
-from freehold_controllers.runtime.settings import Settings
-from freehold_controllers.runtime.work import Done, work
+from freehold_controllers.runtime.dispatch import Dispatcher, KeyHooks, default_shard
+from freehold_controllers.runtime.lines import FairQueue, Priority, WorkerLimits
+from freehold_controllers.runtime.partitions import OwnedShards
+from freehold_controllers.runtime.queue import WorkQueue
+from freehold_controllers.runtime.settings import ManagerSettings
+from freehold_controllers.runtime.work import Result, run_workers
 from tests.unit.kube.script import until
 
 A, B = (Key("PostgresCluster", "team", name) for name in "ab")
-SETTINGS = Settings("freehold-postgres", "freehold", "pod")
+SETTINGS = ManagerSettings("freehold-postgres", "freehold", "pod")
 
 
 class Desk:
@@ -29,31 +29,33 @@ class Desk:
     def __init__(self) -> None:
         self.passes: list[tuple[Key, int | None]] = []
         self.forgotten: set[Key] = set()
-        self.queue = Queue(Backoff(first=1, most=1), Lines(Workers()))
-        self._partitions = Partitions(lambda: None)
-        keys = Keys(unwatched=lambda: (A, B), forget=self.forgotten.add)
-        self.dispatch = Dispatch(SETTINGS, keys, self.queue, self._partitions, {})
+        self.queue = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits()))
+        self._partitions = OwnedShards(lambda: None)
+        keys = KeyHooks(unwatched=lambda: (A, B), forget=self.forgotten.add)
+        self.dispatch = Dispatcher(SETTINGS, keys, self.queue, self._partitions, {})
 
     def hold(self, epochs: dict[Key, int]) -> None:
-        held = {by_key(key): epoch for key, epoch in epochs.items()}
-        self._partitions.hold(held, frozenset(held))
+        held = {default_shard(key): epoch for key, epoch in epochs.items()}
+        self._partitions.update(held, frozenset(held))
 
-    async def reconcile(self, key: Key, _not_before: float) -> Done:
-        self.passes.append((key, held.epoch if (held := tenure.present()) else None))
-        return Done()
+    async def reconcile(self, key: Key, _not_before: float) -> Result:
+        self.passes.append((key, held.epoch if (held := tenure.current_fencing_token()) else None))
+        return Result()
 
 
 @pytest.fixture
 async def desk() -> AsyncIterator[Desk]:
     made = Desk()
-    working = asyncio.create_task(work(made.queue, partial(made.dispatch.reconcile, made.reconcile), SETTINGS.resync))
+    working = asyncio.create_task(
+        run_workers(made.queue, partial(made.dispatch.reconcile, made.reconcile), SETTINGS.resync)
+    )
     yield made
     made.queue.close()
     await working
 
 
 async def test_who_takes_a_partition_begins_with_its_keys_and_no_others(desk: Desk) -> None:
-    desk.dispatch.wake([(B, Priority.CHANGE)])
+    desk.dispatch.enqueue([(B, Priority.CHANGE)])
     desk.hold({A: 1})
     await until(lambda: bool(desk.passes))
     desk.hold({A: 1, B: 2})

@@ -9,17 +9,17 @@ from datetime import timedelta
 
 import pytest
 
-from freehold.kinds.account.providerconfig import Bucket
+from freehold.kinds.account.providerconfig import RateLimit
 from freehold.kube.objects import Key
-from freehold.snowflake.budget import Budgets, Limits
-from freehold_controllers.reconciler.reconcile import SLOW
-from freehold_controllers.runtime.lines import PATIENCE, Lines, Priority, Workers
-from freehold_controllers.runtime.queue import OVERDUE, RETRIES, Queue
-from freehold_controllers.runtime.work import Done, Forget, Result, Unfinished, work
+from freehold.snowflake.budget import RateLimiter, RateLimits
+from freehold_controllers.reconciler.reconcile import STALLED_RESYNC_INTERVAL
+from freehold_controllers.runtime.lines import MAX_SKIPS, FairQueue, Priority, WorkerLimits
+from freehold_controllers.runtime.queue import RETRY_BACKOFF, STALLED_WORKER_SECONDS, WorkQueue
+from freehold_controllers.runtime.work import Forget, ReconcileOutcome, Result, RetryableError, run_workers
 from tests.harness.virtual_time import Loop
 from tests.unit.snowflake.test_budget import ACCOUNT, LOGIN
 
-BUDGET = Bucket(rate=10, burst=10)
+BUDGET = RateLimit(rate=10, burst=10)
 STATEMENTS = 3
 """Of each reconcile: a look, a change, and another look."""
 
@@ -35,15 +35,15 @@ class Site:
 
     def __init__(self, runner: asyncio.Runner) -> None:
         self._runner, loop = runner, runner.get_loop()
-        self._budgets = Budgets(clock=loop.time)
-        self._budgets.limit(ACCOUNT, Limits(BUDGET, BUDGET))
-        self.queue = Queue(RETRIES, Lines(Workers()), clock=loop.time)
+        self._budgets = RateLimiter(clock=loop.time)
+        self._budgets.set_limits(ACCOUNT, RateLimits(BUDGET, BUDGET))
+        self.queue = WorkQueue(RETRY_BACKOFF, FairQueue(WorkerLimits()), clock=loop.time)
         self.latency: dict[str, float] = {}
-        self.outcome: dict[str, Result | type[Unfinished]] = {}
+        self.outcome: dict[str, ReconcileOutcome | type[RetryableError]] = {}
         self.done: list[Key] = []
-        self.working = loop.create_task(work(self.queue, self._reconcile, timedelta(minutes=5)))
+        self.working = loop.create_task(run_workers(self.queue, self._reconcile, timedelta(minutes=5)))
 
-    async def _reconcile(self, key: Key, _not_before: float) -> Result:
+    async def _reconcile(self, key: Key, _not_before: float) -> ReconcileOutcome:
         for _ in range(STATEMENTS):
             await self._budgets.take(LOGIN)
             await asyncio.sleep(self.latency.get(key.namespace, 0.05))
@@ -111,11 +111,15 @@ def test_nothing_starves_behind_a_tenant_that_applies_5000(site: Site, priority:
     site.run(1)
     waiting = site.add("other", priority, 100)
     done = site.run(60)
-    assert len(done & waiting) > len(done) / PATIENCE / 2
+    assert len(done & waiting) > len(done) / MAX_SKIPS / 2
 
 
 def test_hopeless_resources_leave_the_budget_to_the_healthy_ones(site: Site) -> None:
-    site.outcome = {"terminal": Done(resync=SLOW), "recoverable": Unfinished, "healthy": Done()}
+    site.outcome = {
+        "terminal": Result(requeue_after=STALLED_RESYNC_INTERVAL),
+        "recoverable": RetryableError,
+        "healthy": Result(),
+    }
     site.add("terminal", Priority.CREATION, 200)
     site.add("recoverable", Priority.CREATION, 50)
     site.run(3600)
@@ -136,6 +140,6 @@ def test_a_tenant_whose_statements_are_slow_does_not_gather_all_workers(site: Si
 def test_a_provider_that_hangs_is_no_stall(site: Site) -> None:
     site.latency["hangs"] = 1e6
     site.add("hangs", Priority.CREATION, 200)
-    for _ in range(int(2 * OVERDUE / 10)):
+    for _ in range(int(2 * STALLED_WORKER_SECONDS / 10)):
         assert not site.run(10)
-        assert site.queue.stalled() is None
+        assert site.queue.stall_reason() is None

@@ -24,11 +24,15 @@ STATUS = {**TOLD, "account": "O.A", "showOutput": {"name": "A"}}
 @pytest.mark.parametrize(
     ("keep", "metadata", "rest"),
     [
-        (kept.content, {"labels": OURS, "annotations": OURS}, {"spec": SPEC, "status": STATUS}),
-        (kept.referent, {"labels": OURS, "annotations": OURS}, {"spec": SPEC, "status": {**TOLD, "account": "O.A"}}),
-        (kept.claim, {}, {"spec": SPEC}),
-        (kept.namespace, {"labels": MIXED}, {}),
-        (kept.definition, {}, {"spec": {"versions": [VERSION]}, "status": TOLD}),
+        (kept.trim_metadata, {"labels": OURS, "annotations": OURS}, {"spec": SPEC, "status": STATUS}),
+        (
+            kept.trim_dependency,
+            {"labels": OURS, "annotations": OURS},
+            {"spec": SPEC, "status": {**TOLD, "account": "O.A"}},
+        ),
+        (kept.trim_claim, {}, {"spec": SPEC}),
+        (kept.trim_namespace, {"labels": MIXED}, {}),
+        (kept.trim_crd, {}, {"spec": {"versions": [VERSION]}, "status": TOLD}),
     ],
 )
 def test_only_what_is_read_is_kept(

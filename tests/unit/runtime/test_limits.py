@@ -8,16 +8,21 @@ from dataclasses import replace
 
 import pytest
 
-from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, PROVIDER_CONFIG, Bucket
+from freehold.kinds.account.providerconfig import (
+    DEFAULT_ACCOUNT_RATE_LIMIT,
+    DEFAULT_CONTROLLER_RATE_LIMIT,
+    PROVIDER_CONFIG,
+    RateLimit,
+)
 from freehold.kube.objects import Object
-from freehold.snowflake.budget import Budgets, Limits
-from freehold.snowflake.shares import WHOLE
-from freehold_controllers.limits import AccountLimits
+from freehold.snowflake.budget import RateLimiter, RateLimits
+from freehold.snowflake.shares import FULL_SHARE
+from freehold_controllers.limits import AccountRateLimits
 from tests.unit.snowflake.test_pool import SETTINGS
 
 OURS = "AWS_EU_CENTRAL_1.XY12345"
 THEIRS = "AWS_EU_CENTRAL_1.XY99999"
-USUAL = Limits(PER_CONTROLLER, PER_ACCOUNT)
+USUAL = RateLimits(DEFAULT_CONTROLLER_RATE_LIMIT, DEFAULT_ACCOUNT_RATE_LIMIT)
 
 
 def config(name: str, account: str | None, rate: int | None = None) -> Object:
@@ -33,8 +38,8 @@ def config(name: str, account: str | None, rate: int | None = None) -> Object:
     )
 
 
-def own(rate: int) -> Limits:
-    return Limits(Bucket(rate=rate, burst=rate), PER_ACCOUNT)
+def own(rate: int) -> RateLimits:
+    return RateLimits(RateLimit(rate=rate, burst=rate), DEFAULT_ACCOUNT_RATE_LIMIT)
 
 
 @pytest.mark.parametrize(
@@ -52,32 +57,32 @@ def own(rate: int) -> Limits:
     ids=["not verified", "one", "the smallest of two", "changed", "moved", "gone", "one of two gone", "unreadable"],
 )
 def test_the_limits_of_an_account_are_those_of_its_provider_configs(
-    changes: list[tuple[Object | None, Object | None]], limits: Mapping[str, Limits]
+    changes: list[tuple[Object | None, Object | None]], limits: Mapping[str, RateLimits]
 ) -> None:
-    budgets = Budgets()
-    noted = AccountLimits(budgets)
+    budgets = RateLimiter()
+    noted = AccountRateLimits(budgets)
     for before, after in changes:
-        noted.note(before, after)
+        noted.on_change(before, after)
     assert {account: budgets.limits(account) for account in (OURS, THEIRS)} == {OURS: USUAL, THEIRS: USUAL, **limits}
 
 
 async def test_a_change_of_an_accounts_only_provider_config_lets_go_on_who_waits_for_the_budget() -> None:
     share = 0
-    budgets = Budgets(lambda _: share)
-    noted = AccountLimits(budgets)
-    noted.note(None, config("a", OURS, 5))
+    budgets = RateLimiter(lambda _: share)
+    noted = AccountRateLimits(budgets)
+    noted.on_change(None, config("a", OURS, 5))
     waiting = asyncio.create_task(budgets.take(replace(SETTINGS, account_key=OURS)))
     await asyncio.sleep(0)
-    noted.note(config("a", OURS, 5), config("a", OURS, 7))
-    share = WHOLE
+    noted.on_change(config("a", OURS, 5), config("a", OURS, 7))
+    share = FULL_SHARE
     budgets.resize()
     await asyncio.wait_for(waiting, 10)
 
 
 def test_the_installations_budget_holds_for_what_no_provider_config_sets() -> None:
-    budgets, default = Budgets(), Limits(Bucket(rate=1, burst=2), Bucket(rate=3, burst=4))
-    noted = AccountLimits(budgets, default)
-    noted.note(None, config("a", OURS, 5))
-    noted.note(None, config("b", THEIRS))
-    assert budgets.limits(OURS) == Limits(Bucket(rate=5, burst=5), default.per_account)
+    budgets, default = RateLimiter(), RateLimits(RateLimit(rate=1, burst=2), RateLimit(rate=3, burst=4))
+    noted = AccountRateLimits(budgets, default)
+    noted.on_change(None, config("a", OURS, 5))
+    noted.on_change(None, config("b", THEIRS))
+    assert budgets.limits(OURS) == RateLimits(RateLimit(rate=5, burst=5), default.per_account)
     assert budgets.limits(THEIRS) == default

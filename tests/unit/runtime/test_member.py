@@ -13,10 +13,17 @@ import pytest
 
 from freehold import tenure
 from freehold.kube.objects import LEASES, Object
-from freehold.placement import ASSIGNMENT_ANNOTATION, MEMBERS, PARTITIONS, Assignment, holder_of, wanted
+from freehold.placement import (
+    ASSIGNMENT_ANNOTATION,
+    SHARD_COUNT,
+    SHARED_HOLDER,
+    ShardAssignment,
+    desired_shards,
+    lease_holder,
+)
 from freehold_controllers.runtime.partitions import NotActive
-from freehold_controllers.runtime.rivals import WATCHED_ANNOTATION
-from freehold_controllers.runtime.roster import lease_name
+from freehold_controllers.runtime.rivals import WATCH_NAMESPACES_ANNOTATION
+from freehold_controllers.runtime.roster import replica_lease_name
 from tests.harness.virtual_time import Loop
 from tests.unit.runtime.members import GRACE, LEASE, NAME, NAMESPACE, Replica, World
 
@@ -42,7 +49,7 @@ def delete(world: World, name: str) -> None:
 
 
 def has_all(replica: Replica) -> bool:
-    return len(replica.member.partitions.open) == PARTITIONS
+    return len(replica.member.shards.open) == SHARD_COUNT
 
 
 @pytest.mark.parametrize("count", [1, 3, 10])
@@ -51,25 +58,25 @@ def test_members_that_start_where_nothing_ever_was_wait_for_no_lease_and_keep_th
 ) -> None:
     world.settled(count)
     world.wait(1)
-    before = Assignment.of(stored(world))
+    before = ShardAssignment.from_lease(stored(world))
     world.wait(2 * LEASE)
     assert world.even()
-    assert Assignment.of(stored(world)) == before
+    assert ShardAssignment.from_lease(stored(world)) == before
 
 
 def test_a_partition_goes_to_a_new_member_when_it_has_drained_and_the_others_at_once(world: World) -> None:
     (first,) = world.settled(1)
     second = world.start()
-    due = wanted(frozenset(each.member.identity for each in (first, second)))[second.member.identity]
+    due = desired_shards(frozenset(each.member.identity for each in (first, second)))[second.member.identity]
     slow = min(due)
-    epoch = first.member.partitions.held[slow]
+    epoch = first.member.shards.held[slow]
     passing = first.begin(slow, partial(asyncio.sleep, 3 * LEASE))
     world.until(lambda: second.acting == due - {slow}, 1)
-    assert slow not in first.member.partitions.open
+    assert slow not in first.member.shards.open
     world.until(passing.done, 3 * LEASE)
     world.until(world.even, 1)
     assert not first.aborted
-    assert second.member.partitions.held[slow] > epoch
+    assert second.member.shards.held[slow] > epoch
 
 
 def test_who_leaves_releases_partitions_as_they_drain_and_aborts_what_outlasts_the_grace(world: World) -> None:
@@ -78,7 +85,7 @@ def test_who_leaves_releases_partitions_as_they_drain_and_aborts_what_outlasts_t
     first.begin(slow, partial(asyncio.sleep, GRACE - 5))
     first.begin(endless, FOR_EVER)
     first.terminate()
-    world.until(lambda: len(second.acting) == PARTITIONS - 2, 1)
+    world.until(lambda: len(second.acting) == SHARD_COUNT - 2, 1)
     world.until(lambda: slow in second.acting, GRACE - 4)
     assert not first.aborted
     world.until(lambda: has_all(second) and first.running.done(), 6)
@@ -90,7 +97,7 @@ def test_the_last_members_leave_nothing_but_a_free_assignment(world: World) -> N
         each.terminate()
     world.until(lambda: not world.replicas, 1)
     assert len(world.kube.objects) == 1
-    assert (holder_of(stored(world)), Assignment.of(stored(world)).seats) == ("", {})
+    assert (lease_holder(stored(world)), ShardAssignment.from_lease(stored(world)).owners) == ("", {})
     world.settled(1)
 
 
@@ -166,13 +173,13 @@ def test_members_that_were_all_held_up_work_again_with_their_next_attempt(world:
 
 def test_the_fence_stops_a_pass_of_an_earlier_epoch(world: World) -> None:
     (only,) = world.settled(1)
-    earlier = tenure.Tenure(0, only.member.partitions.held[0])
-    with tenure.under(earlier):
+    earlier = tenure.FencingToken(0, only.member.shards.held[0])
+    with tenure.use_fencing_token(earlier):
         only.member.require_active()
     delete(world, NAME)
     world.wait(1)
     assert has_all(only)
-    with tenure.under(earlier), pytest.raises(NotActive):
+    with tenure.use_fencing_token(earlier), pytest.raises(NotActive):
         only.member.require_active()
 
 
@@ -183,7 +190,7 @@ def test_deleted_leases_give_nobody_what_a_member_that_is_cut_off_works_on(world
     if deleted != "its own":
         delete(world, NAME)
     if deleted != "the assignment":
-        delete(world, lease_name(NAME, first.member.identity))
+        delete(world, replica_lease_name(NAME, first.member.identity))
     if deleted != "both":
         world.start()
     world.wait(LEASE)
@@ -200,7 +207,10 @@ def test_an_assignment_that_can_not_be_read_is_made_anew_with_later_epochs(
     world.kube.put(LEASES, NAME, NAMESPACE, metadata={**before.metadata, "annotations": annotations}, spec=before.spec)
     world.wait(2)
     assert world.even()
-    assert min(each.epoch for each in Assignment.of(stored(world)).seats.values()) > Assignment.of(before).epoch
+    assert (
+        min(each.epoch for each in ShardAssignment.from_lease(stored(world)).owners.values())
+        > ShardAssignment.from_lease(before).epoch
+    )
 
 
 @pytest.mark.parametrize("end", ["goodbye", "lost", "deleted"])
@@ -215,7 +225,7 @@ def test_members_wait_for_the_end_of_a_version_without_partitions_and_are_ready_
     for _ in range(10):
         hold("old")
         world.wait(LEASE / 5)
-        assert (holder_of(stored(world)), new.acting, new.rivals.hindrance) == ("old", frozenset(), None)
+        assert (lease_holder(stored(world)), new.acting, new.rivals.blocker) == ("old", frozenset(), None)
     hold("" if end == "goodbye" else "old")
     if end == "deleted":
         delete(world, NAME)
@@ -228,7 +238,7 @@ def test_while_a_member_works_a_version_without_partitions_finds_its_lease_held_
     only.terminate()
     while only.acting:
         before = stored(world)
-        assert (holder_of(before), before.spec["leaseDurationSeconds"]) == (MEMBERS, LEASE)
+        assert (lease_holder(before), before.spec["leaseDurationSeconds"]) == (SHARED_HOLDER, LEASE)
         world.wait(LEASE / 3)
         assert stored(world).resource_version != before.resource_version
 
@@ -257,7 +267,7 @@ def test_a_member_that_can_not_look_for_other_releases_does_not_begin(world: Wor
     only = world.start()
     only.link.loss = 1.0
     world.wait(LEASE)
-    assert "it can't be told" in (only.rivals.hindrance or "")
+    assert "it can't be told" in (only.rivals.blocker or "")
     assert not world.kube.writes
 
 
@@ -268,7 +278,7 @@ def test_of_releases_that_begin_at_once_one_works_and_the_next_when_that_has_end
     world.wait(LEASE)
     (winner,) = filter(has_all, releases)
     releases.remove(winner)
-    assert all(f"in namespace {winner.namespace} works" in (each.rivals.hindrance or "") for each in releases)
+    assert all(f"in namespace {winner.namespace} works" in (each.rivals.blocker or "") for each in releases)
     winner.terminate()
     world.until(lambda: any(map(has_all, releases)), LEASE)
 
@@ -277,14 +287,14 @@ def test_other_releases_are_told_of_the_namespaces_of_all_members(world: World) 
     world.start(NAMESPACE, "a")
     world.start(NAMESPACE, "b")
     world.until(world.even, 2)
-    assert stored(world).annotations[WATCHED_ANNOTATION] == "a,b"
+    assert stored(world).annotations[WATCH_NAMESPACES_ANNOTATION] == "a,b"
 
 
 def disturb(world: World, chance: random.Random) -> None:
     while len(world.replicas) < chance.randint(2, 5):
         world.start(speed=chance.uniform(0.9, 1.1))
     for each in world.replicas:
-        for partition in chance.sample(range(PARTITIONS), 6):
+        for partition in chance.sample(range(SHARD_COUNT), 6):
             each.begin(partition, partial(asyncio.sleep, chance.uniform(0, 2 * LEASE)))
     victim = chance.choice(world.replicas)
     faults: list[Callable[[], None]] = [
@@ -309,7 +319,7 @@ def test_whatever_happens_no_two_act_on_a_partition_and_in_the_end_all_have_thei
         disturb(world, chance)
         if chance.random() < 0.1:
             somebody = chance.choice(world.replicas).member.identity
-            delete(world, NAME if deleting == "assignments" else lease_name(NAME, somebody))
+            delete(world, NAME if deleting == "assignments" else replica_lease_name(NAME, somebody))
         world.wait(chance.uniform(0.1, LEASE))
     world.start()
     for each in world.replicas:

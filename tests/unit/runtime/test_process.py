@@ -10,24 +10,24 @@ import pytest
 from aiohttp import web
 
 from freehold.health import Endpoints
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.backoff import Backoff
 from freehold.kube.objects import SECRETS, Key, Object
-from freehold_controllers.runtime.lines import Priority, Workers
-from freehold_controllers.runtime.process import Process
-from freehold_controllers.runtime.settings import Settings
-from freehold_controllers.runtime.watches import Wake, Watch
-from freehold_controllers.runtime.work import Done
+from freehold_controllers.runtime.lines import Priority, WorkerLimits
+from freehold_controllers.runtime.process import Manager
+from freehold_controllers.runtime.settings import ManagerSettings
+from freehold_controllers.runtime.watches import ReconcileRequest, Watch
+from freehold_controllers.runtime.work import Result
 from tests.harness.memory import MemoryKube
 from tests.unit.kube.script import Answer, Store, client_of, listed, refuse, reply, secret, until, watched
 
-THINGS = GroupResource("g.dev", "v1", "things", "Thing")
-SETTINGS = Settings(
+THINGS = ResourceType("g.dev", "v1", "things", "Thing")
+SETTINGS = ManagerSettings(
     "freehold-test",
     "ns",
     "pod",
     endpoints=Endpoints(0),
-    workers=Workers(own=2, pool=0),
+    workers=WorkerLimits(reserved=2, pool=0),
 )
 
 
@@ -53,9 +53,9 @@ class Reconciled:
     def __init__(self) -> None:
         self.keys: list[str] = []
 
-    async def __call__(self, key: Key, _not_before: float) -> Done:
+    async def __call__(self, key: Key, _not_before: float) -> Result:
         self.keys.append(str(key))
-        return Done()
+        return Result()
 
 
 def things(*names: str) -> Answer:
@@ -64,11 +64,11 @@ def things(*names: str) -> Answer:
 
 
 async def test_a_type_that_may_not_be_read_holds_up_no_other_and_is_named_by_readiness(unused_tcp_port: int) -> None:
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     server = Server(things=(things("a"), watched(hold=True)), secrets=(refuse(403, "Forbidden"), watched(hold=True)))
     done = Reconciled()
     async with client_of(server.handle) as kube:
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True), Watch(SECRETS)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True), Watch(SECRETS)])
         running = asyncio.create_task(process.run(done))
         await until(lambda: done.keys == ["Thing n/a"])
         address = f"http://127.0.0.1:{unused_tcp_port}/readyz"
@@ -81,23 +81,23 @@ async def test_a_type_that_may_not_be_read_holds_up_no_other_and_is_named_by_rea
 
 
 async def test_what_is_watched_wakes_what_depends_on_it(unused_tcp_port: int) -> None:
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     changed = asyncio.Event()
 
     async def later(request: web.Request) -> web.StreamResponse:
         await changed.wait()
         return await watched(("MODIFIED", secret("s", "2")), hold=True)(request)
 
-    def wakes(_before: Object | None, after: Object | None) -> list[Wake]:
+    def wakes(_before: Object | None, after: Object | None) -> list[ReconcileRequest]:
         return [(Key("Thing", "n", f"of-{after.name}"), Priority.RETRY)] if after else []
 
     server = Server(things=(things("of-s"), watched(hold=True)), secrets=(listed(secret("s", "1"), version="1"), later))
     done = Reconciled()
     async with client_of(server.handle) as kube:
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(done))
         await until(lambda: done.keys == ["Thing n/of-s"])
-        reflector = process.watch(Watch(SECRETS, wakes=wakes))
+        reflector = process.watch(Watch(SECRETS, map_change=wakes))
         await until(lambda: done.keys == ["Thing n/of-s"] * 2)
         changed.set()
         await until(lambda: len(done.keys) == 3)
@@ -108,7 +108,7 @@ async def test_what_is_watched_wakes_what_depends_on_it(unused_tcp_port: int) ->
 
 
 async def test_what_is_deleted_is_reconciled_once_more_so_that_it_is_forgotten(unused_tcp_port: int) -> None:
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     deleted = asyncio.Event()
 
     async def later(request: web.Request) -> web.StreamResponse:
@@ -119,7 +119,7 @@ async def test_what_is_deleted_is_reconciled_once_more_so_that_it_is_forgotten(u
     server = Server(things=(things("a"), later))
     done = Reconciled()
     async with client_of(server.handle) as kube:
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(done))
         await until(lambda: done.keys == ["Thing n/a"])
         deleted.set()
@@ -134,14 +134,14 @@ async def test_what_was_begun_may_end_and_nothing_more_is_begun_after_stop() -> 
     ended: list[str] = []
     go_on = asyncio.Event()
 
-    async def slow(key: Key, _not_before: float) -> Done:
+    async def slow(key: Key, _not_before: float) -> Result:
         begun.append(key.name)
         await go_on.wait()
         ended.append(key.name)
-        return Done()
+        return Result()
 
     async with client_of(server.handle) as kube:
-        process = Process(kube, SETTINGS, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, SETTINGS, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(slow))
         await until(lambda: len(begun) == 2)
         process.stop()
@@ -155,18 +155,18 @@ async def test_what_was_begun_may_end_and_nothing_more_is_begun_after_stop() -> 
 async def test_nothing_is_watched_before_the_process_runs() -> None:
     async with client_of(Server().handle) as kube:
         with pytest.raises(RuntimeError):
-            Process(kube, SETTINGS, []).watch(Watch(SECRETS))
+            Manager(kube, SETTINGS, []).watch(Watch(SECRETS))
 
 
 async def test_a_process_works_in_its_own_namespaces(unused_tcp_port: int) -> None:
-    settings = replace(SETTINGS, endpoints=Endpoints(unused_tcp_port), works_in=frozenset({"n"}))
+    settings = replace(SETTINGS, endpoints=Endpoints(unused_tcp_port), watch_namespaces=frozenset({"n"}))
     foreign = {**secret("b", "1"), "apiVersion": "g.dev/v1", "kind": "Thing"}
     foreign["metadata"] = {**foreign["metadata"], "namespace": "other"}
     mine = {**secret("a", "1"), "apiVersion": "g.dev/v1", "kind": "Thing"}
     server = Server(things=(listed(foreign, mine, version="1"), watched(hold=True)))
     done = Reconciled()
     async with client_of(server.handle) as kube:
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(done))
         await until(lambda: bool(done.keys))
         assert len(process.reflectors["Thing"].store) == 2
@@ -176,7 +176,7 @@ async def test_a_process_works_in_its_own_namespaces(unused_tcp_port: int) -> No
 
 
 async def test_what_is_done_beside_the_queue_ends_with_the_work(unused_tcp_port: int) -> None:
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     server = Server(things=(things("a"), watched(hold=True)))
     done, begun, ended = Reconciled(), asyncio.Event(), asyncio.Event()
 
@@ -188,7 +188,7 @@ async def test_what_is_done_beside_the_queue_ends_with_the_work(unused_tcp_port:
             ended.set()
 
     async with client_of(server.handle) as kube:
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(done, beside))
         await until(begun.is_set)
         assert not ended.is_set()
@@ -207,17 +207,17 @@ async def test_what_one_member_does_for_all_goes_with_the_first_partition() -> N
         finally:
             doing.append(False)
 
-    process = Process(MemoryKube(), SETTINGS, [])
-    running = asyncio.create_task(process.alone(chore))
+    process = Manager(MemoryKube(), SETTINGS, [])
+    running = asyncio.create_task(process.run_singleton(chore))
     for steps, held in enumerate([{0: 1}, {1: 2}, {0: 3, 1: 2}], start=1):
-        process.member.partitions.hold(held, frozenset(held))
+        process.replica.shards.update(held, frozenset(held))
         await until(lambda steps=steps: len(doing) >= steps)  # type: ignore[misc]
     assert doing == [True, False, True]
     running.cancel()
 
 
 async def test_a_type_that_comes_back_is_noticed_by_its_definition(unused_tcp_port: int) -> None:
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     back = asyncio.Event()
     asked: list[str] = []
 
@@ -232,12 +232,12 @@ async def test_a_type_that_comes_back_is_noticed_by_its_definition(unused_tcp_po
     server = Server(things=(served, watched(hold=True)), customresourcedefinitions=(listed(version="1"), applied))
     done = Reconciled()
     async with client_of(server.handle) as kube:
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(done))
         await until(lambda: asked == ["metadata.name=things.g.dev"])
         back.set()
         await until(lambda: done.keys == ["Thing n/a"])
-        await until(lambda: not process._missing)
+        await until(lambda: not process._unserved)
         process.stop()
         await running
 
@@ -254,7 +254,7 @@ async def test_a_process_that_is_alone_begins_before_a_long_list_has_ended() -> 
 
     done = Reconciled()
     async with client_of(Server(things=(pages, watched(hold=True))).handle) as kube:
-        process = Process(kube, SETTINGS, [Watch(THINGS, reconciled=True, many=True)])
+        process = Manager(kube, SETTINGS, [Watch(THINGS, reconciled=True, large=True)])
         running = asyncio.create_task(process.run(done))
         await until(lambda: done.keys == ["Thing n/a"])
         go_on.set()
@@ -270,12 +270,12 @@ async def test_a_long_list_pauses_for_work_on_its_first_page_only_where_nobody_e
         last = "continue" in request.query
         return await (things("b") if last else listed(secret("a", "1"), version="1", more="more"))(request)
 
-    monkeypatch.setattr("freehold.kube.reflector._PAGE", 1)
-    monkeypatch.setattr("freehold_controllers.runtime.process._HEAD_START", 3600)
+    monkeypatch.setattr("freehold.kube.reflector._PAGE_SIZE", 1)
+    monkeypatch.setattr("freehold_controllers.runtime.process._FIRST_PAGE_PAUSE_SECONDS", 3600)
     async with client_of(Server(things=(pages, watched(hold=True))).handle) as kube, asyncio.TaskGroup() as tasks:
-        first, second = (Process(kube, replace(SETTINGS, instance=each), [Watch(THINGS, many=True)]) for each in "12")
+        first, second = (Manager(kube, replace(SETTINGS, instance=each), [Watch(THINGS, large=True)]) for each in "12")
         tasks.create_task(first.run(Reconciled()))
-        await until(lambda: bool(first.member.partitions.open))
+        await until(lambda: bool(first.replica.shards.open))
         tasks.create_task(second.run(Reconciled()))
         await until(second.reflectors["Thing"].synced.is_set)
         assert not first.reflectors["Thing"].synced.is_set()
@@ -286,8 +286,8 @@ async def test_a_long_list_pauses_for_work_on_its_first_page_only_where_nobody_e
 @pytest.mark.parametrize(
     ("patience", "why"),
     [
-        ("freehold_controllers.runtime.queue.OVERDUE", "the queue is stalled"),
-        ("freehold.kube.reflector.HANGING", "hanging watches"),
+        ("freehold_controllers.runtime.queue.STALLED_WORKER_SECONDS", "the queue is stalled"),
+        ("freehold.kube.reflector.HANG_TIMEOUT_SECONDS", "hanging watches"),
     ],
 )
 async def test_a_process_that_makes_no_progress_is_not_alive(
@@ -295,15 +295,15 @@ async def test_a_process_that_makes_no_progress_is_not_alive(
 ) -> None:
     begun, go_on = asyncio.Event(), asyncio.Event()
 
-    async def hang(_key: Key, _not_before: float) -> Done:
+    async def hang(_key: Key, _not_before: float) -> Result:
         begun.set()
         await go_on.wait()
-        return Done()
+        return Result()
 
     server = Server(things=(things("a"), watched(hold=True)))
     async with client_of(server.handle) as kube, aiohttp.ClientSession(f"http://127.0.0.1:{unused_tcp_port}") as probe:
         settings = replace(SETTINGS, endpoints=Endpoints(unused_tcp_port))
-        process = Process(kube, settings, [Watch(THINGS, reconciled=True)])
+        process = Manager(kube, settings, [Watch(THINGS, reconciled=True)])
         running = asyncio.create_task(process.run(hang))
         await until(begun.is_set)
         assert [(await probe.get(each)).status for each in ("/healthz", "/readyz")] == [200, 200]
@@ -319,8 +319,8 @@ async def test_a_process_that_makes_no_progress_is_not_alive(
 async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partitions(
     unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("freehold.kube.reflector.Backoff", lambda **_: Backoff(first=3600, most=3600))
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    monkeypatch.setattr("freehold.kube.reflector.Backoff", lambda **_: Backoff(initial=3600, maximum=3600))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     server, failed = Server(secrets=(listed(version="1"), refuse(503, "ServiceUnavailable"))), asyncio.Event()
 
     async def handle(request: web.Request) -> web.StreamResponse:
@@ -329,7 +329,7 @@ async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partiti
         return await server.handle(request)
 
     async with client_of(handle) as kube:
-        process = Process(kube, settings, [Watch(SECRETS)])
+        process = Manager(kube, settings, [Watch(SECRETS)])
         running = asyncio.create_task(process.run(Reconciled()))
         await until(lambda: process.reflectors["Secret"].failure is not None)
         server.types["secrets"] = listed(version="1"), watched(("ADDED", secret("s", "2")), hold=True)
@@ -340,11 +340,11 @@ async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partiti
 
 
 async def test_a_live_copy_holds_no_more_than_its_watch_keeps(unused_tcp_port: int) -> None:
-    settings = Settings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
+    settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     stored = secret("s", "1")
     stored["metadata"]["labels"] = {"team": "a", "freehold.dev/x": "y"}
     async with client_of(Server(secrets=(listed(stored, version="1"), watched(hold=True))).handle) as kube:
-        process = Process(kube, settings, [Watch(SECRETS)])
+        process = Manager(kube, settings, [Watch(SECRETS)])
         running = asyncio.create_task(process.run(Reconciled()))
         await until(process.reflectors["Secret"].synced.is_set)
         process.stop()

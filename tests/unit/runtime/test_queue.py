@@ -15,8 +15,14 @@ from hypothesis import strategies as st
 from freehold.kube.backoff import Backoff
 from freehold.kube.objects import Key
 from freehold.metrics import REGISTRY
-from freehold_controllers.runtime.lines import Lines, Priority, Workers
-from freehold_controllers.runtime.queue import OVERDUE, PACE, STALLED, Closed, Queue
+from freehold_controllers.runtime.lines import FairQueue, Priority, WorkerLimits
+from freehold_controllers.runtime.queue import (
+    INITIAL_SYNC_KEYS_PER_SECOND,
+    STALLED_QUEUE_SECONDS,
+    STALLED_WORKER_SECONDS,
+    QueueClosed,
+    WorkQueue,
+)
 
 A, B, C = (Key("Thing", "n", name) for name in "abc")
 
@@ -34,16 +40,18 @@ def clock() -> Clock:
     return Clock()
 
 
-def plenty() -> Lines:
-    return Lines(Workers(own=100, pool=0))
+def plenty() -> FairQueue:
+    return FairQueue(WorkerLimits(reserved=100, pool=0))
 
 
 @pytest.fixture
-def queue(clock: Clock) -> Queue:
-    return Queue(Backoff(first=1.0, most=60.0, random=lambda: 1.0), plenty(), group=lambda key: key.kind, clock=clock)
+def queue(clock: Clock) -> WorkQueue:
+    return WorkQueue(
+        Backoff(initial=1.0, maximum=60.0, random=lambda: 1.0), plenty(), group=lambda key: key.kind, clock=clock
+    )
 
 
-async def ready(queue: Queue) -> list[Key]:
+async def ready(queue: WorkQueue) -> list[Key]:
     """Take all keys that are ready, in order."""
     taken: list[Key] = []
     while True:
@@ -56,13 +64,13 @@ async def ready(queue: Queue) -> list[Key]:
         taken.append(task.result().key)
 
 
-async def test_a_key_is_in_the_queue_once(queue: Queue) -> None:
+async def test_a_key_is_in_the_queue_once(queue: WorkQueue) -> None:
     for _ in range(20):
         queue.add(A)
     assert await ready(queue) == [A]
 
 
-async def test_what_a_user_applied_goes_first_and_equals_go_in_turn(queue: Queue) -> None:
+async def test_what_a_user_applied_goes_first_and_equals_go_in_turn(queue: WorkQueue) -> None:
     keys = [Key("Thing", "n", str(number)) for number in range(6)]
     order = [Priority.RESYNC, Priority.RETRY, Priority.CHANGE, Priority.DELETION, Priority.CHANGE, Priority.RESYNC]
     for key, priority in zip(keys, order, strict=True):
@@ -71,7 +79,7 @@ async def test_what_a_user_applied_goes_first_and_equals_go_in_turn(queue: Queue
     assert [key.name for key in await ready(queue)] == ["2", "4", "3", "1", "0", "5"]
 
 
-async def test_a_waiting_key_moves_up_but_never_down(queue: Queue) -> None:
+async def test_a_waiting_key_moves_up_but_never_down(queue: WorkQueue) -> None:
     queue.add(A, Priority.RESYNC)
     queue.add(B, Priority.RETRY)
     queue.add(A, Priority.CHANGE)
@@ -79,26 +87,26 @@ async def test_a_waiting_key_moves_up_but_never_down(queue: Queue) -> None:
     assert await ready(queue) == [A, B]
 
 
-async def test_an_event_during_work_makes_the_key_ready_again_afterwards(queue: Queue) -> None:
+async def test_an_event_during_work_makes_the_key_ready_again_afterwards(queue: WorkQueue) -> None:
     queue.add(A)
     assert await ready(queue) == [A]
     queue.add(A, Priority.RESYNC)
     assert await ready(queue) == []
-    queue.done(A, again=300)
+    queue.done(A, requeue_after=300)
     assert await ready(queue) == [A]
 
 
-async def test_a_resync_comes_after_its_time(queue: Queue, clock: Clock) -> None:
+async def test_a_resync_comes_after_its_time(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await ready(queue)
-    queue.done(A, again=300)
+    queue.done(A, requeue_after=300)
     clock.now = 299
     assert await ready(queue) == []
     clock.now = 300
     assert await ready(queue) == [A]
 
 
-async def test_failures_wait_longer_and_longer_until_a_success(queue: Queue, clock: Clock) -> None:
+async def test_failures_wait_longer_and_longer_until_a_success(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     for delay in (1, 2, 4, 8, 16, 32, 60, 60):
         assert await ready(queue) == [A]
@@ -107,7 +115,7 @@ async def test_failures_wait_longer_and_longer_until_a_success(queue: Queue, clo
         assert await ready(queue) == []
         clock.now += 0.5
     assert await ready(queue) == [A]
-    queue.done(A, again=5)
+    queue.done(A, requeue_after=5)
     clock.now += 5
     assert await ready(queue) == [A]
     queue.failed(A)
@@ -115,18 +123,18 @@ async def test_failures_wait_longer_and_longer_until_a_success(queue: Queue, clo
     assert await ready(queue) == [A]
 
 
-async def test_who_is_not_hurried_waits_long_at_once_and_longer_each_time(queue: Queue, clock: Clock) -> None:
+async def test_who_is_not_hurried_waits_long_at_once_and_longer_each_time(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     for delay in (16, 32, 60):
         assert await ready(queue) == [A]
-        queue.failed(A, earlier=4)
+        queue.failed(A, prior_failures=4)
         clock.now += delay - 0.5
         assert await ready(queue) == []
         clock.now += 0.5
     assert await ready(queue) == [A]
 
 
-async def test_a_change_comes_at_once_and_makes_failures_forgotten(queue: Queue, clock: Clock) -> None:
+async def test_a_change_comes_at_once_and_makes_failures_forgotten(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     for _ in range(5):
         await ready(queue)
@@ -139,7 +147,7 @@ async def test_a_change_comes_at_once_and_makes_failures_forgotten(queue: Queue,
     assert await ready(queue) == [A]
 
 
-async def test_the_earlier_of_two_times_holds(queue: Queue, clock: Clock) -> None:
+async def test_the_earlier_of_two_times_holds(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, Priority.RESYNC, after=10)
     queue.add(A, Priority.RETRY, after=20)
     queue.add(B, Priority.RESYNC, after=20)
@@ -152,14 +160,14 @@ async def test_the_earlier_of_two_times_holds(queue: Queue, clock: Clock) -> Non
     assert await ready(queue) == []
 
 
-async def test_what_is_ready_isnt_put_off(queue: Queue) -> None:
+async def test_what_is_ready_isnt_put_off(queue: WorkQueue) -> None:
     queue.add(A)
     queue.add(A, after=100)
     assert await ready(queue) == [A]
 
 
 async def test_a_worker_that_waits_is_woken_by_an_addition_and_by_a_due_time() -> None:
-    queue = Queue(Backoff(first=1, most=1), plenty())
+    queue = WorkQueue(Backoff(initial=1, maximum=1), plenty())
     waiting = asyncio.create_task(queue.get())
     await asyncio.sleep(0)
     queue.add(A, after=0.02)
@@ -169,13 +177,13 @@ async def test_a_worker_that_waits_is_woken_by_an_addition_and_by_a_due_time() -
     assert (await asyncio.wait_for(queue.get(), 10)).key == C
 
 
-async def taken_at(queue: Queue, clock: Clock, now: float) -> float:
+async def taken_at(queue: WorkQueue, clock: Clock, now: float) -> float:
     """Take the one key that is ready at a time; returns the instant before which nothing that was seen counts."""
     clock.now = now
     return (await asyncio.wait_for(queue.get(), 10)).not_before
 
 
-async def test_what_was_seen_before_an_event_tells_nothing_of_it(queue: Queue, clock: Clock) -> None:
+async def test_what_was_seen_before_an_event_tells_nothing_of_it(queue: WorkQueue, clock: Clock) -> None:
     clock.now = 1
     queue.add(A, Priority.RESYNC)
     clock.now = 5
@@ -184,26 +192,28 @@ async def test_what_was_seen_before_an_event_tells_nothing_of_it(queue: Queue, c
 
 
 async def test_what_was_seen_before_a_turn_ended_tells_nothing_of_what_it_has_written(
-    queue: Queue, clock: Clock
+    queue: WorkQueue, clock: Clock
 ) -> None:
     queue.add(A)
     await taken_at(queue, clock, 1)
     queue.add(A)
     clock.now = 7
-    queue.done(A, again=100)
+    queue.done(A, requeue_after=100)
     assert await taken_at(queue, clock, 9) == 7
 
 
 async def test_a_resync_is_content_with_what_was_seen_in_the_second_part_of_its_interval(
-    queue: Queue, clock: Clock
+    queue: WorkQueue, clock: Clock
 ) -> None:
     queue.add(A)
     await taken_at(queue, clock, 10)
-    queue.done(A, again=100)
+    queue.done(A, requeue_after=100)
     assert await taken_at(queue, clock, 130) == 50
 
 
-async def test_a_retry_wants_to_see_what_has_become_of_it_when_its_time_has_come(queue: Queue, clock: Clock) -> None:
+async def test_a_retry_wants_to_see_what_has_become_of_it_when_its_time_has_come(
+    queue: WorkQueue, clock: Clock
+) -> None:
     queue.add(A)
     await taken_at(queue, clock, 10)
     queue.done(A)
@@ -211,39 +221,39 @@ async def test_a_retry_wants_to_see_what_has_become_of_it_when_its_time_has_come
     assert await taken_at(queue, clock, 130) == 110
 
 
-async def test_an_event_while_a_resync_is_awaited_counts_from_its_own_time(queue: Queue, clock: Clock) -> None:
+async def test_an_event_while_a_resync_is_awaited_counts_from_its_own_time(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, Priority.RESYNC, after=100)
     clock.now = 20
     queue.add(A)
     assert await taken_at(queue, clock, 30) == 20
 
 
-async def test_closing_ends_all_who_wait(queue: Queue) -> None:
+async def test_closing_ends_all_who_wait(queue: WorkQueue) -> None:
     queue.add(A)
     taken = await ready(queue)
     waiting = [asyncio.create_task(queue.get()) for _ in range(3)]
     await asyncio.sleep(0)
     queue.close()
-    assert all(isinstance(each, Closed) for each in await asyncio.gather(*waiting, return_exceptions=True))
-    queue.done(taken[0], again=1)
+    assert all(isinstance(each, QueueClosed) for each in await asyncio.gather(*waiting, return_exceptions=True))
+    queue.done(taken[0], requeue_after=1)
 
 
-async def all_held(queue: Queue, *keys: Key) -> None:
+async def all_held(queue: WorkQueue, *keys: Key) -> None:
     for key in keys:
         queue.add(key)
     for key in await ready(queue):
-        queue.hold(key, retry_in=60)
+        queue.park(key, retry_in=60)
 
 
 async def test_of_what_is_held_one_tries_again_and_the_others_follow_when_it_went_on(
-    queue: Queue, clock: Clock
+    queue: WorkQueue, clock: Clock
 ) -> None:
     await all_held(queue, A, B, C)
     clock.now = 59
     assert await ready(queue) == []
     clock.now = 60
     assert await ready(queue) == [A]
-    queue.hold(A, retry_in=120)
+    queue.park(A, retry_in=120)
     clock.now = 179
     assert await ready(queue) == []
     clock.now = 180
@@ -254,51 +264,51 @@ async def test_of_what_is_held_one_tries_again_and_the_others_follow_when_it_wen
     assert await ready(queue) == [C]
 
 
-async def test_what_is_held_follows_at_once_when_its_group_is_released(queue: Queue) -> None:
+async def test_what_is_held_follows_at_once_when_its_group_is_released(queue: WorkQueue) -> None:
     other = Key("Other", "n", "x")
     await all_held(queue, A, B, C, other)
-    queue.release("Thing")
+    queue.resume_group("Thing")
     assert await ready(queue) == [A, B, C]
-    queue.release("Thing")
+    queue.resume_group("Thing")
     assert await ready(queue) == []
 
 
-async def test_what_is_being_worked_on_when_its_group_is_released_is_not_held_thereafter(queue: Queue) -> None:
+async def test_what_is_being_worked_on_when_its_group_is_released_is_not_held_thereafter(queue: WorkQueue) -> None:
     await all_held(queue, A)
     queue.add(B)
     assert await ready(queue) == [B]
-    queue.release("Thing")
-    queue.hold(B, retry_in=60)
+    queue.resume_group("Thing")
+    queue.park(B, retry_in=60)
     assert await ready(queue) == [A, B]
 
 
 async def test_a_change_is_looked_at_also_while_its_key_is_held_and_leaves_it_to_the_same_one_to_try(
-    queue: Queue, clock: Clock
+    queue: WorkQueue, clock: Clock
 ) -> None:
     await all_held(queue, A, B)
     queue.add(B)
     assert await ready(queue) == [B]
-    queue.hold(B, retry_in=10)
+    queue.park(B, retry_in=10)
     clock.now = 60
     assert await ready(queue) == [A]
 
 
 async def test_who_tries_for_others_and_goes_to_another_group_leaves_that_to_the_next(clock: Clock) -> None:
     groups = {A: "old", B: "old"}
-    queue = Queue(Backoff(first=1, most=1), plenty(), group=lambda key: groups[key], clock=clock)
+    queue = WorkQueue(Backoff(initial=1, maximum=1), plenty(), group=lambda key: groups[key], clock=clock)
     await all_held(queue, A, B)
     groups[A] = "new"
     queue.add(A)
     assert await ready(queue) == [A]
-    queue.hold(A, retry_in=60)
+    queue.park(A, retry_in=60)
     assert await ready(queue) == [B]
-    queue.hold(B, retry_in=60)
+    queue.park(B, retry_in=60)
     clock.now = 60
     assert sorted(await ready(queue)) == [A, B]
 
 
 async def test_a_worker_that_comes_back_serves_a_group_that_had_to_wait_for_it() -> None:
-    queue = Queue(Backoff(first=1, most=1), Lines(Workers(own=1, pool=0)))
+    queue = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits(reserved=1, pool=0)))
     queue.add(A)
     queue.add(B)
     assert (await queue.get()).key == A
@@ -309,7 +319,7 @@ async def test_a_worker_that_comes_back_serves_a_group_that_had_to_wait_for_it()
     assert (await asyncio.wait_for(waiting, 10)).key == B
 
 
-async def test_the_age_of_the_queue_is_that_of_the_oldest_ready_key(queue: Queue, clock: Clock) -> None:
+async def test_the_age_of_the_queue_is_that_of_the_oldest_ready_key(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, Priority.RESYNC)
     queue.add(C, after=100)
     clock.now = 5
@@ -321,12 +331,14 @@ async def test_the_age_of_the_queue_is_that_of_the_oldest_ready_key(queue: Queue
     assert REGISTRY.get_sample_value("freehold_queue_age_seconds") == 0
 
 
-@pytest.mark.parametrize(("resync", "window"), [(300, 1000 / PACE), (4, 4)])
+@pytest.mark.parametrize(("resync", "window"), [(300, 1000 / INITIAL_SYNC_KEYS_PER_SECOND), (4, 4)])
 async def test_a_first_pass_is_spread_but_for_what_is_urgent(clock: Clock, resync: int, window: float) -> None:
     chance = Random(1)  # noqa: S311  # to be repeated
-    queue = Queue(Backoff(first=1, most=1, random=chance.random), Lines(Workers(own=2000)), clock=clock)
+    queue = WorkQueue(
+        Backoff(initial=1, maximum=1, random=chance.random), FairQueue(WorkerLimits(reserved=2000)), clock=clock
+    )
     idle = [(Key("Thing", "n", str(number)), Priority.RESYNC) for number in range(1000)]
-    queue.begin([*idle, (A, Priority.DELETION)], timedelta(seconds=resync))
+    queue.add_paced([*idle, (A, Priority.DELETION)], timedelta(seconds=resync))
     assert await ready(queue) == [A]
     for quarter in range(1, 5):
         # A snapshot from the beginning serves them all.
@@ -334,31 +346,31 @@ async def test_a_first_pass_is_spread_but_for_what_is_urgent(clock: Clock, resyn
         assert 200 < len(await ready(queue)) < 300
 
 
-async def test_keys_that_are_listed_one_by_one_are_spread_as_well(queue: Queue, clock: Clock) -> None:
-    for number in range(PACE):
-        queue.begin([(Key("Thing", "n", str(number)), Priority.RESYNC)], timedelta(minutes=5))
+async def test_keys_that_are_listed_one_by_one_are_spread_as_well(queue: WorkQueue, clock: Clock) -> None:
+    for number in range(INITIAL_SYNC_KEYS_PER_SECOND):
+        queue.add_paced([(Key("Thing", "n", str(number)), Priority.RESYNC)], timedelta(minutes=5))
     clock.now = 0.499
-    assert len(await ready(queue)) == PACE / 2
+    assert len(await ready(queue)) == INITIAL_SYNC_KEYS_PER_SECOND / 2
 
 
-async def test_a_queue_of_which_nobody_takes_what_is_due_is_stalled(queue: Queue, clock: Clock) -> None:
+async def test_a_queue_of_which_nobody_takes_what_is_due_is_stalled(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, after=1000)
-    for clock.now in (0, 999, 1000, 1000 + STALLED):
-        assert queue.stalled() is None
+    for clock.now in (0, 999, 1000, 1000 + STALLED_QUEUE_SECONDS):
+        assert queue.stall_reason() is None
     clock.now += 1
-    assert "workers are free" in str(queue.stalled())
+    assert "workers are free" in str(queue.stall_reason())
     await ready(queue)
     queue.add(B)
-    assert queue.stalled() is None
+    assert queue.stall_reason() is None
 
 
-async def test_a_worker_that_outlives_its_cancellation_is_a_stall(queue: Queue, clock: Clock) -> None:
+async def test_a_worker_that_outlives_its_cancellation_is_a_stall(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await ready(queue)
-    clock.now = OVERDUE + 1
-    assert "hasn't ended" in str(queue.stalled())
+    clock.now = STALLED_WORKER_SECONDS + 1
+    assert "hasn't ended" in str(queue.stall_reason())
     queue.done(A)
-    assert queue.stalled() is None
+    assert queue.stall_reason() is None
 
 
 STEPS = st.lists(
@@ -376,7 +388,7 @@ async def test_whatever_happens_no_key_is_with_two_workers_and_no_addition_is_lo
     steps: list[tuple[str, Key, Priority]],
 ) -> None:
     clock = Clock()
-    queue = Queue(Backoff(first=1.0, most=60.0), plenty(), clock=clock)
+    queue = WorkQueue(Backoff(initial=1.0, maximum=60.0), plenty(), clock=clock)
     working: set[Key] = set()
     owed: set[Key] = set()
     for step, key, priority in steps:
@@ -390,13 +402,13 @@ async def test_whatever_happens_no_key_is_with_two_workers_and_no_addition_is_lo
                 working.add(taken)
                 owed.discard(taken)
         elif step == "release":
-            queue.release("")
+            queue.resume_group("")
         elif key in working:
             working.discard(key)
             ways: dict[str, Callable[[Key], None]] = {
                 "done": queue.done,
                 "failed": queue.failed,
-                "hold": partial(queue.hold, retry_in=10),
+                "hold": partial(queue.park, retry_in=10),
             }
             ways[step](key)
             owed |= {key} if step == "hold" else set()

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import LEASES
-from freehold_controllers.runtime.rivals import WATCHED_ANNOTATION, Rivals
+from freehold_controllers.runtime.rivals import WATCH_NAMESPACES_ANNOTATION, OverlappingInstallations
 from tests.harness.memory import MemoryKube
 
 NAME = "freehold-account"
@@ -16,7 +16,7 @@ NAME = "freehold-account"
 def leased(namespace: str = "other", watches: str | None = "", **spec: Any) -> MemoryKube:
     """A cluster with the Lease of one other release."""
     kube = MemoryKube()
-    annotations = {} if watches is None else {WATCHED_ANNOTATION: watches}
+    annotations = {} if watches is None else {WATCH_NAMESPACES_ANNOTATION: watches}
     held = {"holderIdentity": "them", "leaseDurationSeconds": 15, **spec}
     kube.put(LEASES, NAME, namespace, metadata={"annotations": annotations}, spec=held)
     return kube
@@ -34,7 +34,7 @@ def leased(namespace: str = "other", watches: str | None = "", **spec: Any) -> M
     ],
 )
 async def test_a_release_whose_namespaces_overlap_is_named(kube: MemoryKube, ours: set[str], where: str) -> None:
-    why = await Rivals(kube, "freehold", NAME, ours).find()
+    why = await OverlappingInstallations(kube, "freehold", NAME, ours).find_overlap()
     assert why is not None
     assert f"the release in namespace other {where}" in why
 
@@ -50,13 +50,13 @@ async def test_a_release_whose_namespaces_overlap_is_named(kube: MemoryKube, our
     ids=["nobody", "elsewhere", "given up", "our own"],
 )
 async def test_whoever_works_elsewhere_or_not_at_all_is_no_rival(kube: MemoryKube, ours: set[str]) -> None:
-    assert await Rivals(kube, "freehold", NAME, ours).find() is None
+    assert await OverlappingInstallations(kube, "freehold", NAME, ours).find_overlap() is None
 
 
 async def test_a_release_that_has_ceased_to_renew_is_no_rival_any_more() -> None:
     kube = leased(leaseDurationSeconds=0)
-    rivals = Rivals(kube, "freehold", NAME, set())
-    assert await rivals.find()  # seen for the first time
-    assert await rivals.find() is None
+    rivals = OverlappingInstallations(kube, "freehold", NAME, set())
+    assert await rivals.find_overlap()  # seen for the first time
+    assert await rivals.find_overlap() is None
     kube.put(LEASES, NAME, "other", spec={"holderIdentity": "them", "leaseDurationSeconds": 0})
-    assert await rivals.find()
+    assert await rivals.find_overlap()

@@ -8,17 +8,17 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 
-from freehold.kinds.account.providerconfig import Bucket
+from freehold.kinds.account.providerconfig import RateLimit
 from freehold.kube.lease import Lease
 from freehold.kube.objects import LEASES, Object
-from freehold.snowflake.budget import Limits
-from freehold.snowflake.shares import WHOLE, Announcement
-from freehold_controllers.sharing import SHARES_ANNOTATION, Sharing
+from freehold.snowflake.budget import RateLimits
+from freehold.snowflake.shares import FULL_SHARE, DemandReport
+from freehold_controllers.sharing import SHARES_ANNOTATION, RateLimitSharing
 from tests.harness.memory import MemoryKube
 from tests.unit.snowflake.test_budget import LOGIN
 
 DURATION = timedelta(seconds=15)
-EQUAL_OF_TWO = WHOLE // 3
+EQUAL_OF_TWO = FULL_SHARE // 3
 
 
 class World:
@@ -46,10 +46,10 @@ class Member:
     def __init__(self, world: World, name: str) -> None:
         self._world = world
         self._seen: list[Object] = []
-        self.sharing = Sharing(clock=lambda: world.now)
+        self.sharing = RateLimitSharing(clock=lambda: world.now)
         self.lease = Lease(
             *(world.kube, "freehold", name, f"{name}-1", DURATION),
-            annotations=self.sharing.tell,
+            annotations=self.sharing.lease_annotations,
             clock=lambda: world.now,
         )
 
@@ -62,17 +62,17 @@ class Member:
             for each in page.objects:
                 if each not in self._seen:
                     self._seen.append(each)
-                    self.sharing.note(None, each)
+                    self.sharing.on_lease_change(None, each)
         await asyncio.sleep(0)
 
     @property
     def share(self) -> int:
-        return self.sharing.budgets.share("account")
+        return self.sharing.rate_limiter.share("account")
 
     @property
-    def told(self) -> Announcement:
+    def told(self) -> DemandReport:
         lease = Object(self._world.kube.objects[LEASES.plural, "freehold", self.lease.name])
-        return Announcement.model_validate_json(lease.annotations[SHARES_ANNOTATION])
+        return DemandReport.model_validate_json(lease.annotations[SHARES_ANNOTATION])
 
 
 async def test_nothing_is_used_before_the_others_can_see_it() -> None:
@@ -83,7 +83,7 @@ async def test_nothing_is_used_before_the_others_can_see_it() -> None:
     await member.renew()
     assert member.share == 0
     await member.look()
-    assert member.share == WHOLE // 2
+    assert member.share == FULL_SHARE // 2
 
 
 async def test_who_joins_finds_room_and_the_others_make_more() -> None:
@@ -134,7 +134,7 @@ async def test_a_lost_members_share_is_free_after_the_time_of_its_lease() -> Non
     for _ in range(3):
         await first.renew()
         await first.look()
-    assert first.share == WHOLE // 2
+    assert first.share == FULL_SHARE // 2
 
 
 async def test_no_member_counts_as_lost_while_the_live_copy_is_behind() -> None:
@@ -169,7 +169,7 @@ async def test_whoever_says_good_bye_leaves_the_share_at_once() -> None:
         await first.look()
         await first.renew()
     await first.look()
-    assert first.share == WHOLE // 2
+    assert first.share == FULL_SHARE // 2
 
 
 async def test_a_lease_that_was_lost_is_begun_anew_with_nothing() -> None:
@@ -179,7 +179,7 @@ async def test_a_lease_that_was_lost_is_begun_anew_with_nothing() -> None:
     await member.renew()
     assert member.share == 0
     await member.look()
-    assert member.share == WHOLE // 2
+    assert member.share == FULL_SHARE // 2
 
 
 async def test_leases_that_tell_nothing_of_budgets_are_nobodys() -> None:
@@ -190,14 +190,14 @@ async def test_leases_that_tell_nothing_of_budgets_are_nobodys() -> None:
     for _ in range(2):
         await member.look()
         await member.renew()
-    assert member.told.equal == WHOLE // 2
+    assert member.told.equal == FULL_SHARE // 2
 
 
 async def hurried(member: Member) -> bool:
     """Whether a member wants to renew its Lease ahead of its time; if so, it does."""
     asked = asyncio.Event()
     await member.look()
-    task = asyncio.create_task(member.sharing.hurrying(asked.set))
+    task = asyncio.create_task(member.sharing.run_early_renewals(asked.set))
     await asyncio.sleep(0)
     task.cancel()
     if asked.is_set():
@@ -215,8 +215,8 @@ async def come_to_rest(*members: Member) -> int:
 @contextmanager
 def short(member: Member) -> Iterator[None]:
     """Have a statement wait for the account's budget."""
-    budgets = member.sharing.budgets
-    budgets.limit("account", Limits(per_account=Bucket(rate=1, burst=1)))
+    budgets = member.sharing.rate_limiter
+    budgets.set_limits("account", RateLimits(per_account=RateLimit(rate=1, burst=1)))
     task = asyncio.create_task(budgets.take(replace(LOGIN, account_key="account")))
     try:
         yield
@@ -229,7 +229,7 @@ async def test_who_joins_a_member_that_uses_all_and_runs_short_has_half_before_a
     first = await world.held("a")
     with short(first):
         assert await come_to_rest(first) == 1
-        assert first.share == WHOLE
+        assert first.share == FULL_SHARE
         second = await world.held("b")
         assert second.share == 0
         assert await come_to_rest(first, second) <= 2
@@ -237,10 +237,10 @@ async def test_who_joins_a_member_that_uses_all_and_runs_short_has_half_before_a
         for member in (second, first):
             await member.renew()
             await come_to_rest(first, second)
-        assert second.share < WHOLE // 50
+        assert second.share < FULL_SHARE // 50
         with short(second):
             assert await come_to_rest(first, second) == 2
-            assert first.share == second.share == WHOLE // 2
+            assert first.share == second.share == FULL_SHARE // 2
 
 
 async def test_renewals_in_their_time_hurry_nobody() -> None:

@@ -13,11 +13,11 @@ from statistics import mean
 
 import pytest
 
-from freehold.kinds.account.providerconfig import PER_ACCOUNT, Bucket
+from freehold.kinds.account.providerconfig import DEFAULT_ACCOUNT_RATE_LIMIT, RateLimit
 from freehold.kube.lease import Lease
 from freehold.kube.objects import LEASES
-from freehold.snowflake.budget import Limits
-from freehold_controllers.sharing import Sharing
+from freehold.snowflake.budget import RateLimits
+from freehold_controllers.sharing import RateLimitSharing
 from tests.harness.memory import MemoryKube
 from tests.harness.virtual_time import Loop
 from tests.unit.snowflake.test_budget import ACCOUNT, LOGIN, MANY
@@ -34,7 +34,7 @@ IN_A_ROW = 4
 class Load:
     """Members that always have work, and others that have one pass in each period of so many seconds."""
 
-    budget: Bucket
+    budget: RateLimit
     busy: int
     quiet: int
     period: float
@@ -51,7 +51,7 @@ class Site:
     def __init__(self, load: Load, seed: int) -> None:
         self._load, self._random = load, Random(seed)  # noqa: S311  # to be repeated, not a secret
         self._kube, self._now = MemoryKube(), asyncio.get_running_loop().time
-        self._members: list[Sharing] = []
+        self._members: list[RateLimitSharing] = []
         self.sent: list[float] = []
         self.waits: list[float] = []
 
@@ -60,13 +60,13 @@ class Site:
         works = [self._flood] * self._load.busy + [self._trickle] * self._load.quiet
         await asyncio.gather(*(self._member(f"m{number}", work) for number, work in enumerate(works)))
 
-    async def _member(self, name: str, work: Callable[[Sharing], Awaitable[None]]) -> None:
+    async def _member(self, name: str, work: Callable[[RateLimitSharing], Awaitable[None]]) -> None:
         await asyncio.sleep(self._random.uniform(0, self._load.period))
-        sharing, stirred = Sharing(clock=self._now), asyncio.Event()
-        sharing.budgets.limit(ACCOUNT, Limits(MANY, self._load.budget))
-        lease = Lease(self._kube, "freehold", name, name, LEASE, annotations=sharing.tell, clock=self._now)
+        sharing, stirred = RateLimitSharing(clock=self._now), asyncio.Event()
+        sharing.rate_limiter.set_limits(ACCOUNT, RateLimits(MANY, self._load.budget))
+        lease = Lease(self._kube, "freehold", name, name, LEASE, annotations=sharing.lease_annotations, clock=self._now)
         self._members.append(sharing)
-        await asyncio.gather(self._renewing(lease, stirred), sharing.hurrying(stirred.set), work(sharing))
+        await asyncio.gather(self._renewing(lease, stirred), sharing.run_early_renewals(stirred.set), work(sharing))
 
     async def _renewing(self, lease: Lease, stirred: asyncio.Event) -> None:
         while True:
@@ -75,26 +75,26 @@ class Site:
             await asyncio.sleep(0.03)
             for stored in await self._kube.list_all(LEASES, "freehold"):
                 for each in self._members:
-                    each.note(None, stored)
+                    each.on_lease_change(None, stored)
             with suppress(TimeoutError):
                 await asyncio.wait_for(stirred.wait(), self._about(LEASE.total_seconds() / 5))
 
-    async def _flood(self, sharing: Sharing) -> None:
+    async def _flood(self, sharing: RateLimitSharing) -> None:
         async def worker() -> None:
             while True:
                 await self._send(sharing)
 
         await asyncio.gather(*(worker() for _ in range(WORKERS)))
 
-    async def _trickle(self, sharing: Sharing) -> None:
+    async def _trickle(self, sharing: RateLimitSharing) -> None:
         while True:
             next_pass = self._now() + self._about(self._load.period)
             self.waits += [await self._send(sharing) for _ in range(IN_A_ROW)]
             await asyncio.sleep(next_pass - self._now())
 
-    async def _send(self, sharing: Sharing) -> float:
+    async def _send(self, sharing: RateLimitSharing) -> float:
         asked = self._now()
-        await sharing.budgets.take(LOGIN)
+        await sharing.rate_limiter.take(LOGIN)
         self.sent.append(sent := self._now())
         await asyncio.sleep(self._about(STATEMENT_SECONDS))
         return sent - asked
@@ -117,7 +117,11 @@ async def settled(load: Load, seed: int) -> Site:
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize(
     "load",
-    [Load(Bucket(rate=32, burst=32), 3, 1, 2), Load(PER_ACCOUNT, 1, 1, 10), Load(PER_ACCOUNT, 1, 5, 5)],
+    [
+        Load(RateLimit(rate=32, burst=32), 3, 1, 2),
+        Load(DEFAULT_ACCOUNT_RATE_LIMIT, 1, 1, 10),
+        Load(DEFAULT_ACCOUNT_RATE_LIMIT, 1, 5, 5),
+    ],
     ids=["three busy", "one seldom", "five quiet"],
 )
 def test_the_budget_is_used_up_and_never_exceeded_and_quiet_members_hardly_wait(load: Load, seed: int) -> None:

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from freehold.generate.crd import definition
+from freehold.generate.crd import build_crd
 from freehold.kinds.schema.table import TABLE
 from freehold.kube.objects import Object
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.watches import urgency
+from freehold_controllers.runtime.watches import change_priority
 
 
 def thing(status: dict[str, Any] | None = None, **metadata: Any) -> Object:
@@ -73,10 +73,10 @@ def known(**spec: Any) -> Object:
     ],
 )
 def test_urgency(before: Object | None, after: Object, expected: Priority | None) -> None:
-    assert urgency(before, after) is expected
+    assert change_priority(before, after) is expected
 
 
 def test_a_resource_with_the_status_that_its_definition_gives_it_is_new_and_no_edit() -> None:
-    (version,) = definition(TABLE.resource)["spec"]["versions"]
+    (version,) = build_crd(TABLE.resource)["spec"]["versions"]
     status = version["schema"]["openAPIV3Schema"]["properties"]["status"]["default"]
-    assert urgency(None, thing(status)) is Priority.CREATION
+    assert change_priority(None, thing(status)) is Priority.CREATION

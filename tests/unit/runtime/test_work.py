@@ -12,10 +12,10 @@ from freehold import urgency
 from freehold.kube.backoff import Backoff
 from freehold.kube.errors import Conflict
 from freehold.kube.objects import Key
-from freehold_controllers.runtime.lines import Lines, Priority, Workers
+from freehold_controllers.runtime.lines import FairQueue, Priority, WorkerLimits
 from freehold_controllers.runtime.partitions import NotActive
-from freehold_controllers.runtime.queue import RETRIES, Queue
-from freehold_controllers.runtime.work import Done, Forget, Result, Unfinished, work
+from freehold_controllers.runtime.queue import RETRY_BACKOFF, WorkQueue
+from freehold_controllers.runtime.work import Forget, ReconcileOutcome, Result, RetryableError, run_workers
 
 KEY = Key("Thing", "n", "a")
 
@@ -29,24 +29,24 @@ class Back:
     earlier: int = 0
 
 
-class Given(Queue):
+class Given(WorkQueue):
     """A queue that notes how keys are given back, and is closed then."""
 
     def __init__(self) -> None:
-        super().__init__(Backoff(first=1, most=1), Lines(Workers(own=1, pool=0)))
+        super().__init__(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits(reserved=1, pool=0)))
         self.back: Back | None = None
 
-    def done(self, _key: Key, *, again: float | None = None) -> None:
-        self.back = Back(again)
+    def done(self, _key: Key, *, requeue_after: float | None = None) -> None:
+        self.back = Back(requeue_after)
         self.close()
 
-    def failed(self, _key: Key, *, earlier: int = 0) -> None:
-        self.back = Back(failed=True, earlier=earlier)
+    def failed(self, _key: Key, *, prior_failures: int = 0) -> None:
+        self.back = Back(failed=True, earlier=prior_failures)
         self.close()
 
 
-async def outcome(result: Result | BaseException) -> Back | None:
-    async def reconcile(key: Key, _not_before: float) -> Result:
+async def outcome(result: ReconcileOutcome | BaseException) -> Back | None:
+    async def reconcile(key: Key, _not_before: float) -> ReconcileOutcome:
         assert key == KEY
         if isinstance(result, BaseException):
             raise result
@@ -54,20 +54,20 @@ async def outcome(result: Result | BaseException) -> Back | None:
 
     queue = Given()
     queue.add(KEY)
-    await asyncio.wait_for(work(queue, reconcile, timedelta(seconds=300)), 10)
+    await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)
     return queue.back
 
 
 @pytest.mark.parametrize(
     ("result", "least", "most"),
     [
-        (Done(), 270, 330),
-        (Done(every=timedelta(minutes=1)), 54, 66),
-        (Done(resync=timedelta(minutes=30)), 1800, 3600),
+        (Result(), 270, 330),
+        (Result(interval=timedelta(minutes=1)), 54, 66),
+        (Result(requeue_after=timedelta(minutes=30)), 1800, 3600),
     ],
     ids=["default", "its own", "rarely"],
 )
-async def test_what_is_done_comes_back_at_a_spread_resync(result: Done, least: float, most: float) -> None:
+async def test_what_is_done_comes_back_at_a_spread_resync(result: Result, least: float, most: float) -> None:
     for _ in range(20):
         back = await outcome(result)
         assert back is not None
@@ -76,10 +76,10 @@ async def test_what_is_done_comes_back_at_a_spread_resync(result: Done, least: f
 
 
 async def test_what_is_not_to_be_hurried_waits_half_a_minute_at_first_and_then_ever_longer() -> None:
-    slow = await outcome(Unfinished("unheard of", slowly=True))
+    slow = await outcome(RetryableError("unheard of", delay_first_retry=True))
     assert slow is not None
     assert slow.failed
-    assert replace(RETRIES, random=lambda: 0).delay(slow.earlier + 1) == 32
+    assert replace(RETRY_BACKOFF, random=lambda: 0).delay(slow.earlier + 1) == 32
 
 
 async def test_what_is_gone_does_not_come_back() -> None:
@@ -89,7 +89,7 @@ async def test_what_is_gone_does_not_come_back() -> None:
 @pytest.mark.parametrize(
     ("error", "trace"),
     [
-        (Unfinished("no such role yet"), False),
+        (RetryableError("no such role yet"), False),
         (Conflict(409, "Conflict", "changed"), False),
         (NotActive("lost"), False),
         (ZeroDivisionError(), True),
@@ -103,15 +103,15 @@ async def test_failures_back_off_and_only_bugs_leave_a_trace(
 
 
 async def test_a_reconcile_that_hangs_gives_its_worker_back(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("freehold_controllers.runtime.work.LONGEST", timedelta(seconds=0.01))
+    monkeypatch.setattr("freehold_controllers.runtime.work.RECONCILE_TIMEOUT", timedelta(seconds=0.01))
 
-    async def hang(_key: Key, _not_before: float) -> Done:
+    async def hang(_key: Key, _not_before: float) -> Result:
         await asyncio.Event().wait()
-        return Done()
+        return Result()
 
     queue = Given()
     queue.add(KEY)
-    await asyncio.wait_for(work(queue, hang, timedelta(seconds=300)), 10)
+    await asyncio.wait_for(run_workers(queue, hang, timedelta(seconds=300)), 10)
     assert queue.back == Back(failed=True)
 
 
@@ -119,30 +119,30 @@ async def test_a_reconcile_that_hangs_gives_its_worker_back(monkeypatch: pytest.
 async def test_what_a_key_is_worked_on_for_is_as_urgent_wherever_it_waits(priority: Priority) -> None:
     ranks: list[float] = []
 
-    async def reconcile(_key: Key, _not_before: float) -> Result:
-        ranks.append(urgency.present().rank)
-        return Done()
+    async def reconcile(_key: Key, _not_before: float) -> ReconcileOutcome:
+        ranks.append(urgency.current_priority().rank)
+        return Result()
 
     queue = Given()
     queue.add(KEY, priority)
-    await asyncio.wait_for(work(queue, reconcile, timedelta(seconds=300)), 10)
+    await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)
     assert ranks == [priority]
-    assert urgency.present().rank == 0
+    assert urgency.current_priority().rank == 0
 
 
 async def test_a_step_of_an_edit_waits_for_one_resync_however_many_workers_are_free() -> None:
-    queue, steps = Queue(Backoff(first=1, most=1), Lines(Workers())), list[str]()
+    queue, steps = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits())), list[str]()
 
-    async def reconcile(key: Key, _not_before: float) -> Done:
+    async def reconcile(key: Key, _not_before: float) -> Result:
         if key == KEY:
             for _ in range(5):
                 await asyncio.sleep(0)
             queue.close()
         steps.append(key.name)
-        return Done()
+        return Result()
 
     queue.add(KEY)
     for number in range(200):
         queue.add(Key("Thing", "n", str(number)), Priority.RESYNC)
-    await asyncio.wait_for(work(queue, reconcile, timedelta(seconds=300)), 10)
+    await asyncio.wait_for(run_workers(queue, reconcile, timedelta(seconds=300)), 10)
     assert steps.index(KEY.name) <= 5

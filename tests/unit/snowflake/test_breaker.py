@@ -12,7 +12,15 @@ import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import Bundle, RuleBasedStateMachine, consumes, invariant, multiple, rule
 
-from freehold.snowflake.breaker import FAILURES, FIRST, MOST, SPREAD, Breaker, Breakers, State
+from freehold.snowflake.breaker import (
+    FAILURE_THRESHOLD,
+    INITIAL_OPEN_SECONDS,
+    JITTER,
+    MAX_OPEN_SECONDS,
+    BreakerState,
+    CircuitBreaker,
+    CircuitBreakers,
+)
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import (
@@ -20,7 +28,7 @@ from freehold.snowflake.errors import (
     CircuitOpen,
     CredentialsRefused,
     LoginFailed,
-    NotTried,
+    LoginNotAttempted,
     OutcomeUnknown,
     RoleNotGranted,
     SnowflakeError,
@@ -39,26 +47,26 @@ class World:
     """A breaker, its clock, and how often it has moved; pauses have no spread by default."""
 
     clock: Clock
-    breaker: Breaker
+    breaker: CircuitBreaker
     moves: int = 0
 
-    def state(self) -> State:
+    def state(self) -> BreakerState:
         return self.breaker.state
 
     def end(self, error: BaseException | None = None) -> None:
         """Let a statement pass, which ends well or in an error."""
-        with suppress(type(error or AssertionError())), self.breaker.passing():
+        with suppress(type(error or AssertionError())), self.breaker.attempt():
             if error:
                 raise error
 
-    def fail(self, times: int = FAILURES) -> None:
+    def fail(self, times: int = FAILURE_THRESHOLD) -> None:
         for _ in range(times):
             self.end(outage())
 
     @contextmanager
     def under_way(self, error: SnowflakeError | None) -> Iterator[None]:
         """A statement that is under way meanwhile, and ends in an error afterwards."""
-        with suppress(SnowflakeError), self.breaker.passing():
+        with suppress(SnowflakeError), self.breaker.attempt():
             yield
             if error:
                 raise error
@@ -69,7 +77,7 @@ def made(random: Callable[[], float] = lambda: 0.5) -> World:
         new.moves += 1
 
     clock = Clock()
-    new = World(clock, Breaker(moved, clock, random))
+    new = World(clock, CircuitBreaker(moved, clock, random))
     return new
 
 
@@ -95,7 +103,7 @@ ENDS: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
     "a session that has ended": (lambda: SnowflakeError("e", number=390112), False),
     "an unknown answer": (lambda: SnowflakeError("u", number=999999), False),
     "a refused credential": (lambda: CredentialsRefused("c", number=390100), False),
-    "a log-in that was never tried": (lambda: NotTried("n", error_class=ErrorClass.TRANSIENT), False),
+    "a log-in that was never tried": (lambda: LoginNotAttempted("n", error_class=ErrorClass.TRANSIENT), False),
     "a role that isn't granted": (lambda: RoleNotGranted("r", number=3013), False),
     "another account": (lambda: AccountChanged("a"), False),
     "a bug": (ZeroDivisionError, False),
@@ -107,10 +115,10 @@ ENDS: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
 def test_only_connection_and_service_open_it(
     world: World, end: Callable[[], BaseException | None], *, opens: bool
 ) -> None:
-    for _ in range(FAILURES):
-        assert world.state() is State.CLOSED
+    for _ in range(FAILURE_THRESHOLD):
+        assert world.state() is BreakerState.CLOSED
         world.end(end())
-    assert world.state() is (State.OPEN if opens else State.CLOSED)
+    assert world.state() is (BreakerState.OPEN if opens else BreakerState.CLOSED)
 
 
 @pytest.mark.parametrize(
@@ -119,17 +127,17 @@ def test_only_connection_and_service_open_it(
     ids=["success", "an answer", "cancelled"],
 )
 def test_any_answer_in_between_ends_the_row(world: World, between: BaseException | None, *, opens: bool) -> None:
-    world.fail(FAILURES - 1)
+    world.fail(FAILURE_THRESHOLD - 1)
     world.end(between)
     world.fail(1)
-    assert (world.state() is State.OPEN) is opens
+    assert (world.state() is BreakerState.OPEN) is opens
 
 
 def test_one_log_in_that_fails_everybody_who_waits_for_it_is_one_failure(world: World) -> None:
     shared = outage()
-    for _ in range(10 * FAILURES):
+    for _ in range(10 * FAILURE_THRESHOLD):
         world.end(shared)
-    assert world.state() is State.CLOSED
+    assert world.state() is BreakerState.CLOSED
 
 
 def test_an_open_one_lets_nothing_pass_and_says_why_how_long_and_what_to_do(world: World) -> None:
@@ -137,7 +145,7 @@ def test_an_open_one_lets_nothing_pass_and_says_why_how_long_and_what_to_do(worl
     world.clock.now += 20
     with pytest.raises(CircuitOpen, match=r"attempts failed: no log-in to h:443\. Freehold tries again by") as told:
         world.end()
-    assert told.value.retry_in == FIRST - 20
+    assert told.value.retry_in == INITIAL_OPEN_SECONDS - 20
     assert world.moves == 1
 
 
@@ -145,49 +153,50 @@ def test_the_pause_doubles_with_each_probe_that_fails_up_to_its_longest(world: W
     world.fail()
     for pause in (60, 120, 240, 480, 900, 900):
         world.clock.now += pause - 1
-        assert world.state() is State.OPEN
+        assert world.state() is BreakerState.OPEN
         world.clock.now += 1
-        assert world.state() is State.HALF_OPEN
+        assert world.state() is BreakerState.HALF_OPEN
         world.fail(1)
     assert world.moves == 1
 
 
-@pytest.mark.parametrize(("random", "part"), [(0.0, 1 - SPREAD), (0.5, 1.0), (1.0, 1 + SPREAD)])
+@pytest.mark.parametrize(("random", "part"), [(0.0, 1 - JITTER), (0.5, 1.0), (1.0, 1 + JITTER)])
 def test_pauses_are_spread_within_the_longest(random: float, part: float) -> None:
     world = made(lambda: random)
     world.fail()
     for pause in (60, 120, 240, 480, 900):
         with pytest.raises(CircuitOpen) as told:
-            world.breaker.require()
-        assert told.value.retry_in == pytest.approx(min(MOST, pause * part))
+            world.breaker.check()
+        assert told.value.retry_in == pytest.approx(min(MAX_OPEN_SECONDS, pause * part))
         world.clock.now += told.value.retry_in
         world.fail(1)
 
 
 def test_one_probe_goes_ahead_and_its_success_closes_it(world: World) -> None:
     world.fail()
-    world.clock.now += FIRST
+    world.clock.now += INITIAL_OPEN_SECONDS
     with world.under_way(None), pytest.raises(CircuitOpen):
         world.end()
-    assert world.state() is State.CLOSED
+    assert world.state() is BreakerState.CLOSED
     assert world.moves == 2
-    world.fail(FAILURES - 1)
-    assert world.state() is State.CLOSED
+    world.fail(FAILURE_THRESHOLD - 1)
+    assert world.state() is BreakerState.CLOSED
     world.fail(1)
-    world.clock.now += FIRST
-    assert world.state() is State.HALF_OPEN
+    world.clock.now += INITIAL_OPEN_SECONDS
+    assert world.state() is BreakerState.HALF_OPEN
 
 
 @pytest.mark.parametrize(
-    "end", [asyncio.CancelledError(), ZeroDivisionError(), CredentialsRefused("c", number=390100), NotTried("n")]
+    "end",
+    [asyncio.CancelledError(), ZeroDivisionError(), CredentialsRefused("c", number=390100), LoginNotAttempted("n")],
 )
 def test_a_probe_that_tells_nothing_leaves_its_place_to_the_next_one(world: World, end: BaseException) -> None:
     world.fail()
-    world.clock.now += FIRST
+    world.clock.now += INITIAL_OPEN_SECONDS
     world.end(end)
-    assert world.state() is State.HALF_OPEN
+    assert world.state() is BreakerState.HALF_OPEN
     world.end()
-    assert world.state() is State.CLOSED
+    assert world.state() is BreakerState.CLOSED
 
 
 @pytest.mark.parametrize("late", [None, outage()], ids=["success", "failure"])
@@ -197,56 +206,56 @@ def test_what_began_before_it_opened_neither_closes_it_nor_opens_it_for_longer(
     with world.under_way(late):
         world.fail()
     with pytest.raises(CircuitOpen) as told:
-        world.breaker.require()
-    assert told.value.retry_in == FIRST
+        world.breaker.check()
+    assert told.value.retry_in == INITIAL_OPEN_SECONDS
 
 
 def test_asking_whether_a_statement_would_pass_is_no_probe(world: World) -> None:
     world.fail()
-    world.clock.now += FIRST
-    world.breaker.require()
-    world.breaker.require()
+    world.clock.now += INITIAL_OPEN_SECONDS
+    world.breaker.check()
+    world.breaker.check()
     world.end()
-    assert world.state() is State.CLOSED
+    assert world.state() is BreakerState.CLOSED
 
 
 def test_a_new_credential_or_address_begins_with_a_closed_one_and_another_role_shares_it() -> None:
     told: list[str] = []
-    breakers = Breakers(clock=Clock(), random=lambda: 0.5)
-    breakers.listen(told.append)
-    old = breakers.of(SETTINGS)
-    for _ in range(FAILURES):
-        with suppress(Unreachable), old.passing():
+    breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
+    breakers.add_listener(told.append)
+    old = breakers.get(SETTINGS)
+    for _ in range(FAILURE_THRESHOLD):
+        with suppress(Unreachable), old.attempt():
             raise outage()
-    assert breakers.of(replace(SETTINGS, role="OTHER")) is old
-    assert breakers.cause("team/default") == old.cause
-    assert breakers.of(replace(SETTINGS, provider="team/second")).state is State.CLOSED
-    assert breakers.states == {"team/default": State.OPEN, "team/second": State.CLOSED}
-    assert breakers.of(replace(SETTINGS, credential=Password("Secret", "two"))).state is State.CLOSED
-    assert breakers.cause("team/default") is None
+    assert breakers.get(replace(SETTINGS, role="OTHER")) is old
+    assert breakers.open_reason("team/default") == old.open_reason
+    assert breakers.get(replace(SETTINGS, provider="team/second")).state is BreakerState.CLOSED
+    assert breakers.states == {"team/default": BreakerState.OPEN, "team/second": BreakerState.CLOSED}
+    assert breakers.get(replace(SETTINGS, credential=Password("Secret", "two"))).state is BreakerState.CLOSED
+    assert breakers.open_reason("team/default") is None
     assert told == ["team/default"] * 2
     breakers.forget("team/second")
-    assert breakers.states == {"team/default": State.CLOSED}
+    assert breakers.states == {"team/default": BreakerState.CLOSED}
 
 
 def test_whoever_still_logs_in_as_before_a_change_neither_brings_back_what_was_cured_nor_tells_of_it() -> None:
     told: list[str] = []
-    breakers = Breakers(clock=Clock(), random=lambda: 0.5)
-    breakers.listen(told.append)
+    breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
+    breakers.add_listener(told.append)
     before = replace(SETTINGS, as_of=1.0)
     cured = replace(before, credential=Password("Secret", "two"), as_of=2.0)
-    present = breakers.of(cured)
-    for _ in range(FAILURES):
-        with suppress(Unreachable), breakers.of(before).passing():
+    present = breakers.get(cured)
+    for _ in range(FAILURE_THRESHOLD):
+        with suppress(Unreachable), breakers.get(before).attempt():
             raise outage()
-    assert breakers.of(replace(cured, role="OTHER", as_of=3.0)) is present
-    assert breakers.states == {"team/default": State.CLOSED}
+    assert breakers.get(replace(cured, role="OTHER", as_of=3.0)) is present
+    assert breakers.states == {"team/default": BreakerState.CLOSED}
     assert told == []
     # Nor one that was read between two of the present ones; and a change back is one.
-    breakers.of(replace(before, as_of=2.5))
-    assert breakers.of(cured) is present
-    assert breakers.of(replace(before, as_of=4.0)) is not present
-    assert breakers.of(cured) is not present
+    breakers.get(replace(before, as_of=2.5))
+    assert breakers.get(cured) is present
+    assert breakers.get(replace(before, as_of=4.0)) is not present
+    assert breakers.get(cured) is not present
 
 
 @dataclass(frozen=True)
@@ -259,7 +268,7 @@ class Statement:
     """
 
     passing: AbstractContextManager[None]
-    begun: State
+    begun: BreakerState
 
     def end(self, error: BaseException | None) -> None:
         with suppress(SnowflakeError, asyncio.CancelledError):
@@ -278,27 +287,27 @@ class Interleaved(RuleBasedStateMachine):
 
     @rule(target=statements)
     def begin(self) -> Any:
-        state, passing = self.world.state(), self.world.breaker.passing()
-        if state is State.OPEN or self.probes:
+        state, passing = self.world.state(), self.world.breaker.attempt()
+        if state is BreakerState.OPEN or self.probes:
             with pytest.raises(CircuitOpen):
                 passing.__enter__()
             return multiple()
         passing.__enter__()
-        self.probes += state is State.HALF_OPEN
+        self.probes += state is BreakerState.HALF_OPEN
         return Statement(passing, state)
 
     @rule(statement=consumes(statements), end=st.sampled_from(["answer", "outage", "given up"]))
     def finish(self, statement: Statement, end: str) -> None:
         before = self.world.state()
         statement.end({"answer": None, "outage": outage(), "given up": asyncio.CancelledError()}[end])
-        if statement.begun is State.HALF_OPEN:
+        if statement.begun is BreakerState.HALF_OPEN:
             self.probes -= 1
-            decided = {"answer": State.CLOSED, "outage": State.OPEN, "given up": State.HALF_OPEN}
+            decided = {"answer": BreakerState.CLOSED, "outage": BreakerState.OPEN, "given up": BreakerState.HALF_OPEN}
             assert self.world.state() is decided[end]
-        elif before is not State.CLOSED:
+        elif before is not BreakerState.CLOSED:
             assert self.world.state() is before
 
-    @rule(seconds=st.sampled_from([1.0, FIRST, MOST]))
+    @rule(seconds=st.sampled_from([1.0, INITIAL_OPEN_SECONDS, MAX_OPEN_SECONDS]))
     def wait(self, seconds: float) -> None:
         self.world.clock.now += seconds
 
@@ -307,8 +316,8 @@ class Interleaved(RuleBasedStateMachine):
         assert self.probes <= 1
         if not self.probes:
             now = self.world.clock.now
-            self.world.clock.now = now + MOST
-            self.world.breaker.require()
+            self.world.clock.now = now + MAX_OPEN_SECONDS
+            self.world.breaker.check()
             self.world.clock.now = now
 
 

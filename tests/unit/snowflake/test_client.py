@@ -9,12 +9,12 @@ from typing import cast
 
 import pytest
 
-from freehold.snowflake.client import Snowflake
-from freehold.snowflake.driver import Result
+from freehold.snowflake.client import SnowflakeClient
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.sql import Sql, words
+from freehold.sql import Sql, keywords
 from tests.unit.snowflake.test_pool import SETTINGS, StubConnection
 
 TAG = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
@@ -24,7 +24,7 @@ class Lost(Exception):
     """The Lease is another's."""
 
 
-class SlowLogin(Snowflake):
+class SlowLogin(SnowflakeClient):
     """A client whose log-in takes so long that the Lease is lost meanwhile."""
 
     def __init__(self) -> None:
@@ -32,12 +32,12 @@ class SlowLogin(Snowflake):
         self.active = True
         self.sent: list[str] = []
 
-    async def _open(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # the parent's own word
+    async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # the parent's own word
         self.active = False
 
-        async def execute(statement: Sql, _tag: str, _limit: timedelta | None) -> Result:
+        async def execute(statement: Sql, _tag: str, _limit: timedelta | None) -> StatementResult:
             self.sent.append(statement.text)
-            return Result((), None)
+            return StatementResult((), None)
 
         connection = SimpleNamespace(lost=False, execute=execute, close=StubConnection().close)
         return cast("Session", SimpleNamespace(connection=connection))
@@ -50,9 +50,9 @@ class SlowLogin(Snowflake):
 async def test_a_lease_that_is_lost_during_the_log_in_keeps_the_statement_back() -> None:
     async with SlowLogin() as snowflake:
         with pytest.raises(Lost):
-            await snowflake.execute(SETTINGS, words("CREATE DATABASE D"), TAG, require=snowflake.require_active)
+            await snowflake.execute(SETTINGS, keywords("CREATE DATABASE D"), TAG, precondition=snowflake.require_active)
         assert snowflake.sent == []
-        await snowflake.execute(SETTINGS, words("SHOW DATABASES"), TAG)
+        await snowflake.execute(SETTINGS, keywords("SHOW DATABASES"), TAG)
         assert snowflake.sent == ["SHOW DATABASES"]
 
 
@@ -69,7 +69,7 @@ async def test_a_session_opens_with_the_shortest_limit_that_anybody_sets(
         raise Lost
 
     monkeypatch.setattr(Session, "open", record)
-    async with Snowflake("test", statement_timeout=timedelta(seconds=60)) as snowflake:
+    async with SnowflakeClient("test", statement_timeout=timedelta(seconds=60)) as snowflake:
         with pytest.raises(Lost):
-            await snowflake.execute(replace(SETTINGS, statement_timeout=given), words("SHOW DATABASES"), TAG)
+            await snowflake.execute(replace(SETTINGS, statement_timeout=given), keywords("SHOW DATABASES"), TAG)
     assert opened == [timedelta(seconds=limit)]

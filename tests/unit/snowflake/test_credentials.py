@@ -27,7 +27,7 @@ from freehold.snowflake.credentials import (
     OAuthToken,
     Password,
     ProgrammaticAccessToken,
-    key_pair,
+    parse_key_pair,
 )
 from freehold.snowflake.errors import ConfigurationError
 
@@ -79,7 +79,7 @@ def der(
 def test_a_private_key_is_read_in_every_usual_form(
     stored: bytes, passphrase: bytes | None, key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
 ) -> None:
-    found = key_pair(stored, passphrase, SOURCE)
+    found = parse_key_pair(stored, passphrase, SOURCE)
 
     public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
     assert load_der_private_key(found.private_key, None).public_key() == key.public_key()
@@ -112,7 +112,7 @@ def test_an_unusable_key_is_refused_with_the_name_of_the_mistake(
     stored: bytes, passphrase: bytes | None, mistake: str
 ) -> None:
     with pytest.raises(ConfigurationError, match=mistake) as refusal:
-        key_pair(stored, passphrase, SOURCE)
+        parse_key_pair(stored, passphrase, SOURCE)
 
     assert SOURCE in str(refusal.value)
     middle = len(stored) // 2
@@ -121,13 +121,13 @@ def test_an_unusable_key_is_refused_with_the_name_of_the_mistake(
 
 @pytest.mark.parametrize("stored", [b"ey.J.0", b"ey.J.0\n", b"  ey.J.0\r\n"])
 def test_blanks_around_a_token_are_no_part_of_it(stored: bytes) -> None:
-    assert credentials.token(stored, SOURCE) == "ey.J.0"
+    assert credentials.parse_token(stored, SOURCE) == "ey.J.0"
 
 
 @pytest.mark.parametrize("stored", [b"token: canary", b"canary\ncanary", b"canary\xff", "canaryé".encode()])
 def test_what_can_not_be_a_token_is_refused_without_being_shown(stored: bytes) -> None:
     with pytest.raises(ConfigurationError, match=SOURCE) as refusal:
-        credentials.token(stored, SOURCE)
+        credentials.parse_token(stored, SOURCE)
 
     assert "canary" not in "".join(traceback.format_exception(refusal.value))
 
@@ -149,5 +149,5 @@ def test_a_credential_prints_its_source_and_not_its_secret(credential: Credentia
 
 def test_a_key_is_checked_once_however_many_passes_ask_for_it() -> None:
     with mock.patch.object(credentials, "load_der_private_key", wraps=load_der_private_key) as load:
-        assert len({key_pair(der(each), None, "Secret team/rotated") for each in (RSA, RSA, EC, EC)}) == 2
+        assert len({parse_key_pair(der(each), None, "Secret team/rotated") for each in (RSA, RSA, EC, EC)}) == 2
     assert load.call_count == 2

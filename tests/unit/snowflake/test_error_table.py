@@ -10,10 +10,10 @@ import pytest
 
 from freehold.snowflake import errors
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.error_table.table import SQLSTATES, TABLE, classify, find
+from freehold.snowflake.error_table.table import KNOWN_ERRORS, SQLSTATES, classify, find_known_error
 from freehold_devstack.snowflake import errors as endpoint_errors
 
-ROWS = [row for rows in TABLE.values() for row in rows]
+ROWS = [row for rows in KNOWN_ERRORS.values() for row in rows]
 
 
 def test_no_number_and_no_text_and_no_sqlstate_is_listed_twice() -> None:
@@ -24,23 +24,23 @@ def test_no_number_and_no_text_and_no_sqlstate_is_listed_twice() -> None:
 
 
 def test_every_class_but_unknown_has_rows() -> None:
-    assert set(TABLE) == set(ErrorClass) - {ErrorClass.UNKNOWN}
+    assert set(KNOWN_ERRORS) == set(ErrorClass) - {ErrorClass.UNKNOWN}
 
 
 def test_a_row_is_known_by_number_or_by_text_and_says_what_is_the_matter() -> None:
     for row in ROWS:
         assert bool(row.numbers) != bool(row.pattern)
-        assert row.about
+        assert row.description
         assert re.compile(row.pattern)
 
 
 def test_advice_is_a_sentence() -> None:
-    assert [row.advice for row in ROWS if row.advice and not re.fullmatch(r"[A-Z].*\.", row.advice)] == []
+    assert [row.remedy for row in ROWS if row.remedy and not re.fullmatch(r"[A-Z].*\.", row.remedy)] == []
 
 
 @pytest.mark.parametrize(
     ("numbers", "kind"),
-    [(errors.OUTCOME_UNKNOWN, ErrorClass.TRANSIENT), (errors.NAME_TAKEN, ErrorClass.EXISTS)],
+    [(errors.OUTCOME_UNKNOWN_NUMBERS, ErrorClass.TRANSIENT), (errors.NAME_TAKEN_NUMBERS, ErrorClass.EXISTS)],
 )
 def test_numbers_that_code_branches_on_have_the_class_that_it_expects(
     numbers: frozenset[int], kind: ErrorClass
@@ -54,7 +54,7 @@ def test_whatever_the_endpoint_refuses_has_a_row() -> None:
     answered = {int(number) for number in re.findall(r"(?:SqlError|LoginError)\(\s*(\d+)", source)}
 
     assert len(answered) > 90
-    assert sorted(number for number in answered if find(number) is None) == []
+    assert sorted(number for number in answered if find_known_error(number) is None) == []
 
 
 @pytest.mark.parametrize("number", [260009, 90101, 2032, 3022])

@@ -6,7 +6,7 @@ import pytest
 
 from freehold.snowflake import errors
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import SnowflakeError, advice
+from freehold.snowflake.errors import SnowflakeError, suggest_remedy
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_an_error_prints_number_text_and_advice_in_one_line(
     text = str(SnowflakeError(message, number=number, sqlstate=sqlstate, query_id="01b2"))
 
     assert text.startswith(told)
-    assert text.endswith(advice(number))
+    assert text.endswith(suggest_remedy(number))
     assert "\n" not in text
 
 
@@ -73,14 +73,14 @@ def test_a_grant_that_the_server_names_is_told_as_the_statement_to_run(
 ) -> None:
     message = f"SQL access control error:\nInsufficient. Your primary role R{others} must have {lacking}."
 
-    assert advice(number, message) == advised
+    assert suggest_remedy(number, message) == advised
 
 
 @pytest.mark.parametrize("name", ["R2", '"my role"'])
 def test_a_role_that_the_server_quotes_is_quoted_once(name: str) -> None:
     message = f"Your primary role {name} must have USAGE granted on WAREHOUSE W."
 
-    assert advice(3001, message).count('"') == 2
+    assert suggest_remedy(3001, message).count('"') == 2
 
 
 @pytest.mark.parametrize(

@@ -10,10 +10,10 @@ import pytest
 
 from freehold.snowflake import guard as guards
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import CredentialsRefused, NotTried, Unreachable
-from freehold.snowflake.guard import QUIET, Guard
+from freehold.snowflake.errors import CredentialsRefused, LoginNotAttempted, Unreachable
+from freehold.snowflake.guard import RETRY_INTERVAL, LoginGuard
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.turns import LocalTurns
+from freehold.turns import LocalLocks
 from tests.unit.snowflake.test_pool import SETTINGS
 
 WRONG = replace(SETTINGS, revision="1")
@@ -31,18 +31,18 @@ class Account:
     may_answer: asyncio.Event = field(default_factory=asyncio.Event)
 
     def __post_init__(self) -> None:
-        self.turns = LocalTurns(lambda: self.now)
+        self.turns = LocalLocks(lambda: self.now)
         self.may_answer.set()
 
-    async def login(self, guard: Guard, settings: ConnectionSettings = WRONG) -> None:
+    async def login(self, guard: LoginGuard, settings: ConnectionSettings = WRONG) -> None:
         async with guard.attempt(settings):
             self.attempts += 1
             await self.may_answer.wait()
             if self.failure:
                 raise self.failure
 
-    def process(self) -> Guard:
-        return Guard(self.turns)
+    def process(self) -> LoginGuard:
+        return LoginGuard(self.turns)
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def account() -> Account:
 async def test_many_processes_and_roles_with_a_wrong_password_make_one_attempt(account: Account) -> None:
     processes = [account.process() for _ in range(5)]
     answers = await asyncio.gather(
-        *(account.login(each, WRONG.acting_as(role)) for each in processes for role in (None, "A", "B")),
+        *(account.login(each, WRONG.with_role(role)) for each in processes for role in (None, "A", "B")),
         return_exceptions=True,
     )
 
@@ -66,8 +66,8 @@ async def test_many_processes_and_roles_with_a_wrong_password_make_one_attempt(a
     ("settings", "after", "tried"),
     [
         (WRONG, timedelta(0), False),
-        (WRONG, QUIET - timedelta(seconds=1), False),
-        (WRONG, QUIET, True),
+        (WRONG, RETRY_INTERVAL - timedelta(seconds=1), False),
+        (WRONG, RETRY_INTERVAL, True),
         (CHANGED, timedelta(0), True),
         (replace(WRONG, provider="team/other"), timedelta(0), False),
         (replace(WRONG, user="V"), timedelta(0), True),
@@ -106,7 +106,7 @@ async def test_a_process_keeps_in_mind_what_it_could_not_leave_in_the_note_and_t
     process = account.process()
     with pytest.raises(CredentialsRefused):
         await account.login(process)
-    account.turns._notes.clear()
+    account.turns._annotations.clear()
     for _ in range(2):
         with pytest.raises(CredentialsRefused):
             await process.check(WRONG)
@@ -149,12 +149,12 @@ async def test_a_log_in_that_is_cancelled_lets_the_next_one_try(account: Account
 
 
 async def test_who_waits_too_long_for_others_is_told_so(account: Account, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(guards, "PATIENCE", timedelta(seconds=0.01))
+    monkeypatch.setattr(guards, "LOCK_TIMEOUT", timedelta(seconds=0.01))
     account.may_answer.clear()
     hanging = asyncio.create_task(account.login(account.process()))
     await asyncio.sleep(0)
 
-    with pytest.raises(NotTried, match="as the same user") as failure:
+    with pytest.raises(LoginNotAttempted, match="as the same user") as failure:
         await account.login(account.process())
 
     assert failure.value.error_class is ErrorClass.TRANSIENT
@@ -166,14 +166,14 @@ async def test_who_waits_too_long_for_others_is_told_so(account: Account, monkey
 async def test_a_note_in_an_unknown_form_tells_of_no_refusal(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
         await account.login(account.process())
-    (name,) = account.turns._notes
-    account.turns._notes[name] = '[{"version": 2}]'
+    (name,) = account.turns._annotations
+    account.turns._annotations[name] = '[{"version": 2}]'
     await account.process().check(WRONG)
 
 
 async def test_nothing_of_the_secret_is_in_the_note(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
         await account.login(account.process())
-    ((name, note),) = account.turns._notes.items()
+    ((name, note),) = account.turns._annotations.items()
     assert "wrong password" in note
     assert SETTINGS.credential.password not in name + note  # type: ignore[union-attr]  # a password

@@ -7,7 +7,7 @@ from contextlib import suppress
 
 import pytest
 
-from freehold.metrics import REGISTRY, LiveGauge
+from freehold.metrics import REGISTRY, CallbackGauge
 from freehold.snowflake import metrics
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import CredentialsRefused, OutcomeUnknown, SnowflakeError
@@ -35,7 +35,7 @@ def test_a_statement_is_counted_by_its_end(end: BaseException | None, result: st
     labels = {"kind": "Warehouse", "verb": "ALTER", "result": result}
     before = counted("freehold_snowflake_statements_total", **labels)
     took = counted("freehold_snowflake_statement_duration_seconds_count", verb="ALTER")
-    with suppress(*[type(end)] if end else []), metrics.sending(sql("ALTER WAREHOUSE W RESUME"), TAG):
+    with suppress(*[type(end)] if end else []), metrics.track_statement(sql("ALTER WAREHOUSE W RESUME"), TAG):
         if end:
             raise end
     assert counted("freehold_snowflake_statements_total", **labels) == before + 1
@@ -44,23 +44,23 @@ def test_a_statement_is_counted_by_its_end(end: BaseException | None, result: st
 
 def test_a_statement_that_serves_no_resource_has_no_kind() -> None:
     before = counted("freehold_snowflake_statements_total", kind="", verb="SHOW", result="ok")
-    with metrics.sending(sql("SHOW TABLES"), None):
+    with metrics.track_statement(sql("SHOW TABLES"), None):
         pass
     assert counted("freehold_snowflake_statements_total", kind="", verb="SHOW", result="ok") == before + 1
 
 
 def test_a_refused_log_in_is_counted_by_the_reason_that_its_condition_gives() -> None:
     before = counted("freehold_snowflake_logins_total", result="CredentialsError")
-    with pytest.raises(CredentialsRefused), metrics.logging_in():
+    with pytest.raises(CredentialsRefused), metrics.track_login():
         raise CredentialsRefused("no")
     assert counted("freehold_snowflake_logins_total", result="CredentialsError") == before + 1
 
 
 def test_what_is_gone_leaves_no_series() -> None:
     there = {("team/a", "idle"): 1.0, ("team/b", "used"): 2.0}
-    gauge = LiveGauge("freehold_test_sessions", "For this test.", ["provider", "state"])
+    gauge = CallbackGauge("freehold_test_sessions", "For this test.", ["provider", "state"])
     try:
-        gauge.read_from(there.items)
+        gauge.set_callback(there.items)
         assert counted("freehold_test_sessions", provider="team/b", state="used") == 2.0
         del there["team/b", "used"]
         [family] = gauge.collect()

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from freehold.snowflake.route import options, storage
+from freehold.snowflake.route import proxy_options, result_storage_domains
 from freehold.snowflake.settings import Proxy
 from tests.unit.snowflake.test_pool import SETTINGS
 
@@ -29,19 +29,19 @@ def environment(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_without_a_proxy_nothing_is_reached_but_the_host_its_domains_and_the_storage_of_its_region() -> None:
-    assert options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
+    assert proxy_options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
     known = replace(HERE, account_key="AWS_EU_CENTRAL_1.XY12345")
     reached = "acme.snowflakecomputing.com,.snowflakecomputing.com,.s3.amazonaws.com,.s3.eu-central-1.amazonaws.com"
-    assert options(known) == {**NOWHERE, "no_proxy": reached}
+    assert proxy_options(known) == {**NOWHERE, "no_proxy": reached}
 
 
 def test_all_goes_through_the_proxy_of_the_provider_also_what_others_would_be_reached_directly() -> None:
-    assert options(replace(HERE, proxy=PROXY)) == THROUGH
+    assert proxy_options(replace(HERE, proxy=PROXY)) == THROUGH
 
 
 def test_a_host_that_bypasses_the_proxy_is_the_only_one() -> None:
     around = replace(HERE, proxy=replace(PROXY, bypass="internal.example.com, ACME.snowflakecomputing.com"), domains=())
-    assert options(around) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
+    assert proxy_options(around) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
 
 
 @pytest.mark.parametrize(
@@ -56,9 +56,9 @@ def test_the_proxy_of_the_environment_leads_to_all_but_the_hosts_that_need_none(
     name: str, value: str, proxy: dict[str, object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv(name, value)
-    assert options(HERE) == proxy
+    assert proxy_options(HERE) == proxy
     monkeypatch.setenv("NO_PROXY", "snowflakecomputing.com,cluster.local")
-    assert options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
+    assert proxy_options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
 
 
 @pytest.mark.parametrize(
@@ -73,8 +73,8 @@ def test_the_proxy_of_the_environment_leads_to_all_but_the_hosts_that_need_none(
     ],
 )
 def test_large_results_are_in_the_storage_of_the_accounts_cloud(key: str, hosts: list[str]) -> None:
-    assert list(storage(key)) == hosts
+    assert list(result_storage_domains(key)) == hosts
 
 
 def test_an_account_in_azure_has_its_results_in_blobs() -> None:
-    assert ".blob.core.windows.net" in list(storage("AZURE_WESTEUROPE.A"))
+    assert ".blob.core.windows.net" in list(result_storage_domains("AZURE_WESTEUROPE.A"))

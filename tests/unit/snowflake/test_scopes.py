@@ -6,11 +6,11 @@ import pytest
 
 from freehold import slots
 from freehold.kinds.registry import KINDS
-from freehold.snowflake.scopes import PAGE, Scope, around, worth_it
-from freehold.sql import words
+from freehold.snowflake.scopes import PAGE_SIZE, ShowScope, enclosing_scope, should_cache
+from freehold.sql import keywords
 
 GRANT = KINDS["GrantPrivilegesToAccountRole"]
-USAGE = GRANT.target_of(slots.grant("USAGE", slots.of("DATABASE", "D"), slots.of("ROLE", "R")))
+USAGE = GRANT.target_for(slots.grant("USAGE", slots.object_part("DATABASE", "D"), slots.object_part("ROLE", "R")))
 
 
 @pytest.mark.parametrize(
@@ -34,14 +34,14 @@ USAGE = GRANT.target_of(slots.grant("USAGE", slots.of("DATABASE", "D"), slots.of
     ],
 )
 def test_an_object_is_looked_for_in_what_contains_it(kind: str, parts: tuple[str, ...], first: str, next_: str) -> None:
-    scope = around(KINDS[kind], KINDS[kind].target(parts))
-    assert (scope.page(None).text, scope.page("it's").text) == (first, next_)
+    scope = enclosing_scope(KINDS[kind], KINDS[kind].target(parts))
+    assert (scope.page_query(None).text, scope.page_query("it's").text) == (first, next_)
 
 
 def test_a_slot_is_looked_for_among_all_that_its_query_tells_of_on_one_page() -> None:
-    scope = around(GRANT, USAGE)
-    assert {scope.page(None).text, scope.page("X").text} == {'SHOW GRANTS ON DATABASE "D"'}
-    assert scope.named_by == "grantee_name"
+    scope = enclosing_scope(GRANT, USAGE)
+    assert {scope.page_query(None).text, scope.page_query("X").text} == {'SHOW GRANTS ON DATABASE "D"'}
+    assert scope.name_column == "grantee_name"
 
 
 @pytest.mark.parametrize(
@@ -55,13 +55,13 @@ def test_a_slot_is_looked_for_among_all_that_its_query_tells_of_on_one_page() ->
         pytest.param(3, 1_000, True, id="but for three"),
         pytest.param(25, 10_000, False, id="a few in a huge scope are asked for one by one"),
         pytest.param(26, 10_000, True, id="many in it aren't"),
-        pytest.param(100, PAGE * 25, False, id="the largest that is read to its end"),
-        pytest.param(127, PAGE * 25, True, id="is worth it for as many askers as are remembered"),
+        pytest.param(100, PAGE_SIZE * 25, False, id="the largest that is read to its end"),
+        pytest.param(127, PAGE_SIZE * 25, True, id="is worth it for as many askers as are remembered"),
     ],
 )
 def test_a_whole_scope_is_read_where_that_costs_less(askers: int, rows: int | None, worth: bool) -> None:
-    assert worth_it(Scope(words("SHOW TABLES")), askers, rows) is worth
+    assert should_cache(ShowScope(keywords("SHOW TABLES")), askers, rows) is worth
 
 
 def test_grants_cannot_be_asked_for_by_less_than_the_whole() -> None:
-    assert worth_it(around(GRANT, USAGE), 1, 10_000)
+    assert should_cache(enclosing_scope(GRANT, USAGE), 1, 10_000)

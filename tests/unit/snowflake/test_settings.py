@@ -12,7 +12,7 @@ from freehold.kinds.account.providerconfig import ProviderConfigSpec
 from freehold.login_policy import LoginPolicy
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.errors import ConfigurationError, HostNotAllowed, NotSupported, SecretNotFound
-from freehold.snowflake.settings import ConnectionSettings, Proxy, settings_from
+from freehold.snowflake.settings import ConnectionSettings, Proxy, build_connection_settings
 
 SECRET = {"password": b"pa55\n"}
 
@@ -33,7 +33,7 @@ def settings(
     spec: ProviderConfigSpec, secret: dict[str, bytes] | None = SECRET, hosts: tuple[str, ...] = SNOWFLAKE_HOSTS
 ) -> ConnectionSettings:
     policy = LoginPolicy(hosts, frozenset({"team"}), Path("/token"))
-    return settings_from(spec, namespace="team", name="default", secret=secret, policy=policy)
+    return build_connection_settings(spec, namespace="team", name="default", secret=secret, policy=policy)
 
 
 @pytest.mark.parametrize(
@@ -133,7 +133,7 @@ def test_a_workload_identity_that_the_installation_has_not_is_not_supported() ->
     policy = LoginPolicy(SNOWFLAKE_HOSTS, frozenset({"team"}))
     wanted = spec(authenticationType="WorkloadIdentity", credentials=None, user=None)
     with pytest.raises(NotSupported, match=r"workloadIdentity\.enabled"):
-        settings_from(wanted, namespace="team", name="default", secret=None, policy=policy)
+        build_connection_settings(wanted, namespace="team", name="default", secret=None, policy=policy)
 
 
 def test_limits_parameters_tag_and_proxy_are_part_of_the_session() -> None:
@@ -165,12 +165,12 @@ def test_a_ca_bundle_without_certificate_is_refused() -> None:
 def test_settings_that_differ_in_the_role_share_a_login_and_those_that_differ_in_the_secret_do_not() -> None:
     before = settings(spec(role="A"))
 
-    assert before.same_login(before.acting_as("B"))
+    assert before.same_login(before.with_role("B"))
     assert not before.same_login(settings(spec(role="A"), {"password": b"other"}))
 
 
 def test_acting_as_no_role_in_particular_keeps_the_role() -> None:
     before = settings(spec(role="A"))
 
-    assert before.acting_as(None) is before
-    assert before.acting_as("B").role == "B"
+    assert before.with_role(None) is before
+    assert before.with_role("B").role == "B"

@@ -10,9 +10,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from freehold.snowflake.shares import WHOLE, Announcement, Shares, fair
+from freehold.snowflake.shares import FULL_SHARE, DemandReport, RateShares, fair_share
 
-Board = Mapping[int, tuple[int, Announcement]]
+Board = Mapping[int, tuple[int, DemandReport]]
 """What every member has announced, and the version of that."""
 
 ACCOUNT = "AWS_EU_CENTRAL_1.XY12345"
@@ -30,10 +30,10 @@ class Member:
         over: by who has noticed that it came to its end, its version by then.
     """
 
-    shares: Shares = field(default_factory=Shares)
+    shares: RateShares = field(default_factory=RateShares)
     demands: dict[str, int] = field(default_factory=dict)
     alive: bool = False
-    late: tuple[int, Announcement] | None = None
+    late: tuple[int, DemandReport] | None = None
     over: dict[int, int] = field(default_factory=dict)
 
 
@@ -53,9 +53,9 @@ class World:
         member = self.members[name]
         if not member.alive:
             member.alive = True
-            member.shares.begin()
+            member.shares.start_term()
         self.listen(name)
-        write = self.board.get(name, (0, None))[0], member.shares.announced
+        write = self.board.get(name, (0, None))[0], member.shares.report
         if lost == "for now":
             member.late = write
         elif lost != "request":
@@ -75,7 +75,7 @@ class World:
             for other, (version, announcement) in board.items()
             if other != name and version > self.members[other].over.get(name, 0)
         ]
-        member.shares.hear(board[name][1].revision if name in board else None, member.demands, others)
+        member.shares.update_peers(board[name][1].revision if name in board else None, member.demands, others)
 
     def expire(self, name: int, by: int) -> None:
         """Somebody notices an end."""
@@ -83,7 +83,7 @@ class World:
             self.members[name].over[by] = self.board[name][0]
 
     def used(self, account: str = ACCOUNT) -> list[int]:
-        return [each.shares.of(account) if each.alive else 0 for each in self.members.values()]
+        return [each.shares.usable_share(account) if each.alive else 0 for each in self.members.values()]
 
     def settle(self, **demands: int) -> list[int]:
         """Let everybody want something, `_0=...`, and be heard; answers with what is used in the end."""
@@ -94,7 +94,7 @@ class World:
                 self.renew(member)
         return self.used()
 
-    def _put(self, name: int, based_on: int, announcement: Announcement) -> None:
+    def _put(self, name: int, based_on: int, announcement: DemandReport) -> None:
         """Compare and set."""
         version = self.board.get(name, (0, None))[0]
         if version == based_on:
@@ -114,7 +114,7 @@ class World:
             case "listen" if member.alive:
                 self.listen(name, ago=random.randrange(4))
             case "want":
-                member.demands[ACCOUNT] = random.choice([0, WHOLE // 4, WHOLE, WHOLE])
+                member.demands[ACCOUNT] = random.choice([0, FULL_SHARE // 4, FULL_SHARE, FULL_SHARE])
             case "end" if random.random() < 0.2:
                 member.alive = False
             case "expire":
@@ -127,8 +127,8 @@ def test_the_sum_is_never_more_than_the_whole(random: Random, members: int) -> N
     world = World(members)
     for _ in range(120):
         world.step(random)
-        assert sum(world.used()) <= WHOLE
-        assert sum(world.used("never named")) <= WHOLE
+        assert sum(world.used()) <= FULL_SHARE
+        assert sum(world.used("never named")) <= FULL_SHARE
 
 
 def settled(*demands: int) -> World:
@@ -138,18 +138,18 @@ def settled(*demands: int) -> World:
 
 
 def test_less_is_used_before_it_is_announced() -> None:
-    world = settled(WHOLE, 0)
+    world = settled(FULL_SHARE, 0)
     before = world.used()[0]
     world.members[0].demands[ACCOUNT] = 0
     world.listen(0)
     assert world.used()[0] < before
-    assert world.board[0][1].of(ACCOUNT).share == before
+    assert world.board[0][1].for_account(ACCOUNT).share == before
 
 
 def test_more_is_used_only_after_it_was_announced_and_all_others_were_heard() -> None:
     world = settled(0, 0)
     before = world.used()[0]
-    world.members[0].demands[ACCOUNT] = WHOLE
+    world.members[0].demands[ACCOUNT] = FULL_SHARE
     world.renew(0, "request")
     world.listen(0)
     assert world.used()[0] == before  # not announced
@@ -160,7 +160,7 @@ def test_more_is_used_only_after_it_was_announced_and_all_others_were_heard() ->
 
 
 def test_who_comes_back_uses_nothing_before_the_others_could_hear_of_it() -> None:
-    world = settled(WHOLE, 0)
+    world = settled(FULL_SHARE, 0)
     world.members[0].alive = False
     world.renew(0, "request")
     world.listen(0)
@@ -171,15 +171,15 @@ def test_who_comes_back_uses_nothing_before_the_others_could_hear_of_it() -> Non
     ("demands", "shares"),
     [
         ((0,), (50_000,)),
-        ((WHOLE,), (WHOLE,)),
+        ((FULL_SHARE,), (FULL_SHARE,)),
         ((0, 0), (33_333, 33_333)),
         ((20_000, 30_000), (33_333, 33_333)),
-        ((WHOLE, 0), (98_500, 1_500)),
-        ((WHOLE, 20_000), (80_000, 20_000)),
-        ((WHOLE, WHOLE), (50_000, 50_000)),
-        ((WHOLE, 60_000, 10_000), (45_000, 45_000, 10_000)),
+        ((FULL_SHARE, 0), (98_500, 1_500)),
+        ((FULL_SHARE, 20_000), (80_000, 20_000)),
+        ((FULL_SHARE, FULL_SHARE), (50_000, 50_000)),
+        ((FULL_SHARE, 60_000, 10_000), (45_000, 45_000, 10_000)),
         ((40_000, 10_000), (65_000, 35_000)),
-        ((WHOLE, 0, 0, 0), (97_750, 750, 750, 750)),
+        ((FULL_SHARE, 0, 0, 0), (97_750, 750, 750, 750)),
     ],
 )
 def test_shares_follow_demand_and_leave_everybody_enough_to_begin_with(
@@ -189,20 +189,20 @@ def test_shares_follow_demand_and_leave_everybody_enough_to_begin_with(
 
 
 def test_a_demand_that_ends_gives_its_share_back() -> None:
-    world = settled(WHOLE, WHOLE)
+    world = settled(FULL_SHARE, FULL_SHARE)
     assert world.settle(_0=0) == [1_500, 98_500]
     assert world.settle(_1=0) == [33_333, 33_333]
 
 
 def test_a_member_that_has_come_to_its_end_leaves_its_share_to_the_others() -> None:
-    world = settled(WHOLE, WHOLE)
+    world = settled(FULL_SHARE, FULL_SHARE)
     world.members[1].alive = False
     world.renew(0)
     assert world.used()[0] == 50_000  # not before that is noticed
     world.expire(1, by=0)
     for _ in range(2):
         world.renew(0)
-    assert world.used() == [WHOLE, 0]
+    assert world.used() == [FULL_SHARE, 0]
 
 
 def test_who_joins_may_use_an_equal_share_at_once() -> None:
@@ -213,13 +213,13 @@ def test_who_joins_may_use_an_equal_share_at_once() -> None:
 
 
 def test_nothing_new_is_announced_while_nothing_changes() -> None:
-    world = settled(WHOLE, 20_000)
-    before = [each.shares.announced for each in world.members.values()]
+    world = settled(FULL_SHARE, 20_000)
+    before = [each.shares.report for each in world.members.values()]
     world.settle()
-    assert [each.shares.announced for each in world.members.values()] == before
+    assert [each.shares.report for each in world.members.values()] == before
 
 
-@given(st.lists(st.integers(0, WHOLE), min_size=1, max_size=40))
+@given(st.lists(st.integers(0, FULL_SHARE), min_size=1, max_size=40))
 def test_fair_shares_fill_the_whole_and_no_more(demands: list[int]) -> None:
-    shares = [fair(each, [*demands[:place], *demands[place + 1 :]]) for place, each in enumerate(demands)]
-    assert WHOLE - len(demands) <= sum(shares) <= WHOLE
+    shares = [fair_share(each, [*demands[:place], *demands[place + 1 :]]) for place, each in enumerate(demands)]
+    assert FULL_SHARE - len(demands) <= sum(shares) <= FULL_SHARE

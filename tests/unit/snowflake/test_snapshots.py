@@ -17,14 +17,14 @@ from freehold.observation import Row
 from freehold.snowflake import scopes, snapshots
 from freehold.snowflake.credentials import Password
 from freehold.snowflake.errors import OutcomeUnknown, SnowflakeError
-from freehold.snowflake.scopes import Scope, around
+from freehold.snowflake.scopes import ShowScope, enclosing_scope
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.snapshots import Snapshot, Snapshots
-from freehold.sql import Sql, words
+from freehold.snowflake.snapshots import ShowCache, ShowResult
+from freehold.sql import Sql, keywords
 from tests.unit.snowflake.test_pool import SETTINGS
 
-TABLES = around(KINDS["Table"], KINDS["Table"].target(("D", "S", "T")))
-OTHERS = around(KINDS["Table"], KINDS["Table"].target(("D", "OTHER", "T")))
+TABLES = enclosing_scope(KINDS["Table"], KINDS["Table"].target(("D", "S", "T")))
+OTHERS = enclosing_scope(KINDS["Table"], KINDS["Table"].target(("D", "OTHER", "T")))
 
 
 class Account:
@@ -42,12 +42,12 @@ class Account:
         self.asked: list[tuple[ConnectionSettings, str]] = []
         self.names: list[str | None] = ["A", "B"]
         self.aborted = 0
-        self.urgency = urgency.Urgency()
+        self.urgency = urgency.PriorityContext()
         self._answers: list[asyncio.Future[Sequence[Row] | None]] = []
 
     async def read(self, settings: ConnectionSettings, query: Sql) -> Sequence[Row]:
         self.asked.append((settings, query.text))
-        self.urgency = urgency.present()
+        self.urgency = urgency.current_priority()
         answer: asyncio.Future[Sequence[Row] | None] = asyncio.get_running_loop().create_future()
         self._answers.append(answer)
         try:
@@ -77,7 +77,7 @@ class Account:
     def _page(self, query: str) -> Sequence[Row]:
         after = query.partition(" FROM '")[2].removesuffix("'")
         names = self.names[next((i for i, name in enumerate(self.names) if name == after), -1) + 1 :]
-        limit = scopes.PAGE if " LIMIT " in query else scopes.SHOW_LIMIT
+        limit = scopes.PAGE_SIZE if " LIMIT " in query else scopes.SHOW_ROW_LIMIT
         return [{"name": name, "owner": "R", "grantee_name": name, "read": self.now} for name in names[:limit]]
 
 
@@ -87,33 +87,33 @@ def account() -> Account:
 
 
 @pytest.fixture
-def found(account: Account) -> Snapshots:
-    return Snapshots(account.read, lambda: account.now, capacity=10)
+def found(account: Account) -> ShowCache:
+    return ShowCache(account.read, lambda: account.now, capacity=10)
 
 
 def asks(
-    found: Snapshots, not_before: float, *, settings: ConnectionSettings = SETTINGS, scope: Scope = TABLES
-) -> asyncio.Task[Snapshot]:
-    return asyncio.create_task(found.rows(settings, scope, not_before))
+    found: ShowCache, not_before: float, *, settings: ConnectionSettings = SETTINGS, scope: ShowScope = TABLES
+) -> asyncio.Task[ShowResult]:
+    return asyncio.create_task(found.get(settings, scope, not_before))
 
 
-async def test_a_thousand_who_ask_at_a_time_share_one_reading(account: Account, found: Snapshots) -> None:
+async def test_a_thousand_who_ask_at_a_time_share_one_reading(account: Account, found: ShowCache) -> None:
     waiting = [asks(found, 100) for _ in range(1000)]
     await account.answer()
     assert len({id(each) for each in await asyncio.gather(*waiting)}) == 1
     assert len(account.asked) == 1
 
 
-async def test_what_was_read_lately_is_not_read_again(account: Account, found: Snapshots) -> None:
+async def test_what_was_read_lately_is_not_read_again(account: Account, found: ShowCache) -> None:
     waiting = asks(found, 100)
     await account.answer()
-    assert await found.rows(SETTINGS, TABLES, 100) is await waiting
-    assert [row["owner"] for row in (await waiting).named("A")] == ["R"]
-    assert (await waiting).named("a") == ()
+    assert await found.get(SETTINGS, TABLES, 100) is await waiting
+    assert [row["owner"] for row in (await waiting).rows_named("A")] == ["R"]
+    assert (await waiting).rows_named("a") == ()
 
 
 async def test_who_has_written_while_a_scope_was_being_read_shares_a_later_reading(
-    account: Account, found: Snapshots
+    account: Account, found: ShowCache
 ) -> None:
     first = asks(found, 100)
     await account.settle()
@@ -125,14 +125,14 @@ async def test_who_has_written_while_a_scope_was_being_read_shares_a_later_readi
     assert first.done()
     assert not any(each.done() for each in late)
     await account.answer()
-    assert [each.result().begun for each in (first, *late)] == [100, 106, 106, 106]
+    assert [each.result().started_at for each in (first, *late)] == [100, 106, 106, 106]
     assert len(account.asked) == 2
 
 
 async def test_who_has_written_before_the_second_page_shares_a_later_reading(
-    account: Account, found: Snapshots, monkeypatch: pytest.MonkeyPatch
+    account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE", 2)
+    monkeypatch.setattr(scopes, "PAGE_SIZE", 2)
     account.names = ["A", "B", "C"]
     first = asks(found, 100)
     await account.answer()
@@ -142,20 +142,20 @@ async def test_who_has_written_before_the_second_page_shares_a_later_reading(
     assert not late.done()
     await account.answer()
     await account.answer()
-    assert late.result().begun == 102
+    assert late.result().started_at == 102
     assert [query.rpartition(" LIMIT ")[2] for _, query in account.asked] == ["2", "2 FROM 'B'", "2", "2 FROM 'B'"]
 
 
-async def test_an_instant_that_is_yet_to_come_means_now(account: Account, found: Snapshots) -> None:
+async def test_an_instant_that_is_yet_to_come_means_now(account: Account, found: ShowCache) -> None:
     waiting = asks(found, float("inf"))
     await account.answer()
-    assert waiting.result().begun == 100
+    assert waiting.result().started_at == 100
 
 
 @pytest.mark.parametrize(
     "other",
     [
-        SETTINGS.acting_as("ANOTHER"),
+        SETTINGS.with_role("ANOTHER"),
         replace(SETTINGS, account_key="R.ANOTHER"),
         replace(SETTINGS, user="ANOTHER"),
         replace(SETTINGS, credential=Password("the rotated Secret", "new")),
@@ -163,7 +163,7 @@ async def test_an_instant_that_is_yet_to_come_means_now(account: Account, found:
     ids=["role", "account", "user", "secret"],
 )
 async def test_what_another_has_read_is_never_used(
-    account: Account, found: Snapshots, other: ConnectionSettings
+    account: Account, found: ShowCache, other: ConnectionSettings
 ) -> None:
     mine, theirs = asks(found, 100), asks(found, 100, settings=other)
     await account.answer(SnowflakeError("the key was revoked", number=390144))
@@ -173,7 +173,7 @@ async def test_what_another_has_read_is_never_used(
     assert [settings for settings, _ in account.asked] == [SETTINGS, other]
 
 
-async def test_a_failure_is_that_of_all_who_wait_and_of_nobody_else(account: Account, found: Snapshots) -> None:
+async def test_a_failure_is_that_of_all_who_wait_and_of_nobody_else(account: Account, found: ShowCache) -> None:
     waiting = [asks(found, 100) for _ in range(3)]
     await account.answer(SnowflakeError("no", number=2043))
     assert {str(each.exception()) for each in waiting} == {"002043: no"}
@@ -183,7 +183,7 @@ async def test_a_failure_is_that_of_all_who_wait_and_of_nobody_else(account: Acc
 
 
 async def test_who_gives_up_leaves_the_others_waiting_and_the_last_ends_the_reading(
-    account: Account, found: Snapshots
+    account: Account, found: ShowCache
 ) -> None:
     waiting = [asks(found, 100) for _ in range(3)]
     await account.settle()
@@ -205,7 +205,7 @@ async def test_a_failure_that_nobody_waits_for_any_more_is_no_news() -> None:
 
     told: list[object] = []
     asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
-    waiting = asks(Snapshots(read, time.monotonic), 100)
+    waiting = asks(ShowCache(read, time.monotonic), 100)
     await asyncio.sleep(0)
     await asyncio.sleep(0)
     waiting.cancel()
@@ -216,7 +216,7 @@ async def test_a_failure_that_nobody_waits_for_any_more_is_no_news() -> None:
     assert told == []
 
 
-async def test_who_comes_while_an_abandoned_reading_ends_has_one_of_its_own(account: Account, found: Snapshots) -> None:
+async def test_who_comes_while_an_abandoned_reading_ends_has_one_of_its_own(account: Account, found: ShowCache) -> None:
     gone = asks(found, 100)
     await account.settle()
     gone.cancel()
@@ -228,7 +228,7 @@ async def test_who_comes_while_an_abandoned_reading_ends_has_one_of_its_own(acco
     assert waiting.result().size == 2
 
 
-async def test_who_gives_up_at_once_leaves_nothing_behind(account: Account, found: Snapshots) -> None:
+async def test_who_gives_up_at_once_leaves_nothing_behind(account: Account, found: ShowCache) -> None:
     gone = asks(found, 100)
     await asyncio.sleep(0)
     gone.cancel()
@@ -240,34 +240,34 @@ async def test_who_gives_up_at_once_leaves_nothing_behind(account: Account, foun
 
 
 async def test_pages_are_joined_and_a_row_that_comes_twice_counts_once(
-    account: Account, found: Snapshots, monkeypatch: pytest.MonkeyPatch
+    account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE", 3)
+    monkeypatch.setattr(scopes, "PAGE_SIZE", 3)
     waiting = asks(found, 100)
     await account.answer(
         [{"name": "A", "arguments": "()"}, {"name": "F", "arguments": "()"}, {"name": "F", "arguments": "(INT)"}]
     )
     await account.answer([{"name": "F", "arguments": "(INT)"}, {"name": "F", "arguments": "(DATE)"}])
     snapshot = waiting.result()
-    assert [row["arguments"] for row in snapshot.named("F")] == ["()", "(INT)", "(DATE)"]
+    assert [row["arguments"] for row in snapshot.rows_named("F")] == ["()", "(INT)", "(DATE)"]
     assert snapshot.size == 4
 
 
 async def test_pages_that_lead_nowhere_end_it(
-    account: Account, found: Snapshots, monkeypatch: pytest.MonkeyPatch
+    account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE", 2)
+    monkeypatch.setattr(scopes, "PAGE_SIZE", 2)
     waiting = asks(found, 100)
     for _ in range(2):
         await account.answer([{"name": "A"}, {"name": "B"}])
-    assert waiting.result().named("B")
+    assert waiting.result().rows_named("B")
 
 
 async def test_pages_that_dont_end_are_not_read_to_their_end(
-    account: Account, found: Snapshots, monkeypatch: pytest.MonkeyPatch
+    account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE", 2)
-    monkeypatch.setattr(snapshots, "LARGEST", 4)
+    monkeypatch.setattr(scopes, "PAGE_SIZE", 2)
+    monkeypatch.setattr(snapshots, "MAX_SCOPE_ROWS", 4)
     account.names = list("ABCDEFGH")
     waiting = asks(found, 100)
     await account.answer()
@@ -276,26 +276,26 @@ async def test_pages_that_dont_end_are_not_read_to_their_end(
 
 
 async def test_a_row_that_cant_be_read_is_left_out_and_told_of_once(
-    account: Account, found: Snapshots, caplog: pytest.LogCaptureFixture
+    account: Account, found: ShowCache, caplog: pytest.LogCaptureFixture
 ) -> None:
     account.names = ["A", None, "C"]
     for _ in range(2):
         waiting = asks(found, account.now)
         await account.answer()
-    assert [bool(waiting.result().named(name)) for name in "AC"] == [True, True]
+    assert [bool(waiting.result().rows_named(name)) for name in "AC"] == [True, True]
     assert len([each for each in caplog.records if each.levelno == logging.WARNING]) == 1
 
 
-async def test_of_what_is_too_much_the_longest_unused_goes_first(account: Account, found: Snapshots) -> None:
+async def test_of_what_is_too_much_the_longest_unused_goes_first(account: Account, found: ShowCache) -> None:
     account.names = list("ABCD")
-    third = Scope(words("SHOW TABLES IN ACCOUNT"))
+    third = ShowScope(keywords("SHOW TABLES IN ACCOUNT"))
     for scope in (TABLES, OTHERS, TABLES, third):
         waiting = asks(found, 100, scope=scope)
         await account.settle()
         if not waiting.done():
             await account.answer()
     assert len(account.asked) == 3
-    assert await found.rows(SETTINGS, TABLES, 100)
+    assert await found.get(SETTINGS, TABLES, 100)
     again = asks(found, 100, scope=OTHERS)
     await account.answer()
     assert again.done()
@@ -303,7 +303,7 @@ async def test_of_what_is_too_much_the_longest_unused_goes_first(account: Accoun
 
 
 async def test_of_a_provider_that_is_gone_nothing_is_kept_nor_what_is_being_read(
-    account: Account, found: Snapshots
+    account: Account, found: ShowCache
 ) -> None:
     other = replace(SETTINGS, provider="team/other")
     for settings in (SETTINGS, other):
@@ -315,45 +315,45 @@ async def test_of_a_provider_that_is_gone_nothing_is_kept_nor_what_is_being_read
     found.forget(SETTINGS.provider)
     await account.answer()
     assert waiting.done()
-    assert found._known.keys() == {(other, TABLES)}
+    assert found._entries.keys() == {(other, TABLES)}
 
 
-async def test_what_is_old_is_let_go(account: Account, found: Snapshots) -> None:
+async def test_what_is_old_is_let_go(account: Account, found: ShowCache) -> None:
     for scope in (TABLES, OTHERS):
         waiting = asks(found, 100, scope=scope)
         await account.answer(after=1000)
         assert waiting.done()
     again = asks(found, 100)
     await account.answer()
-    assert again.result().begun == 2100
+    assert again.result().started_at == 2100
 
 
-async def test_the_first_asks_alone_and_from_the_second_on_all_share(account: Account, found: Snapshots) -> None:
-    assert await found.worth(SETTINGS, TABLES, 100, "A") is None
-    shared = [asyncio.create_task(found.worth(SETTINGS, TABLES, 100, name)) for name in "BCDEF"]
+async def test_the_first_asks_alone_and_from_the_second_on_all_share(account: Account, found: ShowCache) -> None:
+    assert await found.get_if_cheaper(SETTINGS, TABLES, 100, "A") is None
+    shared = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 100, name)) for name in "BCDEF"]
     await account.answer()
     assert all(each.result() for each in shared)
     assert len(account.asked) == 1
 
 
-async def test_one_that_asks_again_is_still_one(account: Account, found: Snapshots) -> None:
-    assert [await found.worth(SETTINGS, TABLES, 100, "A") for _ in range(3)] == [None] * 3
+async def test_one_that_asks_again_is_still_one(account: Account, found: ShowCache) -> None:
+    assert [await found.get_if_cheaper(SETTINGS, TABLES, 100, "A") for _ in range(3)] == [None] * 3
     assert account.asked == []
 
 
-async def test_who_asked_before_the_instant_that_matters_doesnt_count(account: Account, found: Snapshots) -> None:
-    assert await found.worth(SETTINGS, TABLES, 100, "A") is None
+async def test_who_asked_before_the_instant_that_matters_doesnt_count(account: Account, found: ShowCache) -> None:
+    assert await found.get_if_cheaper(SETTINGS, TABLES, 100, "A") is None
     account.now = 200
-    assert await found.worth(SETTINGS, TABLES, 199, "B") is None
+    assert await found.get_if_cheaper(SETTINGS, TABLES, 199, "B") is None
     assert account.asked == []
 
 
-async def test_who_all_asked_an_interval_ago_will_do_so_again(account: Account, found: Snapshots) -> None:
-    asking = [asyncio.create_task(found.worth(SETTINGS, TABLES, 100, name)) for name in "ABCD"]
+async def test_who_all_asked_an_interval_ago_will_do_so_again(account: Account, found: ShowCache) -> None:
+    asking = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 100, name)) for name in "ABCD"]
     await account.answer()
     assert asking[-1].done()
     account.now = 190
-    shared = asyncio.create_task(found.worth(SETTINGS, TABLES, 140, "A"))
+    shared = asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 140, "A"))
     await account.answer()
     assert shared.result()
 
@@ -369,52 +369,52 @@ async def test_who_all_asked_an_interval_ago_will_do_so_again(account: Account, 
     ids=["internal error", "too long", "no answer", "refused"],
 )
 async def test_what_the_server_cant_tell_as_a_whole_is_asked_for_one_by_one_for_a_while(
-    account: Account, found: Snapshots, failure: SnowflakeError, alone: bool
+    account: Account, found: ShowCache, failure: SnowflakeError, alone: bool
 ) -> None:
-    asking = [asyncio.create_task(found.worth(SETTINGS, TABLES, 100, name)) for name in "ABC"]
+    asking = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 100, name)) for name in "ABC"]
     await account.answer(failure)
     assert [each.exception() for each in asking[1:]] == [None if alone else failure] * 2
-    again = [asyncio.create_task(found.worth(SETTINGS, TABLES, account.now, name)) for name in "ABC"]
+    again = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, account.now, name)) for name in "ABC"]
     await account.settle()
     assert all(each.done() and each.result() is None for each in again) is alone
     for each in again:
         each.cancel()
     account.now += 900
-    later = [asyncio.create_task(found.worth(SETTINGS, TABLES, account.now, name)) for name in "ABC"]
+    later = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, account.now, name)) for name in "ABC"]
     await account.answer()
     assert later[-1].result()
 
 
-async def test_what_fills_a_slot_is_told_as_a_whole_or_not_at_all(account: Account, found: Snapshots) -> None:
-    slots = Scope(words("SHOW GRANTS TO ROLE R"), "privilege", paged=False, divisible=False)
-    asking = asyncio.create_task(found.worth(SETTINGS, slots, 100, "SELECT"))
+async def test_what_fills_a_slot_is_told_as_a_whole_or_not_at_all(account: Account, found: ShowCache) -> None:
+    slots = ShowScope(keywords("SHOW GRANTS TO ROLE R"), "privilege", paginated=False, filterable=False)
+    asking = asyncio.create_task(found.get_if_cheaper(SETTINGS, slots, 100, "SELECT"))
     await account.answer(OutcomeUnknown("internal error", number=603))
     assert isinstance(asking.exception(), OutcomeUnknown)
 
 
 async def test_a_few_in_a_scope_that_was_seen_to_be_huge_ask_alone(
-    account: Account, found: Snapshots, monkeypatch: pytest.MonkeyPatch
+    account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(scopes, "PAGE", 5000)
-    monkeypatch.setattr(snapshots, "LARGEST", 5000)
+    monkeypatch.setattr(scopes, "PAGE_SIZE", 5000)
+    monkeypatch.setattr(snapshots, "MAX_SCOPE_ROWS", 5000)
     huge = OTHERS
     account.names = [str(number) for number in range(3000)]
     waiting = asks(found, 100, scope=huge)
     await account.answer()
     assert waiting.result().size == 3000
     account.now = 1000
-    assert [await found.worth(SETTINGS, huge, 500, str(number)) for number in range(6)] == [None] * 6
-    shared = asyncio.create_task(found.worth(SETTINGS, huge, 500, "6"))
+    assert [await found.get_if_cheaper(SETTINGS, huge, 500, str(number)) for number in range(6)] == [None] * 6
+    shared = asyncio.create_task(found.get_if_cheaper(SETTINGS, huge, 500, "6"))
     await account.answer()
     assert shared.result()
 
 
 async def test_a_scope_is_read_as_urgently_as_the_most_urgent_of_those_who_wait_for_it(account: Account) -> None:
-    shared = Snapshots(account.read, lambda: account.now)
+    shared = ShowCache(account.read, lambda: account.now)
 
     async def ask(rank: float) -> None:
-        with urgency.ranked(rank):
-            await shared.rows(SETTINGS, TABLES, account.now)
+        with urgency.use_priority(rank):
+            await shared.get(SETTINGS, TABLES, account.now)
 
     tasks = [asyncio.create_task(ask(3))]
     await account.settle()

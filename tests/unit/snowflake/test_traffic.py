@@ -13,18 +13,18 @@ from typing import cast
 import pytest
 
 from freehold.kube.backoff import Backoff
-from freehold.snowflake.breaker import FAILURES, FIRST, Breakers, State
-from freehold.snowflake.driver import Result
+from freehold.snowflake.breaker import FAILURE_THRESHOLD, INITIAL_OPEN_SECONDS, BreakerState, CircuitBreakers
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import CircuitOpen, CredentialsRefused, OutcomeUnknown, SnowflakeError, Unreachable
-from freehold.snowflake.pool import Pool
+from freehold.snowflake.pool import SessionPool
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.traffic import ATTEMPTS, QUICK, Traffic
-from freehold.sql import Sql, words
+from freehold.snowflake.traffic import MAX_READ_ATTEMPTS, READ_RETRY_WINDOW_SECONDS, Executor
+from freehold.sql import Sql, keywords
 from tests.unit.snowflake.test_pool import SETTINGS, Clock
 
-ASK, WRITE = words("SHOW ROLES"), words("CREATE ROLE R")
+ASK, WRITE = keywords("SHOW ROLES"), keywords("CREATE ROLE R")
 
 
 def lost() -> SnowflakeError:
@@ -55,14 +55,14 @@ class World:
     opened: bool = True
 
     def __post_init__(self) -> None:
-        self.breakers = Breakers(clock=self.clock, random=lambda: 0.5)
-        self.traffic = Traffic(
-            cast("Pool", self),
+        self.breakers = CircuitBreakers(clock=self.clock, random=lambda: 0.5)
+        self.traffic = Executor(
+            cast("SessionPool", self),
             "test",
             breakers=self.breakers,
-            budget=self,
+            rate_limiter=self,
             clock=self.clock,
-            pauses=Backoff(first=0.0, most=0.0),
+            backoff=Backoff(initial=0.0, maximum=0.0),
         )
 
     async def take(self, _settings: ConnectionSettings) -> None:
@@ -80,19 +80,19 @@ class World:
             raise self.login()
         yield cast("Session", SimpleNamespace(connection=self))
 
-    async def execute(self, statement: Sql, _tag: str | None, limit: timedelta | None) -> Result:
+    async def execute(self, statement: Sql, _tag: str | None, limit: timedelta | None) -> StatementResult:
         self.limit = limit
         self.passed.append(statement.text)
         self.clock.now += self.takes
         if self.ends and (error := self.ends.pop(0)):
             raise error
-        return Result((), None)
+        return StatementResult((), None)
 
     def require(self) -> None:
         self.passed.append("require")
 
     async def write(self) -> None:
-        await self.traffic.send(SETTINGS, WRITE, None, require=self.require)
+        await self.traffic.send(SETTINGS, WRITE, None, precondition=self.require)
 
     async def read(self) -> None:
         await self.traffic.read(SETTINGS, ASK, None)
@@ -100,14 +100,14 @@ class World:
     async def fail(self) -> None:
         """Open the breaker."""
         self.login = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
-        for _ in range(FAILURES):
+        for _ in range(FAILURE_THRESHOLD):
             with suppress(Unreachable):
                 await self.write()
         self.login = None
         self.passed.clear()
 
-    def state(self) -> State:
-        return self.breakers.of(SETTINGS).state
+    def state(self) -> BreakerState:
+        return self.breakers.get(SETTINGS).state
 
     @property
     def sent(self) -> int:
@@ -125,8 +125,8 @@ async def test_the_last_thing_that_is_asked_before_a_statement_goes_out_is_wheth
 
 
 async def test_the_fence_is_asked_before_each_attempt_to_read_as_well(world: World) -> None:
-    pool, pauses = cast("Pool", world), Backoff(first=0.0, most=0.0)
-    traffic = Traffic(pool, "test", breakers=world.breakers, budget=world, fence=world.require, pauses=pauses)
+    pool, pauses = cast("SessionPool", world), Backoff(initial=0.0, maximum=0.0)
+    traffic = Executor(pool, "test", breakers=world.breakers, rate_limiter=world, fence=world.require, backoff=pauses)
     world.ends = [SnowflakeError("the session has ended", error_class=ErrorClass.SESSION)]
     await traffic.read(SETTINGS, ASK, None)
     assert world.passed == ["budget", "session", "require", ASK.text] * 2
@@ -148,12 +148,12 @@ async def test_where_the_circuit_is_open_nothing_is_taken_from_the_budget_and_no
 
 async def test_a_read_that_opens_the_circuit_is_told_what_all_others_are(world: World) -> None:
     world.login = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
-    for _ in range(FAILURES - 1):
+    for _ in range(FAILURE_THRESHOLD - 1):
         with pytest.raises(Unreachable):
             await world.read()
     with pytest.raises(CircuitOpen, match="no log-in"):
         await world.read()
-    world.clock.now += FIRST
+    world.clock.now += INITIAL_OPEN_SECONDS
     with pytest.raises(CircuitOpen, match="no log-in"):
         await world.read()
     assert world.sent == 0
@@ -172,25 +172,25 @@ async def test_a_circuit_that_opens_while_a_statement_waits_for_its_budget_stops
 
 async def test_a_probe_that_is_cancelled_or_may_not_be_sent_leaves_its_place_to_the_next(world: World) -> None:
     await world.fail()
-    world.clock.now += FIRST
+    world.clock.now += INITIAL_OPEN_SECONDS
 
     def refuse() -> None:
         raise ZeroDivisionError
 
     with pytest.raises(ZeroDivisionError):
-        await world.traffic.send(SETTINGS, WRITE, None, require=refuse)
-    assert world.state() is State.HALF_OPEN
+        await world.traffic.send(SETTINGS, WRITE, None, precondition=refuse)
+    assert world.state() is BreakerState.HALF_OPEN
     await world.write()
-    assert world.state() is State.CLOSED
+    assert world.state() is BreakerState.CLOSED
 
 
 async def test_who_waits_for_the_budget_is_no_probe(world: World) -> None:
     await world.fail()
-    world.clock.now += FIRST
+    world.clock.now += INITIAL_OPEN_SECONDS
     world.waits = asyncio.Event()
     waiting = asyncio.create_task(world.write())
     await asyncio.sleep(0)
-    world.breakers.of(SETTINGS).require()
+    world.breakers.get(SETTINGS).check()
     waiting.cancel()
 
 
@@ -206,9 +206,9 @@ async def test_a_write_is_never_sent_twice(world: World) -> None:
 @pytest.mark.parametrize(
     ("error", "sent"),
     [
-        (lost, ATTEMPTS),
-        (lambda: OutcomeUnknown("i", number=603), ATTEMPTS),
-        (lambda: SnowflakeError("e", number=390112), ATTEMPTS),
+        (lost, MAX_READ_ATTEMPTS),
+        (lambda: OutcomeUnknown("i", number=603), MAX_READ_ATTEMPTS),
+        (lambda: SnowflakeError("e", number=390112), MAX_READ_ATTEMPTS),
         (lambda: SnowflakeError("s", number=1003), 1),
         (lambda: SnowflakeError("t", number=390701), 1),
         (lambda: SnowflakeError("u", number=999999), 1),
@@ -231,7 +231,7 @@ async def test_a_read_is_repeated_a_few_times_where_that_may_help_at_once(
 
 
 async def test_a_read_that_has_taken_its_time_is_not_repeated(world: World) -> None:
-    world.ends, world.takes = [lost()], QUICK + 1
+    world.ends, world.takes = [lost()], READ_RETRY_WINDOW_SECONDS + 1
     with pytest.raises(OutcomeUnknown):
         await world.read()
     assert world.sent == 1
@@ -240,7 +240,7 @@ async def test_a_read_that_has_taken_its_time_is_not_repeated(world: World) -> N
 async def test_a_session_that_ended_while_a_read_waited_for_its_budget_is_opened_anew_all_the_same(
     world: World,
 ) -> None:
-    world.ends, world.takes = [SnowflakeError("e", number=390112)], QUICK + 1
+    world.ends, world.takes = [SnowflakeError("e", number=390112)], READ_RETRY_WINDOW_SECONDS + 1
     await world.read()
     assert world.sent == 2
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from freehold.observation import Row
-from freehold.snowflake.visibility import SEES_ALL, inherited_roles, on_account
+from freehold.snowflake.visibility import FULL_VISIBILITY_PRIVILEGES, inherited_roles, privileges_on_account
 
 
 def grant(privilege: str, granted_on: str, name: str) -> Row:
@@ -14,7 +14,10 @@ def grant(privilege: str, granted_on: str, name: str) -> Row:
 
 @pytest.mark.parametrize("privilege", ["RESOLVE ALL", "MANAGE GRANTS"])
 def test_resolve_all_or_manage_grants_on_the_account_shows_everything(privilege: str) -> None:
-    assert on_account([grant("USAGE", "WAREHOUSE", "W"), grant(privilege, "ACCOUNT", "XY12345")]) & SEES_ALL
+    assert (
+        privileges_on_account([grant("USAGE", "WAREHOUSE", "W"), grant(privilege, "ACCOUNT", "XY12345")])
+        & FULL_VISIBILITY_PRIVILEGES
+    )
 
 
 @pytest.mark.parametrize(
@@ -26,7 +29,7 @@ def test_resolve_all_or_manage_grants_on_the_account_shows_everything(privilege:
     ],
 )
 def test_no_other_grant_shows_everything(other: Row) -> None:
-    assert not on_account([other]) & SEES_ALL
+    assert not privileges_on_account([other]) & FULL_VISIBILITY_PRIVILEGES
 
 
 def test_only_account_roles_are_inherited_and_their_names_lose_their_quotes() -> None:

@@ -15,4 +15,4 @@ def all_kinds(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)
     paths = (PROVIDER_CONFIG.path, *(kind.resource.path for kind in ALL_KINDS.values()))
     resources = frozenset((path.group, path.kind) for path in paths)
-    monkeypatch.setattr("freehold_webhook.admission._RESOURCES", resources)
+    monkeypatch.setattr("freehold_webhook.admission._ADMITTED_KINDS", resources)

@@ -9,20 +9,20 @@ from typing import Any
 import pytest
 
 from freehold import fingerprint
-from freehold.claim_rules import GRACE
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.claim_store import ClaimStore
 from freehold.claims import CLAIM, ClaimSpec
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.identity import Identity, Name
 from freehold.kinds.account.providerconfig import CONFIRMED_UNTIL, PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.metrics import REGISTRY
-from freehold.resolve import live
-from freehold_webhook.admission import Admission
-from freehold_webhook.review import Cause, Outcome, Request, Verdict
+from freehold.resolve import live_getter
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
 from tests.harness.memory import MemoryKube
 
 ACCOUNT = {"key": "AWS_EU_CENTRAL_1.AB12345", "name": "ACME.PROD", "region": "AWS_EU_CENTRAL_1", "locator": "AB12345"}
@@ -40,10 +40,10 @@ class World:
         self.provider()
         self.store = ClaimStore(self.kube)
         self.copies: dict[tuple[str, str, str], Object] = {}
-        self.admission = Admission(self.store, self._copy, allowed_hosts=[".snowflakecomputing.com"])
+        self.admission = AdmissionValidator(self.store, self._copy, allowed_hosts=[".snowflakecomputing.com"])
 
-    async def _copy(self, path: GroupResource, namespace: str, name: str) -> Object | None:
-        return self.copies.get((path.plural, namespace, name)) or await live(self.kube)(path, namespace, name)
+    async def _copy(self, path: ResourceType, namespace: str, name: str) -> Object | None:
+        return self.copies.get((path.plural, namespace, name)) or await live_getter(self.kube)(path, namespace, name)
 
     def provider(self, *, verified: bool = True, **spec: Any) -> Object:
         """Store the ProviderConfig."""
@@ -66,7 +66,7 @@ class World:
         dry_run: bool = False,
         status: dict[str, Any] | None = None,
         **metadata: Any,
-    ) -> Verdict:
+    ) -> AdmissionResult:
         """What a request for a resource is answered; an update when there is an old spec."""
         path = PROVIDER_CONFIG.path if kind == "ProviderConfig" else KINDS[kind].resource.path
         provider = {} if kind == "ProviderConfig" else {"providerRef": {"name": "default", "namespace": "platform"}}
@@ -75,7 +75,7 @@ class World:
             body = {"metadata": {"name": name, "namespace": namespace, "uid": "1", **metadata}, "spec": provider | of}
             return Object({"apiVersion": path.api_version, "kind": kind, "status": status or {}, **body})
 
-        request = Request(
+        request = AdmissionRequest(
             uid="7",
             operation="CREATE" if old is None else "UPDATE",
             group=path.group,
@@ -89,7 +89,7 @@ class World:
         )
         return await self.admission.review(request)
 
-    async def database(self, namespace: str, database: str = "ANALYTICS", **options: Any) -> Verdict:
+    async def database(self, namespace: str, database: str = "ANALYTICS", **options: Any) -> AdmissionResult:
         """Ask for a Database named `db` in Kubernetes."""
         return await self.ask("Database", namespace, "db", {"name": database}, **options)
 
@@ -149,9 +149,13 @@ async def test_two_accounts_never_conflict(world: World) -> None:
 
 async def test_the_installation_decides_what_is_told_of_an_owner(world: World) -> None:
     await world.database("a")
-    world.admission = Admission(world.store, live(world.kube), allowed_hosts=[], conflict_detail=Detail.FULL)
+    world.admission = AdmissionValidator(
+        world.store, live_getter(world.kube), allowed_hosts=[], conflict_detail=OwnerDetail.FULL
+    )
     assert "is owned by Database a/db" in (await world.database("b")).message
-    world.admission = Admission(world.store, live(world.kube), allowed_hosts=[], conflict_detail=Detail.NONE)
+    world.admission = AdmissionValidator(
+        world.store, live_getter(world.kube), allowed_hosts=[], conflict_detail=OwnerDetail.NONE
+    )
     verdict = await world.ask("Database", "a", "second", {"name": "ANALYTICS"})
     assert "is owned by another resource" in verdict.message
 
@@ -162,7 +166,7 @@ async def test_of_a_holder_that_can_not_be_read_no_more_is_told_than_of_an_owner
             raise Unavailable(0, "", "connection lost")
 
     await world.database("secret-team", "ANALYTICS")
-    world.kube.advance(GRACE)
+    world.kube.advance(GRACE_PERIOD)
     world.kube.before = fail
     verdict = await world.ask("Database", "b", "db", {"name": "ANALYTICS"}, old={"name": "OTHER"})
     assert (verdict.outcome, verdict.cause) == (Outcome.UNDECIDED, Cause.CONFLICT)
@@ -213,7 +217,7 @@ async def test_an_observer_may_watch_what_another_one_owns(world: World) -> None
 
 async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(world: World) -> None:
     await world.database("a")
-    world.kube.advance(GRACE - timedelta(seconds=1))
+    world.kube.advance(GRACE_PERIOD - timedelta(seconds=1))
     assert (await world.database("b")).outcome is Outcome.DENIED
     world.kube.advance(timedelta(seconds=2))
     assert (await world.database("b")).outcome is Outcome.ALLOWED
@@ -300,7 +304,7 @@ class Moving(World):
         now = "2026-11-30T12:00:00Z"
         claim["spec"]["evidence"] = {"how": "created", "createdOn": now, "role": "R", "time": now}
 
-    async def move(self, to: str) -> Verdict:
+    async def move(self, to: str) -> AdmissionResult:
         spec = {"name": "ANALYTICS", "providerRef": {"name": to, "namespace": "platform"}}
         return await self.ask("Database", "a", "db", spec, old={"name": "ANALYTICS"})
 
@@ -407,7 +411,9 @@ async def test_only_the_installation_opens_the_way_to_a_privileged_role(
     world: World, allowed: list[str], outcome: Outcome
 ) -> None:
     world.provider(allowedRoles=["*"])
-    world.admission = Admission(world.store, live(world.kube), allowed_hosts=[], allowed_privileged_roles=allowed)
+    world.admission = AdmissionValidator(
+        world.store, live_getter(world.kube), allowed_hosts=[], allowed_privileged_roles=allowed
+    )
     verdict = await world.ask("Database", "a", "x", {"name": "D", "useRole": "ACCOUNTADMIN"})
     assert verdict.outcome is outcome
     assert len(world.claims) == len(allowed)
@@ -520,7 +526,7 @@ async def test_a_refusal_rests_on_live_reads(world: World) -> None:
     """A copy that is behind must not cost anybody an answer: its database was renamed (deleted and applied again)."""
     await world.ask("Schema", "b", "s", {"name": "S", "databaseName": "OLD"})
     world.stored("a", "OLD")
-    copy = await live(world.kube)(DATABASE, "a", "db")
+    copy = await live_getter(world.kube)(DATABASE, "a", "db")
     assert copy is not None
     world.copies["databases", "a", "db"] = copy
     world.stored("a", "NEW")
@@ -559,11 +565,11 @@ async def test_an_api_server_that_does_not_answer_leaves_it_undecided(world: Wor
 
 
 async def test_the_time_that_a_decision_may_take_is_bounded(world: World) -> None:
-    async def never(_path: GroupResource, _namespace: str, _name: str) -> Object | None:
+    async def never(_path: ResourceType, _namespace: str, _name: str) -> Object | None:
         await asyncio.Event().wait()
         return None
 
-    world.admission = Admission(world.store, never, allowed_hosts=[], budget=0.01)
+    world.admission = AdmissionValidator(world.store, never, allowed_hosts=[], timeout=0.01)
     verdict = await world.database("a")
     assert verdict.outcome is Outcome.UNDECIDED
     assert "didn't answer within 0.01 s" in verdict.message
@@ -660,8 +666,8 @@ async def test_only_listed_namespaces_log_in_as_the_installation_itself(
     world: World, namespace: str, outcome: Outcome
 ) -> None:
     hosts = [".snowflakecomputing.com"]
-    world.admission = Admission(
-        world.store, live(world.kube), allowed_hosts=hosts, workload_identity_namespaces=["freehold"]
+    world.admission = AdmissionValidator(
+        world.store, live_getter(world.kube), allowed_hosts=hosts, workload_identity_namespaces=["freehold"]
     )
     spec = {"account": "ACME-PROD", "authenticationType": "WorkloadIdentity"}
     verdict = await world.ask("ProviderConfig", namespace, "p", spec)
@@ -685,7 +691,7 @@ async def test_pausing_is_admitted_even_where_the_spec_cannot_be_read(world: Wor
 async def test_a_spec_that_was_at_fault_before_can_still_be_paused(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("freehold.validation.faults", lambda _kind, _spec: ("spec.comment: impossible",))
+    monkeypatch.setattr("freehold.validation.validate_spec", lambda _kind, _spec: ("spec.comment: impossible",))
     refused = await world.database("a")
     assert (refused.outcome, refused.cause) == (Outcome.DENIED, Cause.INVALID)
     verdict = await world.ask("Database", "a", "db", {"name": "ANALYTICS", "paused": True}, old={"name": "ANALYTICS"})
@@ -712,7 +718,7 @@ async def test_kinds_that_are_not_ours_are_none_of_our_business(world: World) ->
         ("example.com", "Database", ""),
         (DATABASE.group, "Database", "status"),
     ):
-        request = Request("7", "CREATE", group, kind, "a", sub_resource, "jane", False, resource, None)
+        request = AdmissionRequest("7", "CREATE", group, kind, "a", sub_resource, "jane", False, resource, None)
         assert (await world.admission.review(request)).outcome is Outcome.ALLOWED
 
 
@@ -758,7 +764,9 @@ async def test_another_name_of_an_argument_takes_the_same_function_anew(world: W
 
 
 async def test_a_disabled_kind_and_a_new_reference_to_it_are_refused_and_nothing_is_claimed(world: World) -> None:
-    world.admission = Admission(world.store, live(world.kube), allowed_hosts=[], disabled={"Database"})
+    world.admission = AdmissionValidator(
+        world.store, live_getter(world.kube), allowed_hosts=[], disabled_kinds={"Database"}
+    )
     referring = {"name": "S", "databaseRef": {"name": "db"}}
     for verdict in (await world.database("a"), await world.ask("Schema", "a", "s", referring)):
         assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.DISABLED)

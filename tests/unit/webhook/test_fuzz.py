@@ -16,12 +16,12 @@ import pytest
 
 from freehold.claim_store import ClaimStore
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.resolve import live
+from freehold.resolve import live_getter
 from freehold_devstack.pki import Authority
-from freehold_webhook.admission import Admission
-from freehold_webhook.certificates import Certificates
-from freehold_webhook.review import LONGEST
-from freehold_webhook.server import Server
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.review import MAX_MESSAGE_BYTES
+from freehold_webhook.server import AdmissionServer
 from tests.harness.declarations import ALL_KINDS
 from tests.harness.memory import MemoryKube
 
@@ -159,7 +159,7 @@ def check(status: int, text: bytes, sent: bytes) -> None:
     said = [*response.get("warnings", ()), *([] if response["allowed"] else [response["status"]["message"]])]
     for each in said:
         assert each.isprintable()
-        assert 0 < len(each.encode()) <= LONGEST
+        assert 0 < len(each.encode()) <= MAX_MESSAGE_BYTES
         assert "internal error" not in each
 
 
@@ -179,10 +179,12 @@ async def test_every_request_is_answered_or_called_a_bad_one(kube: MemoryKube, t
     authority = Authority()
     authority.issue("webhook", names=["127.0.0.1"]).write(tmp_path, "tls")
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
-    server = Server(Admission(ClaimStore(kube), live(kube), allowed_hosts=[".snowflakecomputing.com"]), strict=False)
+    server = AdmissionServer(
+        AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[".snowflakecomputing.com"]), strict=False
+    )
     statuses = set()
     async with (
-        server.serve(0, Certificates(tmp_path), host="127.0.0.1") as port,
+        server.serve(0, WebhookCertificate(tmp_path), host="127.0.0.1") as port,
         aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=trust)) as client,
     ):
         for case in range(CASES):

@@ -6,16 +6,16 @@ from typing import Any
 
 import pytest
 
-from freehold.claim_rules import HAND_OVER_ANNOTATION
+from freehold.claim_rules import TRANSFER_ANNOTATION
 from freehold.claim_store import ClaimStore
 from freehold.claims import ClaimSpec
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Object
-from freehold.resolve import live
-from freehold_webhook.admission import Admission
-from freehold_webhook.review import Cause, Outcome, Request, Verdict
+from freehold.resolve import live_getter
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
 from tests.harness.declarations import (
     ALL_KINDS,
     FUNCTION,
@@ -45,11 +45,11 @@ class World:
         self.kube.put(PROVIDER_CONFIG.path, "default", "platform", spec=spec, status={"account": account})
         schema = ALL_KINDS["Schema"].resource.path
         self.kube.put(schema, "s", "platform", spec={"name": "S", "databaseName": "D"})
-        self.admission = Admission(ClaimStore(self.kube), live(self.kube), allowed_hosts=[])
+        self.admission = AdmissionValidator(ClaimStore(self.kube), live_getter(self.kube), allowed_hosts=[])
 
     async def apply(
         self, kind: Kind, namespace: str, *, old: dict[str, Any] | None = None, dry_run: bool = False, **spec: Any
-    ) -> Verdict:
+    ) -> AdmissionResult:
         """Ask for a resource `x`, or its update when there is an old spec, and store it when it is allowed."""
         path = kind.resource.path
         provider = {"providerRef": {"name": "default", "namespace": "platform"}}
@@ -60,7 +60,7 @@ class World:
             return Object({"apiVersion": path.api_version, "kind": kind.name, "metadata": metadata, "spec": of})
 
         verdict = await self.admission.review(
-            Request(
+            AdmissionRequest(
                 uid="7",
                 operation="CREATE" if old is None else "UPDATE",
                 group=path.group,
@@ -156,7 +156,7 @@ async def test_a_privilege_that_may_be_misspelt_is_warned_of(world: World) -> No
 
 @pytest.mark.parametrize("dry_run", [False, True])
 async def test_a_grant_is_claimed_whole_or_not_at_all(world: World, *, dry_run: bool) -> None:
-    async def grant(namespace: str, *privileges: str, dry_run: bool = False) -> Verdict:
+    async def grant(namespace: str, *privileges: str, dry_run: bool = False) -> AdmissionResult:
         reference = {"name": "s", "namespace": "platform"}
         return await world.apply(
             GRANT, namespace, dry_run=dry_run, privileges=privileges, schemaRef=reference, tableName="T", roleName="R"
@@ -238,7 +238,7 @@ async def test_what_could_not_be_named_before_can_be_changed_and_mended(world: W
 async def test_the_heir_of_a_resource_is_admitted_and_nobody_else(world: World) -> None:
     await world.apply(TABLE, "a", name="X", **AT)
     holder = world.kube.objects[TABLE.resource.path.plural, "a", "x"]
-    holder["metadata"]["annotations"] = {HAND_OVER_ANNOTATION: "b/x"}
+    holder["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "b/x"}
     assert (await world.apply(TABLE, "c", name="X", **AT)).outcome is Outcome.DENIED
     heir = await world.apply(TABLE, "b", name="X", **AT)
     assert heir.outcome is Outcome.ALLOWED

@@ -6,10 +6,10 @@ from typing import Any
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Object
-from freehold.resolve import Resolved, live, resolve
-from freehold_webhook.parents import naming, needed
+from freehold.resolve import Resolved, live_getter, resolve
+from freehold_webhook.parents import identity_fields, trim_parent
 from tests.harness.memory import MemoryKube
 
 TABLE = KINDS["Table"]
@@ -34,10 +34,10 @@ async def test_what_is_kept_computes_to_the_same_as_the_whole_object() -> None:
     ):
         kube.put(path, name, "n", metadata=bulk, spec={**names, **bulky}, status={"showOutput": {}})
 
-    async def copies(path: GroupResource, namespace: str, name: str) -> Object | None:
-        found = await live(kube)(path, namespace, name)
+    async def copies(path: ResourceType, namespace: str, name: str) -> Object | None:
+        found = await live_getter(kube)(path, namespace, name)
         assert found is not None
-        kept = needed(found, naming(KINDS[path.kind]) if path.kind in KINDS else None)
+        kept = trim_parent(found, identity_fields(KINDS[path.kind]) if path.kind in KINDS else None)
         assert not kept.spec.keys() & bulky.keys()
         assert kept.metadata.keys() == {"name", "namespace", "resourceVersion"}
         assert kept.status.keys() <= {"account"}
@@ -49,4 +49,4 @@ async def test_what_is_kept_computes_to_the_same_as_the_whole_object() -> None:
     found = await resolve(TABLE, "n", table, copies)
     assert isinstance(found, Resolved)
     assert found.parts == ("D", "S", "T")
-    assert found == await resolve(TABLE, "n", table, live(kube))
+    assert found == await resolve(TABLE, "n", table, live_getter(kube))

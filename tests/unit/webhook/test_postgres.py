@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.resources import CUSTOM_KINDS
 from freehold.kube.objects import Object
-from freehold_webhook.review import Cause, Outcome, Request, Verdict
+from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
 from tests.unit.webhook.test_admission import World
 
 CLASS: Mapping[str, Any] = {
@@ -30,7 +30,7 @@ class Site(World):
         self.put("PostgresCluster", "orders", "a", CLUSTER)
 
     def put(self, kind: str, name: str, namespace: str, spec: Mapping[str, Any], **metadata: Any) -> Object:
-        path = UTILITIES[kind].resource.path
+        path = CUSTOM_KINDS[kind].resource.path
         return self.kube.put(path, name, namespace, spec=dict(spec), metadata=metadata)
 
     async def request(
@@ -42,9 +42,9 @@ class Site(World):
         namespace: str = "a",
         old: Mapping[str, Any] | None = None,
         dry_run: bool = False,
-    ) -> Verdict:
+    ) -> AdmissionResult:
         """What a request is answered; an update where there is an old spec."""
-        path = UTILITIES[kind].resource.path
+        path = CUSTOM_KINDS[kind].resource.path
         metadata = {"name": name, "namespace": namespace, "uid": name}
 
         def resource(of: Mapping[str, Any]) -> Object:
@@ -53,14 +53,14 @@ class Site(World):
         before = None if old is None else resource(old)
         operation = "CREATE" if old is None else "UPDATE"
         return await self.admission.review(
-            Request("7", operation, path.group, kind, namespace, "", "jane", dry_run, resource(spec), before)  # type: ignore[arg-type]
+            AdmissionRequest("7", operation, path.group, kind, namespace, "", "jane", dry_run, resource(spec), before)  # type: ignore[arg-type]
         )
 
-    async def cluster(self, name: str = "new", **spec: Any) -> Verdict:
+    async def cluster(self, name: str = "new", **spec: Any) -> AdmissionResult:
         """A new cluster of the class `standard`."""
         return await self.request("PostgresCluster", name, {**CLUSTER, **spec})
 
-    async def databases(self, name: str, *names: str, namespace: str = "a", **facts: Any) -> Verdict:
+    async def databases(self, name: str, *names: str, namespace: str = "a", **facts: Any) -> AdmissionResult:
         """A new PostgresDatabase on the cluster a/orders, which is stored when it is let in."""
         reference = {"name": "orders", "namespace": "a"}
         spec = {"clusterRef": reference, "databases": [{"name": each, **facts} for each in names]}

@@ -9,14 +9,14 @@ import pytest
 
 from freehold_webhook.review import (
     ALLOWED,
-    LONGEST,
+    MAX_MESSAGE_BYTES,
+    AdmissionRequest,
+    AdmissionResult,
     Cause,
     MalformedReview,
-    Request,
-    Verdict,
-    answer,
+    build_response,
     denied,
-    read,
+    parse_review,
     undecided,
 )
 
@@ -40,8 +40,8 @@ def review(**request: Any) -> bytes:
     )
 
 
-def answered(verdict: Verdict, *, strict: bool = False) -> dict[str, Any]:
-    body = orjson.loads(answer(read(review()), verdict, strict=strict))
+def answered(verdict: AdmissionResult, *, strict: bool = False) -> dict[str, Any]:
+    body = orjson.loads(build_response(parse_review(review()), verdict, strict=strict))
     assert (body["apiVersion"], body["kind"]) == ("admission.k8s.io/v1", "AdmissionReview")
     response: dict[str, Any] = body["response"]
     assert response["uid"] == "7"
@@ -49,8 +49,8 @@ def answered(verdict: Verdict, *, strict: bool = False) -> dict[str, Any]:
 
 
 def test_a_request_is_read() -> None:
-    request = read(review(dryRun=True))
-    assert isinstance(request, Request)
+    request = parse_review(review(dryRun=True))
+    assert isinstance(request, AdmissionRequest)
     assert request.object is not None
     assert (request.operation, request.kind, request.namespace, request.object.name) == (
         "CREATE",
@@ -88,11 +88,15 @@ def test_a_request_is_read() -> None:
 )
 def test_what_is_no_review_is_refused(body: bytes) -> None:
     with pytest.raises(MalformedReview):
-        read(body)
+        parse_review(body)
 
 
 def test_an_allowed_request_is_allowed_with_its_warnings() -> None:
-    assert answered(ALLOWED.warn("mind\nthe gap")) == {"uid": "7", "allowed": True, "warnings": ["mind the gap"]}
+    assert answered(ALLOWED.with_warnings("mind\nthe gap")) == {
+        "uid": "7",
+        "allowed": True,
+        "warnings": ["mind the gap"],
+    }
 
 
 def test_a_denied_request_says_why_in_one_line() -> None:
@@ -106,7 +110,7 @@ def test_a_denied_request_says_why_in_one_line() -> None:
 def test_a_message_is_one_short_line_of_printable_text_whatever_it_quotes() -> None:
     message = answered(denied(Cause.INVALID, "no\0\x1b[31m\n" + "x" * 10_000))["status"]["message"]
     assert message.startswith("no\\x00\\x1b[31m xxx")
-    assert len(message.encode()) <= LONGEST
+    assert len(message.encode()) <= MAX_MESSAGE_BYTES
 
 
 def test_what_could_not_be_checked_is_allowed_with_a_warning() -> None:

@@ -19,12 +19,12 @@ from yarl import URL
 from freehold.certificates import CertificateError
 from freehold.claim_store import ClaimStore
 from freehold.kube.objects import Object
-from freehold.resolve import live
+from freehold.resolve import live_getter
 from freehold_devstack.pki import Authority, Key, Pair
-from freehold_webhook.admission import Admission
-from freehold_webhook.certificates import Certificates
-from freehold_webhook.readiness import why_not_trusted
-from freehold_webhook.server import LARGEST_REVIEW, Server
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.readiness import ca_bundle_error
+from freehold_webhook.server import MAX_REVIEW_BYTES, AdmissionServer
 from tests.harness.memory import MemoryKube
 from tests.unit.kube.script import until
 from tests.unit.webhook.test_review import review
@@ -56,18 +56,18 @@ def issue(authority: Authority, *, key: Key | None = None, valid: tuple[int, int
 
 
 @pytest.fixture
-def certificates(folder: Path) -> Certificates:
-    return Certificates(folder)
+def certificates(folder: Path) -> WebhookCertificate:
+    return WebhookCertificate(folder)
 
 
 @pytest.fixture
-def server() -> Server:
+def server() -> AdmissionServer:
     kube = MemoryKube()
-    return Server(Admission(ClaimStore(kube), live(kube), allowed_hosts=[]), strict=False)
+    return AdmissionServer(AdmissionValidator(ClaimStore(kube), live_getter(kube), allowed_hosts=[]), strict=False)
 
 
 @pytest.fixture
-async def url(server: Server, certificates: Certificates) -> AsyncIterator[str]:
+async def url(server: AdmissionServer, certificates: WebhookCertificate) -> AsyncIterator[str]:
     async with server.serve(0, certificates, host="127.0.0.1") as port:
         yield f"https://127.0.0.1:{port}/validate"
 
@@ -136,7 +136,7 @@ async def test_a_request_that_is_broken_off_is_no_error(
 
 
 async def test_what_is_larger_than_any_review_is_refused(url: str, client: aiohttp.ClientSession) -> None:
-    async with client.post(url, data=io.BytesIO(b" " * (LARGEST_REVIEW + 1))) as response:
+    async with client.post(url, data=io.BytesIO(b" " * (MAX_REVIEW_BYTES + 1))) as response:
         assert response.status == 413
 
 
@@ -149,7 +149,7 @@ async def test_a_review_of_two_large_objects_is_taken(url: str, client: aiohttp.
 
 
 async def test_while_draining_connections_are_closed_after_their_answer(
-    server: Server, url: str, client: aiohttp.ClientSession
+    server: AdmissionServer, url: str, client: aiohttp.ClientSession
 ) -> None:
     server.draining = True
     async with client.post(url, data=review(subResource="status")) as response:
@@ -158,7 +158,7 @@ async def test_while_draining_connections_are_closed_after_their_answer(
 
 
 async def test_a_new_certificate_is_served_and_open_connections_live_on(
-    url: str, client: aiohttp.ClientSession, folder: Path, certificates: Certificates, authority: Authority
+    url: str, client: aiohttp.ClientSession, folder: Path, certificates: WebhookCertificate, authority: Authority
 ) -> None:
     async with client.post(url, data=review(subResource="status")) as response:
         assert response.status == 200
@@ -172,7 +172,7 @@ async def test_a_new_certificate_is_served_and_open_connections_live_on(
 
 @pytest.mark.parametrize("name", ["tls.crt", "tls.key"])
 async def test_a_torn_pair_keeps_the_old_certificate_until_it_is_whole(
-    url: str, folder: Path, certificates: Certificates, authority: Authority, name: str
+    url: str, folder: Path, certificates: WebhookCertificate, authority: Authority, name: str
 ) -> None:
     old = serial(Pair((folder / "tls.crt").read_bytes(), b""))
     renewed = issue(authority)
@@ -188,7 +188,7 @@ async def test_a_torn_pair_keeps_the_old_certificate_until_it_is_whole(
 
 @pytest.mark.parametrize("broken", [b"", b"-----BEGIN CERTIFICATE-----\nnonsense\n-----END CERTIFICATE-----\n"])
 async def test_a_broken_certificate_keeps_the_old_one(
-    url: str, folder: Path, certificates: Certificates, authority: Authority, broken: bytes
+    url: str, folder: Path, certificates: WebhookCertificate, authority: Authority, broken: bytes
 ) -> None:
     old = await served(url, authority)
     (folder / "tls.crt").write_bytes(broken)
@@ -197,7 +197,7 @@ async def test_a_broken_certificate_keeps_the_old_one(
 
 
 async def test_a_pair_with_a_key_of_another_type_is_served_to_those_who_prefer_the_old_type(
-    url: str, folder: Path, certificates: Certificates, authority: Authority
+    url: str, folder: Path, certificates: WebhookCertificate, authority: Authority
 ) -> None:
     for key in (rsa.generate_private_key(65537, 2048), ec.generate_private_key(ec.SECP256R1())):
         renewed = issue(authority, key=key)
@@ -208,7 +208,7 @@ async def test_a_pair_with_a_key_of_another_type_is_served_to_those_who_prefer_t
 
 @pytest.mark.parametrize("valid", [(-60, -1), (1, 60)], ids=["expired", "not valid yet"])
 async def test_a_pair_that_is_not_valid_now_keeps_the_old_one(
-    url: str, folder: Path, certificates: Certificates, authority: Authority, valid: tuple[int, int]
+    url: str, folder: Path, certificates: WebhookCertificate, authority: Authority, valid: tuple[int, int]
 ) -> None:
     old = await served(url, authority)
     issue(authority, valid=valid).write(folder, "tls")
@@ -220,16 +220,16 @@ async def test_a_process_begins_with_an_expired_pair_and_says_so_until_it_is_ren
     tmp_path: Path, authority: Authority
 ) -> None:
     issue(authority, valid=(-60, -1)).write(tmp_path, "tls")
-    certificates = Certificates(tmp_path)
+    certificates = WebhookCertificate(tmp_path)
     trusting = configuration(authority.pair.certificate)
-    assert "expired" in (why_not_trusted(trusting, certificates) or "")
+    assert "expired" in (ca_bundle_error(trusting, certificates) or "")
     issue(authority).write(tmp_path, "tls")
     certificates.reload()
-    assert why_not_trusted(trusting, certificates) is None
+    assert ca_bundle_error(trusting, certificates) is None
 
 
 async def test_a_certificate_that_goes_away_keeps_being_served(
-    url: str, folder: Path, certificates: Certificates, authority: Authority
+    url: str, folder: Path, certificates: WebhookCertificate, authority: Authority
 ) -> None:
     old = await served(url, authority)
     (folder / "tls.crt").unlink()
@@ -237,7 +237,9 @@ async def test_a_certificate_that_goes_away_keeps_being_served(
     assert await served(url, authority) == old
 
 
-async def test_new_files_are_noticed(folder: Path, certificates: Certificates, authority: Authority, url: str) -> None:
+async def test_new_files_are_noticed(
+    folder: Path, certificates: WebhookCertificate, authority: Authority, url: str
+) -> None:
     watching = asyncio.create_task(certificates.watch(0.01))
     renewed = issue(authority)
     renewed.write(folder, "tls")
@@ -249,7 +251,7 @@ async def test_new_files_are_noticed(folder: Path, certificates: Certificates, a
 
 def test_a_process_does_not_begin_without_a_certificate(tmp_path: Path) -> None:
     with pytest.raises(CertificateError):
-        Certificates(tmp_path)
+        WebhookCertificate(tmp_path)
 
 
 def configuration(bundle: bytes | None, **client: object) -> Object:
@@ -260,27 +262,27 @@ def configuration(bundle: bytes | None, **client: object) -> Object:
 
 
 def test_ready_when_the_api_servers_bundle_verifies_our_certificate(
-    certificates: Certificates, authority: Authority
+    certificates: WebhookCertificate, authority: Authority
 ) -> None:
-    assert why_not_trusted(configuration(authority.pair.certificate), certificates) is None
+    assert ca_bundle_error(configuration(authority.pair.certificate), certificates) is None
     by_url = configuration(authority.pair.certificate, url="https://127.0.0.1:9443/validate")
-    assert why_not_trusted(by_url, certificates) is None
+    assert ca_bundle_error(by_url, certificates) is None
 
 
-def test_not_ready_before_a_bundle_was_injected(certificates: Certificates) -> None:
-    assert "has no caBundle yet" in (why_not_trusted(configuration(None), certificates) or "")
+def test_not_ready_before_a_bundle_was_injected(certificates: WebhookCertificate) -> None:
+    assert "has no caBundle yet" in (ca_bundle_error(configuration(None), certificates) or "")
 
 
-def test_not_ready_with_the_bundle_of_another_authority(certificates: Certificates) -> None:
-    why = why_not_trusted(configuration(Authority().pair.certificate), certificates)
+def test_not_ready_with_the_bundle_of_another_authority(certificates: WebhookCertificate) -> None:
+    why = ca_bundle_error(configuration(Authority().pair.certificate), certificates)
     assert "doesn't verify our certificate" in (why or "")
 
 
-def test_not_ready_with_a_certificate_for_another_name(certificates: Certificates, authority: Authority) -> None:
+def test_not_ready_with_a_certificate_for_another_name(certificates: WebhookCertificate, authority: Authority) -> None:
     elsewhere = {"name": "freehold-webhook", "namespace": "elsewhere"}
-    why = why_not_trusted(configuration(authority.pair.certificate, service=elsewhere), certificates)
+    why = ca_bundle_error(configuration(authority.pair.certificate, service=elsewhere), certificates)
     assert "freehold-webhook.elsewhere.svc" in (why or "")
 
 
-def test_not_ready_with_a_bundle_that_is_none(certificates: Certificates) -> None:
-    assert why_not_trusted(configuration(b"nonsense"), certificates) is not None
+def test_not_ready_with_a_bundle_that_is_none(certificates: WebhookCertificate) -> None:
+    assert ca_bundle_error(configuration(b"nonsense"), certificates) is not None

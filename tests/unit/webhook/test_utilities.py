@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from freehold.kinds.resources import UTILITIES
+from freehold.kinds.resources import CUSTOM_KINDS
 from freehold.kube.objects import Object
-from freehold_webhook.review import Cause, Outcome, Request, Verdict
+from freehold_webhook.review import AdmissionRequest, AdmissionResult, Cause, Outcome
 from tests.unit.webhook.test_admission import World
 
 EXPORT: Mapping[str, Any] = {
@@ -25,8 +25,8 @@ def world() -> World:
 
 async def ask(
     world: World, name: str, spec: Mapping[str, Any], old: Mapping[str, Any] | None = None, *, kind: str = "FieldExport"
-) -> Verdict:
-    path = UTILITIES[kind].resource.path
+) -> AdmissionResult:
+    path = CUSTOM_KINDS[kind].resource.path
 
     def resource(of: Mapping[str, Any]) -> Object:
         metadata = {"name": name, "namespace": "a", "uid": name}
@@ -34,13 +34,13 @@ async def ask(
 
     new, before = resource(spec), None if old is None else resource(old)
     operation = "CREATE" if old is None else "UPDATE"
-    request = Request("7", operation, path.group, kind, "a", "", "jane", False, new, before)  # type: ignore[arg-type]
+    request = AdmissionRequest("7", operation, path.group, kind, "a", "", "jane", False, new, before)  # type: ignore[arg-type]
     return await world.admission.review(request)
 
 
 async def test_the_second_export_to_a_key_is_refused_and_told_of_the_first(world: World) -> None:
     assert (await ask(world, "first", EXPORT)).outcome is Outcome.ALLOWED
-    world.kube.put(UTILITIES["FieldExport"].resource.path, "first", "a", spec=dict(EXPORT))
+    world.kube.put(CUSTOM_KINDS["FieldExport"].resource.path, "first", "a", spec=dict(EXPORT))
     verdict = await ask(world, "second", EXPORT)
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.CONFLICT)
     assert 'KEY "show.json" OF CONFIGMAP "a"."wh-info"' in verdict.message
@@ -76,7 +76,7 @@ async def test_a_change_that_claims_nothing_new_writes_nothing(world: World) -> 
 PROVIDED: Mapping[str, Any] = {"providerRef": {"name": "default", "namespace": "platform"}}
 
 
-async def statement(world: World, execute: str, old: str | None = None, **spec: Any) -> Verdict:
+async def statement(world: World, execute: str, old: str | None = None, **spec: Any) -> AdmissionResult:
     before = None if old is None else {**PROVIDED, "execute": old}
     return await ask(world, "x", {**PROVIDED, "execute": execute, **spec}, before, kind="SQLStatement")
 

@@ -17,40 +17,40 @@ from cryptography.hazmat.primitives.serialization import (
 )
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-BUNDLE = "ca.crt"
+CA_BUNDLE = "ca.crt"
 """Secret key of the trusted CAs: the current one, and earlier ones whose certificates may still be served."""
-AUTHORITY_KEY = "ca.key"
+CA_KEY = "ca.key"
 LEAF, LEAF_KEY = "tls.crt", "tls.key"
 
-AUTHORITY_LIFETIME = timedelta(days=3650)
-AUTHORITY_RENEWAL = timedelta(days=180)
+CA_LIFETIME = timedelta(days=3650)
+CA_RENEW_BEFORE = timedelta(days=180)
 """Time before expiry at which the CA is replaced. It outlives every leaf certificate that it signs."""
 LEAF_LIFETIME = timedelta(days=90)
-LEAF_RENEWAL = timedelta(days=30)
+LEAF_RENEW_BEFORE = timedelta(days=30)
 """Time before expiry at which the leaf certificate is replaced."""
 
-SKEW = timedelta(hours=1)
+CLOCK_SKEW = timedelta(hours=1)
 """Tolerated clock skew. Certificates are backdated by this much."""
-SETTLING = timedelta(hours=1)
+CA_PROPAGATION_DELAY = timedelta(hours=1)
 """Time for which a new CA is trusted before it signs a renewal, so that every API server has loaded it."""
 
 CURVE = ec.SECP256R1()
 
-Data = Mapping[str, bytes]
+SecretData = Mapping[str, bytes]
 
 
 @dataclass(frozen=True, slots=True)
-class _Signed:
+class _KeyPair:
     """A certificate with its private key."""
 
     certificate: x509.Certificate
     key: ec.EllipticCurvePrivateKey
 
-    def ends_within(self, time: timedelta, now: datetime) -> bool:
+    def expires_within(self, time: timedelta, now: datetime) -> bool:
         return self.certificate.not_valid_after_utc - now < time
 
 
-def maintained(data: Data, names: Sequence[str], now: datetime) -> dict[str, bytes]:
+def rotate(data: SecretData, names: Sequence[str], now: datetime) -> dict[str, bytes]:
     """Return the desired Secret data, replacing only entries that are missing, unusable or due for renewal.
 
     A missing leaf certificate is reissued by the same CA. If the CA key is missing, a new CA is created, and the old
@@ -60,35 +60,35 @@ def maintained(data: Data, names: Sequence[str], now: datetime) -> dict[str, byt
         data: Current Secret data. Unparsable entries count as missing.
         names: DNS names and IP addresses that clients connect to.
     """
-    trusted = [each for each in _certificates(data.get(BUNDLE)) if each.not_valid_after_utc > now]
-    authority = _signed(trusted[:1], data.get(AUTHORITY_KEY))
-    leaf = _signed(_certificates(data.get(LEAF)), data.get(LEAF_KEY))
-    if leaf is not None and not _serves(leaf, trusted, names, now):
+    trusted = [each for each in _parse_certificates(data.get(CA_BUNDLE)) if each.not_valid_after_utc > now]
+    ca = _load_key_pair(trusted[:1], data.get(CA_KEY))
+    leaf = _load_key_pair(_parse_certificates(data.get(LEAF)), data.get(LEAF_KEY))
+    if leaf is not None and not _is_valid_leaf(leaf, trusted, names, now):
         leaf = None
-    if authority is None or authority.ends_within(AUTHORITY_RENEWAL, now):
-        authority = _new_authority(now)
-        trusted = [authority.certificate, *trusted]
-    settled = now >= authority.certificate.not_valid_before_utc + SKEW + SETTLING
-    if leaf is None or (leaf.ends_within(LEAF_RENEWAL, now) and settled):
-        leaf = _new_leaf(authority, names, now)
+    if ca is None or ca.expires_within(CA_RENEW_BEFORE, now):
+        ca = _new_ca(now)
+        trusted = [ca.certificate, *trusted]
+    propagated = now >= ca.certificate.not_valid_before_utc + CLOCK_SKEW + CA_PROPAGATION_DELAY
+    if leaf is None or (leaf.expires_within(LEAF_RENEW_BEFORE, now) and propagated):
+        leaf = _new_leaf(ca, names, now)
     return {
-        BUNDLE: b"".join(map(_pem, trusted)),
-        AUTHORITY_KEY: _key_pem(authority.key),
+        CA_BUNDLE: b"".join(map(_pem, trusted)),
+        CA_KEY: _key_pem(ca.key),
         LEAF: _pem(leaf.certificate),
         LEAF_KEY: _key_pem(leaf.key),
     }
 
 
-def _serves(leaf: _Signed, trusted: Sequence[x509.Certificate], names: Sequence[str], now: datetime) -> bool:
+def _is_valid_leaf(leaf: _KeyPair, trusted: Sequence[x509.Certificate], names: Sequence[str], now: datetime) -> bool:
     """Return True if clients that trust these CAs would accept the leaf for all of the names."""
     return (
         leaf.certificate.not_valid_after_utc > now
-        and {_name(each) for each in names} <= _names(leaf.certificate)
-        and any(_issued(leaf.certificate, each) for each in trusted)
+        and {_general_name(each) for each in names} <= _subject_alt_names(leaf.certificate)
+        and any(_is_issued_by(leaf.certificate, each) for each in trusted)
     )
 
 
-def _issued(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
+def _is_issued_by(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
     try:
         certificate.verify_directly_issued_by(issuer)
     except (ValueError, TypeError, InvalidSignature):
@@ -96,41 +96,41 @@ def _issued(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
     return True
 
 
-def _names(certificate: x509.Certificate) -> set[x509.GeneralName]:
+def _subject_alt_names(certificate: x509.Certificate) -> set[x509.GeneralName]:
     try:
         return set(certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value)
     except x509.ExtensionNotFound:
         return set()
 
 
-def _new_authority(now: datetime) -> _Signed:
+def _new_ca(now: datetime) -> _KeyPair:
     key = ec.generate_private_key(CURVE)
     # The timestamp in the name lets clients that trust two CAs distinguish them.
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"freehold-webhook {now:%Y-%m-%dT%H:%M:%SZ}")])
     builder = (
-        _builder(subject, subject, key.public_key(), AUTHORITY_LIFETIME, now)
+        _certificate_builder(subject, subject, key.public_key(), CA_LIFETIME, now)
         .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
-        .add_extension(_usage(signs_certificates=True), critical=True)
+        .add_extension(_key_usage(signs_certificates=True), critical=True)
     )
-    return _Signed(builder.sign(key, hashes.SHA256()), key)
+    return _KeyPair(builder.sign(key, hashes.SHA256()), key)
 
 
-def _new_leaf(authority: _Signed, names: Sequence[str], now: datetime) -> _Signed:
+def _new_leaf(ca: _KeyPair, names: Sequence[str], now: datetime) -> _KeyPair:
     key = ec.generate_private_key(CURVE)
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "freehold-webhook")])
-    issuer = authority.certificate.subject
+    issuer = ca.certificate.subject
     builder = (
-        _builder(subject, issuer, key.public_key(), LEAF_LIFETIME, now)
+        _certificate_builder(subject, issuer, key.public_key(), LEAF_LIFETIME, now)
         .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-        .add_extension(_usage(signs_certificates=False), critical=True)
+        .add_extension(_key_usage(signs_certificates=False), critical=True)
         .add_extension(x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH]), critical=False)
-        .add_extension(x509.SubjectAlternativeName([_name(each) for each in names]), critical=False)
-        .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(authority.key.public_key()), critical=False)
+        .add_extension(x509.SubjectAlternativeName([_general_name(each) for each in names]), critical=False)
+        .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(ca.key.public_key()), critical=False)
     )
-    return _Signed(builder.sign(authority.key, hashes.SHA256()), key)
+    return _KeyPair(builder.sign(ca.key, hashes.SHA256()), key)
 
 
-def _builder(
+def _certificate_builder(
     subject: x509.Name, issuer: x509.Name, key: ec.EllipticCurvePublicKey, lifetime: timedelta, now: datetime
 ) -> x509.CertificateBuilder:
     return (
@@ -139,13 +139,13 @@ def _builder(
         .issuer_name(issuer)
         .public_key(key)
         .serial_number(x509.random_serial_number())
-        .not_valid_before(now - SKEW)
+        .not_valid_before(now - CLOCK_SKEW)
         .not_valid_after(now + lifetime)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)
     )
 
 
-def _usage(*, signs_certificates: bool) -> x509.KeyUsage:
+def _key_usage(*, signs_certificates: bool) -> x509.KeyUsage:
     return x509.KeyUsage(
         digital_signature=not signs_certificates,
         key_cert_sign=signs_certificates,
@@ -159,21 +159,21 @@ def _usage(*, signs_certificates: bool) -> x509.KeyUsage:
     )
 
 
-def _name(name: str) -> x509.GeneralName:
+def _general_name(name: str) -> x509.GeneralName:
     try:
         return x509.IPAddress(ipaddress.ip_address(name))
     except ValueError:
         return x509.DNSName(name)
 
 
-def _certificates(pem: bytes | None) -> list[x509.Certificate]:
+def _parse_certificates(pem: bytes | None) -> list[x509.Certificate]:
     try:
         return x509.load_pem_x509_certificates(pem or b"")
     except ValueError:
         return []
 
 
-def _signed(certificates: Sequence[x509.Certificate], pem: bytes | None) -> _Signed | None:
+def _load_key_pair(certificates: Sequence[x509.Certificate], pem: bytes | None) -> _KeyPair | None:
     """Pair the first certificate with the key. Return None if either is missing or they do not match."""
     try:
         key = load_pem_private_key(pem or b"", None)
@@ -181,7 +181,7 @@ def _signed(certificates: Sequence[x509.Certificate], pem: bytes | None) -> _Sig
         return None
     if not certificates or not isinstance(key, ec.EllipticCurvePrivateKey):
         return None
-    return _Signed(certificates[0], key) if certificates[0].public_key() == key.public_key() else None
+    return _KeyPair(certificates[0], key) if certificates[0].public_key() == key.public_key() else None
 
 
 def _pem(certificate: x509.Certificate) -> bytes:

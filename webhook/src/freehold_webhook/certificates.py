@@ -7,14 +7,14 @@ from freehold.certificates import CertificateError, ServingCertificate
 from freehold_webhook.metrics import CERTIFICATE_EXPIRY, CERTIFICATE_FAILURES
 
 
-class Certificates(ServingCertificate):
+class WebhookCertificate(ServingCertificate):
     """The webhook's serving certificate, with metrics and a trust check."""
 
-    def __init__(self, folder: Path) -> None:
-        super().__init__(folder)
+    def __init__(self, directory: Path) -> None:
+        super().__init__(directory)
         CERTIFICATE_EXPIRY.set_function(lambda: self.expiry.timestamp())  # noqa: PLW0108  # renewal changes it
 
-    def why_not_trusted(self, bundle: str, server_name: str) -> str | None:
+    def verification_error(self, bundle: str, server_name: str) -> str | None:
         """Return the reason a client would reject this certificate, or None if it would accept it.
 
         Args:
@@ -29,9 +29,9 @@ class Certificates(ServingCertificate):
             return str(error)
         return None
 
-    def _refuse(self, error: CertificateError) -> None:
+    def _report_rejected(self, error: CertificateError) -> None:
         CERTIFICATE_FAILURES.inc()
-        super()._refuse(error)
+        super()._report_rejected(error)
 
 
 def _handshake(client: ssl.SSLContext, server: ssl.SSLContext, server_name: str) -> None:

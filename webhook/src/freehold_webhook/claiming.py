@@ -5,27 +5,27 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from freehold import conflicts
-from freehold.claim_contest import Awaiting, Held, Refused, Undecided, acquire_all
+from freehold.claim_contest import Acquired, ClaimConflict, HolderUnknown, TransferPending, acquire_all
 from freehold.claim_store import ClaimStore
 from freehold.claims import Holder, new_claim
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.identity import Identity
 from freehold_webhook import messages
 from freehold_webhook.metrics import CLAIMS
-from freehold_webhook.review import ALLOWED, Cause, Verdict, denied, undecided
+from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, denied, undecided
 
-_OUTCOME_LABELS = {Awaiting: "awaiting", Refused: "refused", Undecided: "undecided"}
+_OUTCOME_LABELS = {TransferPending: "awaiting", ClaimConflict: "refused", HolderUnknown: "undecided"}
 
 
-async def claim(
+async def acquire_claims(
     store: ClaimStore,
     identities: Iterable[Identity],
     account_name: str,
-    asker: Holder,
-    detail: Detail,
+    requester: Holder,
+    detail: OwnerDetail,
     *,
     dry_run: bool,
-) -> Verdict:
+) -> AdmissionResult:
     """Acquire the claims for all identities, or for none of them.
 
     Args:
@@ -34,19 +34,21 @@ async def claim(
         detail: How much a conflict message reveals about the owner.
         dry_run: Perform the same reads, but write nothing.
     """
-    asked = [new_claim(each, account_name, asker) for each in identities]
-    outcome = await acquire_all(store, asked, dry_run=dry_run)
+    requested = [new_claim(each, account_name, requester) for each in identities]
+    outcome = await acquire_all(store, requested, dry_run=dry_run)
     if not dry_run:
-        _count(outcome)
-    if isinstance(outcome, Refused):
-        return denied(Cause.CONFLICT, conflicts.owned(outcome.claim, asker, detail))
-    if isinstance(outcome, Undecided):
-        why = conflicts.contested(outcome.claim, asker, detail)
-        return undecided(Cause.CONFLICT, messages.not_checked(asker, why))
-    awaited = [each.claim for each in outcome if isinstance(each, Awaiting)]
-    return ALLOWED.warn(*(conflicts.awaited(each, asker, detail) for each in awaited))
+        _record_claim_metrics(outcome)
+    if isinstance(outcome, ClaimConflict):
+        return denied(Cause.CONFLICT, conflicts.conflict_message(outcome.claim, requester, detail))
+    if isinstance(outcome, HolderUnknown):
+        reason = conflicts.holder_unknown_message(outcome.claim, requester, detail)
+        return undecided(Cause.CONFLICT, messages.format_not_checked(requester, reason))
+    pending_transfers = [each.claim for each in outcome if isinstance(each, TransferPending)]
+    return ALLOWED.with_warnings(
+        *(conflicts.transfer_pending_message(each, requester, detail) for each in pending_transfers)
+    )
 
 
-def _count(outcome: tuple[Held | Awaiting, ...] | Refused | Undecided) -> None:
+def _record_claim_metrics(outcome: tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown) -> None:
     for each in outcome if isinstance(outcome, tuple) else (outcome,):
-        CLAIMS.labels(each.how.value if isinstance(each, Held) else _OUTCOME_LABELS[type(each)]).inc()
+        CLAIMS.labels(each.mode.value if isinstance(each, Acquired) else _OUTCOME_LABELS[type(each)]).inc()

@@ -14,12 +14,12 @@ import typer
 from freehold import logs, tracing
 from freehold.certificates import CertificateError
 from freehold.claim_store import ClaimStore
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.health import Endpoints, serve_health
 from freehold.kinds import switches
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.options import (
-    SNOWFLAKE,
+    DEFAULT_ALLOWED_HOSTS,
     AllowedHosts,
     AllowedPrivilegedRoles,
     ConflictDetail,
@@ -29,15 +29,15 @@ from freehold.options import (
     SqlStatementDenied,
     SqlStatementWords,
     WorkloadIdentityNamespaces,
-    grouped,
+    with_option_groups,
 )
-from freehold.script import Policy
-from freehold_webhook.admission import BUDGET, Admission
-from freehold_webhook.certificates import Certificates
-from freehold_webhook.parents import Parents
+from freehold.script import ScriptPolicy
+from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS, AdmissionValidator
+from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.parents import ParentCache
 from freehold_webhook.readiness import Readiness
-from freehold_webhook.self_managed import SelfManaged
-from freehold_webhook.server import Server
+from freehold_webhook.self_managed import SelfSignedCertificates
+from freehold_webhook.server import AdmissionServer
 
 
 def main() -> None:
@@ -46,7 +46,7 @@ def main() -> None:
     typer.run(run)
 
 
-@grouped
+@with_option_groups
 def run(
     certificate_dir: Annotated[Path, typer.Option(help="Folder of tls.crt and tls.key, such as a mounted Secret.")],
     endpoints: Endpoints,
@@ -56,17 +56,17 @@ def run(
     ] = "",
     configuration_name: Annotated[str, typer.Option(help="Our ValidatingWebhookConfiguration.")] = "freehold",
     port: Annotated[int, typer.Option(help="Port of the admission server.")] = 9443,
-    allowed_hosts: AllowedHosts = SNOWFLAKE,
+    allowed_hosts: AllowedHosts = DEFAULT_ALLOWED_HOSTS,
     workload_identity_namespaces: WorkloadIdentityNamespaces = "",
     allowed_privileged_roles: AllowedPrivilegedRoles = "",
-    conflict_detail: ConflictDetail = Detail.NAMESPACE,
+    conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
     sql_statement_words: SqlStatementWords = "",
     sql_statement_denied: SqlStatementDenied = "",
     disabled_kinds: DisabledKinds = "",
     strict: Annotated[bool, typer.Option("--strict", help="Deny what can't be checked.")] = False,
     budget: Annotated[
         float, typer.Option(help="Seconds for a decision; less than timeoutSeconds of the configuration.")
-    ] = BUDGET,
+    ] = DECISION_TIMEOUT_SECONDS,
     drain: Annotated[float, typer.Option(help="Seconds of service after SIGTERM.")] = 5.0,
     log_level: LogLevel = "info",
     log_format: LogFormat = logs.Format.JSON,
@@ -78,10 +78,10 @@ def run(
         raise typer.BadParameter(f"--self-managed-secret is NAMESPACE/NAME, not {self_managed_secret!r}")
     if not secret:
         try:
-            Certificates(certificate_dir)
+            WebhookCertificate(certificate_dir)
         except CertificateError as error:
             raise typer.BadParameter(f"no certificate to begin with: {error}") from error
-    with tracing.exported("freehold-webhook"):
+    with tracing.export_spans("freehold-webhook"):
         asyncio.run(
             serve(
                 certificate_dir,
@@ -93,8 +93,8 @@ def run(
                 workload_identity_namespaces=workload_identity_namespaces.split(","),
                 allowed_privileged_roles=allowed_privileged_roles.split(","),
                 conflict_detail=conflict_detail,
-                statements=Policy.of(sql_statement_words, sql_statement_denied, enabled=True),
-                disabled=switches.parse(disabled_kinds),
+                statements=ScriptPolicy.parse(sql_statement_words, sql_statement_denied, enabled=True),
+                disabled=switches.parse_disabled_kinds(disabled_kinds),
                 strict=strict,
                 budget=budget,
                 drain=drain,
@@ -112,44 +112,44 @@ async def serve(
     allowed_hosts: Sequence[str],
     workload_identity_namespaces: Sequence[str],
     allowed_privileged_roles: Sequence[str],
-    conflict_detail: Detail,
-    statements: Policy,
+    conflict_detail: OwnerDetail,
+    statements: ScriptPolicy,
     disabled: frozenset[str],
     strict: bool,
     budget: float,
     drain: float,
 ) -> None:
     """Serve until SIGTERM or SIGINT. The arguments correspond to the options of `run`."""
-    async with Kube.from_environment() as kube, asyncio.TaskGroup() as background:
-        parents = Parents(kube, disabled)
+    async with KubeClient.from_environment() as kube, asyncio.TaskGroup() as background:
+        parents = ParentCache(kube, disabled)
         readiness = Readiness(kube, configuration_name)
-        admission = Admission(
+        admission = AdmissionValidator(
             ClaimStore(kube),
             parents.get,
             allowed_hosts=allowed_hosts,
             workload_identity_namespaces=workload_identity_namespaces,
             allowed_privileged_roles=allowed_privileged_roles,
             conflict_detail=conflict_detail,
-            statements=statements,
-            disabled=disabled,
-            budget=budget,
+            statement_policy=statements,
+            disabled_kinds=disabled,
+            timeout=budget,
         )
-        server = Server(admission, strict=strict)
+        server = AdmissionServer(admission, strict=strict)
         tasks = [background.create_task(parents.run())]
 
         def ready() -> str | None:
-            return "shutting down" if server.draining else readiness.why_not
+            return "shutting down" if server.draining else readiness.error
 
-        async with serve_health(kube, endpoints, alive=parents.hanging, ready=ready):
+        async with serve_health(kube, endpoints, alive=parents.liveness_error, ready=ready):
             if self_managed:
-                ours = SelfManaged(kube, configuration_name, self_managed, certificate_dir)
+                self_signed = SelfSignedCertificates(kube, configuration_name, self_managed, certificate_dir)
                 established = asyncio.Event()
-                tasks.append(background.create_task(ours.run(established)))
+                tasks.append(background.create_task(self_signed.run(established)))
                 await established.wait()
-            certificates = Certificates(certificate_dir)
+            certificates = WebhookCertificate(certificate_dir)
             tasks += [background.create_task(each) for each in (certificates.watch(), readiness.run(certificates))]
             async with server.serve(port, certificates, host=endpoints.bind_address):
-                await _told_to_stop()
+                await _wait_for_signal()
                 # Readiness changes take time to propagate, so keep serving for a while.
                 server.draining = True
                 await asyncio.sleep(drain)
@@ -157,9 +157,9 @@ async def serve(
             task.cancel()
 
 
-async def _told_to_stop() -> None:
+async def _wait_for_signal() -> None:
     """Wait for SIGTERM or SIGINT. Until this is called, they terminate the process immediately."""
     stop = asyncio.Event()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(number, stop.set)
+    for signum in (signal.SIGTERM, signal.SIGINT):
+        asyncio.get_running_loop().add_signal_handler(signum, stop.set)
     await stop.wait()

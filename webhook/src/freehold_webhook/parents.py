@@ -7,27 +7,27 @@ from collections.abc import Collection, Iterator
 from functools import partial
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.kind import Kind, parents_among
+from freehold.kinds.kind import Kind, parent_kinds
 from freehold.kinds.property import Change
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
-from freehold.kube.reflector import Reflector, hanging
-from freehold.resolve import live
+from freehold.kube.reflector import Reflector, hanging_watches_error
+from freehold.resolve import live_getter
 
-_METADATA = frozenset({"name", "namespace", "resourceVersion"})
+_CACHED_METADATA = frozenset({"name", "namespace", "resourceVersion"})
 
 
-class Parents:
+class ParentCache:
     """Cache of parents and ProviderConfigs. It may be stale, so a denial must not be based on it."""
 
-    def __init__(self, kube: Kube, disabled: Collection[str] = ()) -> None:
+    def __init__(self, kube: KubeClient, disabled: Collection[str] = ()) -> None:
         """Create the cache. Kinds in `disabled` are not watched."""
-        self._live = live(kube)
+        self._get_live = live_getter(kube)
         self._reflectors = {
-            path: Reflector(kube, path, keep=partial(needed, fields=fields))
-            for path, fields in _watched()
+            path: Reflector(kube, path, transform=partial(trim_parent, fields=fields))
+            for path, fields in _watched_types()
             if path.kind not in disabled
         }
 
@@ -37,35 +37,35 @@ class Parents:
             for reflector in self._reflectors.values():
                 tasks.create_task(reflector.run())
 
-    def hanging(self) -> str | None:
+    def liveness_error(self) -> str | None:
         """Return an error if a watch hangs and the process needs a restart, or None."""
-        return hanging(self._reflectors.values())
+        return hanging_watches_error(self._reflectors.values())
 
-    async def get(self, path: GroupResource, namespace: str, name: str) -> Object | None:
+    async def get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
         """Return an object from the cache, falling back to a live read."""
         reflector = self._reflectors.get(path)
-        copy = reflector.store.get((namespace, name)) if reflector else None
-        return copy or await self._live(path, namespace, name)
+        cached = reflector.store.get((namespace, name)) if reflector else None
+        return cached or await self._get_live(path, namespace, name)
 
 
-def needed(received: Object, fields: Collection[str] | None = None) -> Object:
+def trim_parent(obj: Object, fields: Collection[str] | None = None) -> Object:
     """Trim an object to the data that identities and allowlists need. Parents can be numerous and large.
 
     Args:
         fields: Spec fields to keep, or None for all.
     """
-    metadata = {key: received.metadata[key] for key in _METADATA & received.metadata.keys()}
-    spec = received.spec if fields is None else {key: value for key, value in received.spec.items() if key in fields}
-    account = received.status.get("account")
+    metadata = {key: obj.metadata[key] for key in _CACHED_METADATA & obj.metadata.keys()}
+    spec = obj.spec if fields is None else {key: value for key, value in obj.spec.items() if key in fields}
+    account = obj.status.get("account")
     return Object({"metadata": metadata, "spec": spec, "status": {"account": account} if account else {}})
 
 
-def naming(kind: Kind) -> frozenset[str]:
+def identity_fields(kind: Kind) -> frozenset[str]:
     """Return the spec fields that determine the names of a kind's children or are required to parse the spec."""
     required = {info.alias or name for name, info in kind.spec.model_fields.items() if info.is_required()}
-    return frozenset(required.union(each.name for each in kind.fields if each.facts.change is Change.IDENTITY))
+    return frozenset(required.union(each.name for each in kind.fields if each.property.change is Change.IDENTITY))
 
 
-def _watched() -> Iterator[tuple[GroupResource, Collection[str] | None]]:
+def _watched_types() -> Iterator[tuple[ResourceType, Collection[str] | None]]:
     yield PROVIDER_CONFIG.path, None
-    yield from ((kind.resource.path, naming(kind)) for kind in parents_among(KINDS.values()))
+    yield from ((kind.resource.path, identity_fields(kind)) for kind in parent_kinds(KINDS.values()))

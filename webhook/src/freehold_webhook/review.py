@@ -10,12 +10,12 @@ import orjson
 from pydantic import BaseModel, ConfigDict, Field, PlainValidator, ValidationError
 
 from freehold.kube.objects import Object
-from freehold.kube.text import shortened
-from freehold.resolve import describe
+from freehold.kube.text import truncate_middle
+from freehold.resolve import format_validation_error
 
 API_VERSION = "admission.k8s.io/v1"
 
-LONGEST = 1024
+MAX_MESSAGE_BYTES = 1024
 """Size limit of a message or warning. The API server drops oversized warnings, and long messages go unread."""
 
 Operation = Literal["CREATE", "UPDATE", "DELETE", "CONNECT"]
@@ -26,7 +26,7 @@ class MalformedReview(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class AdmissionRequest:
     """The request under review.
 
     Attributes:
@@ -80,7 +80,7 @@ class Cause(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class AdmissionResult:
     """Result of an admission review.
 
     Attributes:
@@ -93,58 +93,58 @@ class Verdict:
     message: str = ""
     warnings: tuple[str, ...] = ()
 
-    def warn(self, *warnings: str) -> Verdict:
+    def with_warnings(self, *warnings: str) -> AdmissionResult:
         """Return a copy with additional warnings, without duplicates."""
         return replace(self, warnings=tuple(dict.fromkeys((*self.warnings, *warnings)))) if warnings else self
 
 
-ALLOWED = Verdict(Outcome.ALLOWED)
+ALLOWED = AdmissionResult(Outcome.ALLOWED)
 
 
-def denied(cause: str, message: str) -> Verdict:
-    return Verdict(Outcome.DENIED, cause, message)
+def denied(cause: str, message: str) -> AdmissionResult:
+    return AdmissionResult(Outcome.DENIED, cause, message)
 
 
-def undecided(cause: str, message: str) -> Verdict:
-    return Verdict(Outcome.UNDECIDED, cause, message)
+def undecided(cause: str, message: str) -> AdmissionResult:
+    return AdmissionResult(Outcome.UNDECIDED, cause, message)
 
 
-class _Wire(BaseModel):
+class _WireModel(BaseModel):
     """Base of the wire models. Declared fields are checked strictly and all others are ignored."""
 
     model_config = ConfigDict(strict=True)
 
 
-class _Metadata(_Wire):
+class _Metadata(_WireModel):
     name: str = ""
     uid: str = ""
     annotations: dict[str, str] | None = None
 
 
-class _Resource(_Wire):
+class _Resource(_WireModel):
     metadata: _Metadata = _Metadata()
     spec: dict[str, Any] | None = None
 
 
-class _Kind(_Wire):
+class _Kind(_WireModel):
     group: str
     kind: str
 
 
-class _User(_Wire):
+class _User(_WireModel):
     username: str = ""
 
 
-def _stored(raw: Any) -> Object:
+def _validate_object(raw: Any) -> Object:
     _Resource.model_validate(raw)
     return Object(raw)
 
 
-_Stored = Annotated[Object, PlainValidator(_stored)]
+_RawObject = Annotated[Object, PlainValidator(_validate_object)]
 """An object that is validated but kept as received, without copying."""
 
 
-class _Request(_Wire):
+class _Request(_WireModel):
     uid: str
     kind: _Kind
     operation: Operation
@@ -152,17 +152,17 @@ class _Request(_Wire):
     sub_resource: str = Field(default="", alias="subResource")
     user: _User | None = Field(default=None, alias="userInfo")
     dry_run: bool | None = Field(default=None, alias="dryRun")
-    object: _Stored | None = None
-    old: _Stored | None = Field(default=None, alias="oldObject")
+    object: _RawObject | None = None
+    old: _RawObject | None = Field(default=None, alias="oldObject")
 
 
-class _Review(_Wire):
+class _Review(_WireModel):
     api_version: Literal["admission.k8s.io/v1"] = Field(alias="apiVersion")
     kind: Literal["AdmissionReview"]
     request: _Request
 
 
-def read(body: bytes) -> Request:
+def parse_review(body: bytes) -> AdmissionRequest:
     """Parse the request in an AdmissionReview.
 
     Raises:
@@ -173,8 +173,8 @@ def read(body: bytes) -> Request:
     except orjson.JSONDecodeError as error:
         raise MalformedReview(f"not JSON: {error}") from error
     except ValidationError as error:
-        raise MalformedReview(f"not an AdmissionReview of {API_VERSION}: {describe(error)}") from error
-    return Request(
+        raise MalformedReview(f"not an AdmissionReview of {API_VERSION}: {format_validation_error(error)}") from error
+    return AdmissionRequest(
         uid=request.uid,
         operation=request.operation,
         group=request.kind.group,
@@ -188,27 +188,27 @@ def read(body: bytes) -> Request:
     )
 
 
-def answer(request: Request, verdict: Verdict, *, strict: bool) -> bytes:
+def build_response(request: AdmissionRequest, result: AdmissionResult, *, strict: bool) -> bytes:
     """Return the AdmissionReview response as JSON. If `strict` is true, an undecided request is denied."""
-    refusals, warnings = [], list(verdict.warnings)
-    match verdict.outcome, strict:
+    denials, warnings = [], list(result.warnings)
+    match result.outcome, strict:
         case Outcome.DENIED, _:
-            refusals.append(verdict.message)
+            denials.append(result.message)
         case Outcome.UNDECIDED, True:
-            refusals.append(f"{verdict.message}. This installation denies what can't be checked: try again")
+            denials.append(f"{result.message}. This installation denies what can't be checked: try again")
         case Outcome.UNDECIDED, False:
-            warnings.append(f"{verdict.message}. Freehold decides later: see the condition Ready")
-    response: dict[str, Any] = {"uid": request.uid, "allowed": not refusals}
-    if refusals:
+            warnings.append(f"{result.message}. Freehold decides later: see the condition Ready")
+    response: dict[str, Any] = {"uid": request.uid, "allowed": not denials}
+    if denials:
         # Use 403, like RBAC. kubectl would retry a 409 and print a 422 as a schema violation.
-        response["status"] = {"code": 403, "reason": "Forbidden", "message": _line(refusals[0])}
+        response["status"] = {"code": 403, "reason": "Forbidden", "message": _sanitize(denials[0])}
     if warnings:
-        response["warnings"] = [_line(warning) for warning in warnings]
+        response["warnings"] = [_sanitize(warning) for warning in warnings]
     return orjson.dumps({"apiVersion": API_VERSION, "kind": "AdmissionReview", "response": response})
 
 
-def _line(text: str) -> str:
+def _sanitize(text: str) -> str:
     """Reduce a string to one printable line. Warnings are sent in HTTP headers, and names may contain anything."""
     line = " ".join(text.split())
     printable = line if line.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in line)
-    return shortened(printable, LONGEST)
+    return truncate_middle(printable, MAX_MESSAGE_BYTES)

@@ -11,33 +11,33 @@ from functools import partial
 from aiohttp import web
 
 from freehold import tracing
-from freehold_webhook.admission import Admission
-from freehold_webhook.certificates import Certificates
-from freehold_webhook.review import MalformedReview, Request, answer, read
+from freehold_webhook.admission import AdmissionValidator
+from freehold_webhook.certificates import WebhookCertificate
+from freehold_webhook.review import AdmissionRequest, MalformedReview, build_response, parse_review
 
-PATH = "/validate"
+VALIDATE_PATH = "/validate"
 
-LARGEST_REVIEW = 16 * 2**20
+MAX_REVIEW_BYTES = 16 * 2**20
 """Size limit of a request body. The API server accepts objects of 3 MiB, and a review contains two."""
 
 _log = logging.getLogger(__name__)
 
 
-class Server:
+class AdmissionServer:
     """Serves admission reviews.
 
     Attributes:
         draining: If true, each connection is closed after its next response, so that callers move to other replicas.
     """
 
-    def __init__(self, admission: Admission, *, strict: bool) -> None:
+    def __init__(self, admission: AdmissionValidator, *, strict: bool) -> None:
         """Create a server. If `strict` is true, undecided requests are denied."""
         self._admission = admission
         self._strict = strict
         self.draining = False
 
     @asynccontextmanager
-    async def serve(self, port: int, certificates: Certificates, *, host: str | None = None) -> AsyncIterator[int]:
+    async def serve(self, port: int, certificate: WebhookCertificate, *, host: str | None = None) -> AsyncIterator[int]:
         """Serve for the duration of the context, and finish in-flight requests on exit.
 
         Args:
@@ -48,21 +48,21 @@ class Server:
             The bound port.
         """
         # A single path needs no router, middleware or signals, which cost a tenth of the response time.
-        received = partial(web.BaseRequest, loop=asyncio.get_running_loop(), client_max_size=LARGEST_REVIEW)
-        server = web.Server(self._validate, request_factory=received, access_log=None)
+        request_factory = partial(web.BaseRequest, loop=asyncio.get_running_loop(), client_max_size=MAX_REVIEW_BYTES)
+        server = web.Server(self._validate, request_factory=request_factory, access_log=None)
         runner = web.ServerRunner(server, shutdown_timeout=10.0)
         await runner.setup()
         try:
-            await web.TCPSite(runner, host, port, ssl_context=certificates.context).start()
+            await web.TCPSite(runner, host, port, ssl_context=certificate.context).start()
             yield runner.addresses[0][1]
         finally:
             await runner.cleanup()
 
     async def _validate(self, http: web.BaseRequest) -> web.Response:
-        if (http.method, http.path) != ("POST", PATH):
+        if (http.method, http.path) != ("POST", VALIDATE_PATH):
             return web.Response(status=404)
         try:
-            request = read(await http.read())
+            request = parse_review(await http.read())
         except (MalformedReview, web.RequestPayloadError) as error:
             _log.warning("a request is refused: %s", error)
             return web.Response(status=400, text=f"{error}\n")
@@ -70,16 +70,18 @@ class Server:
             # The API server disconnects when its own client does or when its timeout expires.
             _log.info("a request was broken off: %s", error)
             return web.Response(status=400)
-        with tracing.span("admission", _about(request)) as span:
-            verdict = await self._admission.review(request)
-            span.set_attribute("freehold.result", verdict.outcome.value)
-        response = web.Response(body=answer(request, verdict, strict=self._strict), content_type="application/json")
+        with tracing.span("admission", _span_attributes(request)) as span:
+            result = await self._admission.review(request)
+            span.set_attribute("freehold.result", result.outcome.value)
+        response = web.Response(
+            body=build_response(request, result, strict=self._strict), content_type="application/json"
+        )
         if self.draining:
             response.force_close()
         return response
 
 
-def _about(request: Request) -> Mapping[str, str]:
+def _span_attributes(request: AdmissionRequest) -> Mapping[str, str]:
     return {
         "freehold.kind": request.kind,
         "freehold.operation": request.operation,

@@ -13,23 +13,23 @@ from pydantic import ValidationError
 from freehold import permissions
 from freehold.claim_store import ClaimStore
 from freehold.claims import Holder
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.model import Model
-from freehold.kinds.utility.declaration import Utility
+from freehold.kinds.utility.declaration import CustomKind
 from freehold.kube.objects import NAMESPACES, Key, Object
-from freehold.permissions import Denied, Usage
+from freehold.permissions import AccessDenial, AccessRequest
 from freehold.postgres import admission
-from freehold.postgres.admission import BASES, Basis
-from freehold.resolve import Provider, Unresolved, account_of, describe, provider_of_spec
-from freehold.script import Policy
+from freehold.postgres.admission import PARENT_CHECKS, ParentCheck
+from freehold.resolve import Provider, Unresolved, format_validation_error, resolve_account, resolve_provider
+from freehold.script import ScriptPolicy
 from freehold_webhook import messages
-from freehold_webhook.claiming import claim
-from freehold_webhook.review import ALLOWED, Cause, Outcome, Verdict, denied, undecided
+from freehold_webhook.claiming import acquire_claims
+from freehold_webhook.review import ALLOWED, AdmissionResult, Cause, Outcome, denied, undecided
 
 
 @dataclass(frozen=True, slots=True)
-class Utilities:
+class CustomKindValidator:
     """Validates resources of custom kinds.
 
     Attributes:
@@ -40,117 +40,129 @@ class Utilities:
     """
 
     store: ClaimStore
-    detail: Detail
-    policy: Policy
+    detail: OwnerDetail
+    policy: ScriptPolicy
     allowed_privileged_roles: frozenset[str]
 
     async def decide(
-        self, utility: Utility, new: Object, old: Object | None, asker: Holder, *, dry_run: bool
-    ) -> Verdict:
+        self, kind: CustomKind, new: Object, old: Object | None, requester: Holder, *, dry_run: bool
+    ) -> AdmissionResult:
         """Validate a resource and acquire its claims. `old` is None on creation.
 
         Raises:
             pydantic.ValidationError: This release cannot read the spec.
             ApiError: An API request failed.
         """
-        spec, before = new.parsed(utility.resource.spec), _readable(utility, old)
-        faults = self._faults(utility, spec)
-        if faults and (before is None or faults != self._faults(utility, before)):
-            return denied(Cause.INVALID, "; ".join(faults))
-        if old and before and (refusal := utility.refused_change(old, new)):
-            return denied(Cause.IMMUTABLE_FIELD, refusal)
-        verdict = await self._permitted(utility, spec, before, asker)
-        if verdict.outcome is Outcome.ALLOWED and (basis := BASES.get(utility.name)):
-            verdict = await self._founded(utility, basis, spec, before, asker)
-        if verdict.outcome is Outcome.ALLOWED:
-            claimed = await self._claimed(utility, spec, before, asker, dry_run=dry_run)
-            verdict = claimed.warn(*verdict.warnings)
+        spec, old_spec = new.parsed(kind.resource.spec), _try_parse_spec(kind, old)
+        errors = self._spec_errors(kind, spec)
+        if errors and (old_spec is None or errors != self._spec_errors(kind, old_spec)):
+            return denied(Cause.INVALID, "; ".join(errors))
+        if old and old_spec and (denial := kind.validate_update(old, new)):
+            return denied(Cause.IMMUTABLE_FIELD, denial)
+        result = await self._check_allowlists(kind, spec, old_spec, requester)
+        if result.outcome is Outcome.ALLOWED and (parent_check := PARENT_CHECKS.get(kind.name)):
+            result = await self._check_parent(kind, parent_check, spec, old_spec, requester)
+        if result.outcome is Outcome.ALLOWED:
+            claim_result = await self._acquire_added_claims(kind, spec, old_spec, requester, dry_run=dry_run)
+            result = claim_result.with_warnings(*result.warnings)
         # Existing errors are only warnings, so that they can be fixed in steps.
-        return verdict.warn(*faults, *utility.advice(spec))
+        return result.with_warnings(*errors, *kind.warnings(spec))
 
-    async def _founded(
-        self, utility: Utility, basis: Basis, spec: Model, before: Model | None, asker: Holder
-    ) -> Verdict:
+    async def _check_parent(
+        self, kind: CustomKind, parent_check: ParentCheck, spec: Model, old_spec: Model | None, requester: Holder
+    ) -> AdmissionResult:
         """Validate a spec against its parent resource."""
-        requested, resource = basis.of(spec, asker.namespace), _key(asker)
-        found = await self.store.get(basis.path, requested.namespace, requested.name)
-        if found is None and not basis.required:
+        reference, resource = parent_check.reference(spec, requester.namespace), _resource_key(requester)
+        parent = await self.store.get(parent_check.path, reference.namespace, reference.name)
+        if parent is None and not parent_check.required:
             # The claim check decides whether the resource has to wait for the parent.
             return ALLOWED
-        if found is None:
-            if before is None:
-                return denied(Cause.INVALID, admission.missing(requested))
-            return undecided(Cause.DEPENDENCY, messages.not_there_yet(f"{requested} doesn't exist"))
-        if before is None and found.deleting:
-            return denied(Cause.INVALID, admission.going(requested))
+        if parent is None:
+            if old_spec is None:
+                return denied(Cause.INVALID, admission.format_parent_missing(reference))
+            return undecided(Cause.DEPENDENCY, messages.format_missing_dependency(f"{reference} doesn't exist"))
+        if old_spec is None and parent.deleting:
+            return denied(Cause.INVALID, admission.format_parent_deleting(reference))
         try:
-            faults = basis.faults(spec, resource, found)
+            errors = parent_check.validate(spec, resource, parent)
             # A resource that the parent rejects may still be edited, but must not claim more names.
-            had = utility.claims(before, resource, "") if before else ()
-            more = any(each not in had for each in utility.claims(spec, resource, ""))
-            if faults and (before is None or more or faults != basis.faults(before, resource, found)):
-                return denied(Cause.INVALID, "; ".join(faults))
-            if before and (refused := basis.refused_change(before, spec, resource, found)):
-                return denied(Cause.IMMUTABLE_FIELD, "; ".join(refused))
-            return ALLOWED.warn(*faults, *basis.advice(spec, resource, found))
+            old_claims = kind.claims(old_spec, resource, "") if old_spec else ()
+            adds_claims = any(each not in old_claims for each in kind.claims(spec, resource, ""))
+            if errors and (
+                old_spec is None or adds_claims or errors != parent_check.validate(old_spec, resource, parent)
+            ):
+                return denied(Cause.INVALID, "; ".join(errors))
+            if old_spec and (update_errors := parent_check.validate_update(old_spec, spec, resource, parent)):
+                return denied(Cause.IMMUTABLE_FIELD, "; ".join(update_errors))
+            return ALLOWED.with_warnings(*errors, *parent_check.warnings(spec, resource, parent))
         except ValidationError as error:
-            why = f"{requested} has a spec that this release can't read: {describe(error)}"
-            return undecided(Cause.DEPENDENCY, messages.not_there_yet(why))
+            reason = f"{reference} has a spec that this release can't read: {format_validation_error(error)}"
+            return undecided(Cause.DEPENDENCY, messages.format_missing_dependency(reason))
 
-    async def _claimed(
-        self, utility: Utility, spec: Model, before: Model | None, asker: Holder, *, dry_run: bool
-    ) -> Verdict:
-        if before is not None and _claims(utility, before, asker) == _claims(utility, spec, asker):
+    async def _acquire_added_claims(
+        self, kind: CustomKind, spec: Model, old_spec: Model | None, requester: Holder, *, dry_run: bool
+    ) -> AdmissionResult:
+        if old_spec is not None and _claim_inputs(kind, old_spec, requester) == _claim_inputs(kind, spec, requester):
             return ALLOWED
-        account = await account_of(utility, spec, asker.namespace, self.store.get)
+        account = await resolve_account(kind, spec, requester.namespace, self.store.get)
         if isinstance(account, Unresolved):
-            return undecided(Cause.DEPENDENCY, messages.not_there_yet(str(account)))
-        resource = _key(asker)
-        had = utility.claims(before, resource, account.key) if before else ()
-        added = [each for each in utility.claims(spec, resource, account.key) if each not in had]
-        return await claim(self.store, added, account.name, asker, self.detail, dry_run=dry_run)
+            return undecided(Cause.DEPENDENCY, messages.format_missing_dependency(str(account)))
+        resource = _resource_key(requester)
+        old_claims = kind.claims(old_spec, resource, account.key) if old_spec else ()
+        added = [each for each in kind.claims(spec, resource, account.key) if each not in old_claims]
+        return await acquire_claims(self.store, added, account.name, requester, self.detail, dry_run=dry_run)
 
-    def _faults(self, utility: Utility, spec: Model) -> tuple[str, ...]:
-        faults = utility.faults(spec)
+    def _spec_errors(self, kind: CustomKind, spec: Model) -> tuple[str, ...]:
+        errors = kind.validate(spec)
         # The statement policy can only be checked on a valid spec.
-        return faults or utility.refusals(spec, self.policy)
+        return errors or kind.denials(spec, self.policy)
 
-    async def _permitted(self, utility: Utility, spec: Model, before: Model | None, asker: Holder) -> Verdict:
+    async def _check_allowlists(
+        self, kind: CustomKind, spec: Model, old_spec: Model | None, requester: Holder
+    ) -> AdmissionResult:
         if not isinstance(spec, SnowflakeSpec):
             return ALLOWED
-        provider = await provider_of_spec(asker.namespace, spec, self.store.get)
+        provider = await resolve_provider(requester.namespace, spec, self.store.get)
         if isinstance(provider, Unresolved):
-            return undecided(Cause.DEPENDENCY, messages.not_there_yet(str(provider)))
-        found = await self.store.get(NAMESPACES, "", asker.namespace)
+            return undecided(Cause.DEPENDENCY, messages.format_missing_dependency(str(provider)))
+        namespace_object = await self.store.get(NAMESPACES, "", requester.namespace)
         usages = [
-            Usage(utility, asker.namespace, found.labels if found else {}, utility.names(each), each.use_role)
-            for each in (spec, before)
+            AccessRequest(
+                kind,
+                requester.namespace,
+                namespace_object.labels if namespace_object else {},
+                kind.names(each),
+                each.use_role,
+            )
+            for each in (spec, old_spec)
             if isinstance(each, SnowflakeSpec)
         ]
-        forbidden = self._forbidden(provider, usages[0])
-        if forbidden is None:
+        denial = self._allowlist_denial(provider, usages[0])
+        if denial is None:
             return ALLOWED
         if len(usages) > 1 and usages[1] == usages[0]:
-            return ALLOWED.warn(forbidden.message)
-        return denied(forbidden.reason, forbidden.message)
+            return ALLOWED.with_warnings(denial.message)
+        return denied(denial.reason, denial.message)
 
-    def _forbidden(self, provider: Provider, usage: Usage) -> Denied | None:
+    def _allowlist_denial(self, provider: Provider, usage: AccessRequest) -> AccessDenial | None:
         key = (provider.namespace, provider.name)
-        return permissions.check(provider.spec, key, usage, allowed_privileged_roles=self.allowed_privileged_roles)
+        return permissions.check_access(
+            provider.spec, key, usage, allowed_privileged_roles=self.allowed_privileged_roles
+        )
 
 
-def _claims(utility: Utility, spec: Model, asker: Holder) -> object:
+def _claim_inputs(kind: CustomKind, spec: Model, requester: Holder) -> object:
     """Return the account reference and claims of a spec, comparable without resolving the account."""
-    where = utility.account.of(spec, asker.namespace) if utility.account else None
-    return where, utility.claims(spec, _key(asker), "")
+    account_ref = kind.account.get_ref(spec, requester.namespace) if kind.account else None
+    return account_ref, kind.claims(spec, _resource_key(requester), "")
 
 
-def _key(asker: Holder) -> Key:
-    return Key(asker.kind, asker.namespace, asker.name)
+def _resource_key(requester: Holder) -> Key:
+    return Key(requester.kind, requester.namespace, requester.name)
 
 
-def _readable(utility: Utility, resource: Object | None) -> Model | None:
+def _try_parse_spec(kind: CustomKind, resource: Object | None) -> Model | None:
     try:
-        return resource.parsed(utility.resource.spec) if resource else None
+        return resource.parsed(kind.resource.spec) if resource else None
     except ValidationError:
         return None

@@ -7,12 +7,12 @@ from freehold.identity import Identity
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kube.objects import NAMESPACES
-from freehold.permissions import Usage
-from freehold.resolve import Get, Provider, Resolved, Unresolved, resolve
+from freehold.permissions import AccessRequest
+from freehold.resolve import Provider, Resolved, ResourceGetter, Unresolved, resolve
 
 
 @dataclass(frozen=True, slots=True)
-class View:
+class ResolvedSpec:
     """A spec, resolved to its ProviderConfig and the objects it manages.
 
     Attributes:
@@ -22,22 +22,24 @@ class View:
     """
 
     provider: Provider
-    usage: Usage
+    usage: AccessRequest
     resolved: Resolved | Unresolved
     claimed: frozenset[Identity]
 
 
 @dataclass(frozen=True, slots=True)
-class Unnameable:
+class InvalidIdentity:
     """The spec gives its object a name that is not valid in Snowflake."""
 
-    why: str
+    message: str
 
 
-Seen = View | Unresolved | Unnameable
+SpecResolution = ResolvedSpec | Unresolved | InvalidIdentity
 
 
-async def view(kind: Kind, namespace: str, spec: SnowflakeSpec, *, get: Get, live: Get) -> Seen:
+async def resolve_spec(
+    kind: Kind, namespace: str, spec: SnowflakeSpec, *, get: ResourceGetter, live: ResourceGetter
+) -> SpecResolution:
     """Resolve a spec to its ProviderConfig and the objects it manages.
 
     Args:
@@ -50,11 +52,15 @@ async def view(kind: Kind, namespace: str, spec: SnowflakeSpec, *, get: Get, liv
     try:
         resolved = await resolve(kind, namespace, spec, get)
     except InvalidName as error:
-        return Unnameable(str(error))
+        return InvalidIdentity(str(error))
     if resolved.provider is None:
         return resolved
-    found = await live(NAMESPACES, "", namespace) if resolved.provider.spec.allowed_namespace_selector else None
+    namespace_object = (
+        await live(NAMESPACES, "", namespace) if resolved.provider.spec.allowed_namespace_selector else None
+    )
     names, identities = (resolved.names, resolved.identities) if isinstance(resolved, Resolved) else ((), None)
-    usage = Usage.of(kind, namespace, found.labels if found else {}, spec, names)
-    observed = spec.management_policies.observe_only
-    return View(resolved.provider, usage, resolved, frozenset() if observed else frozenset(identities or ()))
+    usage = AccessRequest.from_spec(kind, namespace, namespace_object.labels if namespace_object else {}, spec, names)
+    observe_only = spec.management_policies.observe_only
+    return ResolvedSpec(
+        resolved.provider, usage, resolved, frozenset() if observe_only else frozenset(identities or ())
+    )

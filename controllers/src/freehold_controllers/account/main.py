@@ -2,10 +2,10 @@ from __future__ import annotations
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Domain
-from freehold_controllers.account.providerconfig import ProviderConfigs
+from freehold_controllers.account.providerconfig import ProviderConfigReconciler
 from freehold_controllers.controller import start
 
 
-def main() -> None:
+def account_main() -> None:
     """Run the `freehold-account` controller."""
-    start(Domain.ACCOUNT, {PROVIDER_CONFIG.path: ProviderConfigs}, sweeps=True)
+    start(Domain.ACCOUNT, {PROVIDER_CONFIG.path: ProviderConfigReconciler}, collects_garbage=True)

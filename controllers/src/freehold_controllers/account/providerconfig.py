@@ -18,11 +18,11 @@ from datetime import timedelta
 from freehold import confirmation
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG, ProviderConfigStatus, VerifiedAccount
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resources import DECLARED, UTILITIES
-from freehold.kube.conditions import STALLED, conditions_of
+from freehold.kinds.resources import CUSTOM_KINDS, DECLARED_KINDS
+from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.errors import NotFound, NotServed
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.reasons import PASSING, Reason
+from freehold.lifecycle.reasons import RETRYABLE, Reason
 from freehold.snowflake.errors import (
     CircuitOpen,
     ConfigurationError,
@@ -30,221 +30,233 @@ from freehold.snowflake.errors import (
     RoleNotGranted,
     SnowflakeError,
 )
-from freehold.snowflake.session import AccountFacts
+from freehold.snowflake.session import SessionInfo
 from freehold_controllers.reconciler import finalizer, status
-from freehold_controllers.reconciler.in_use import InUse, NotHeld, status_of
-from freehold_controllers.reconciler.managed import provider_of
-from freehold_controllers.reconciler.outcome import stop_for
-from freehold_controllers.reconciler.provider import revision
-from freehold_controllers.reconciler.reconcile import SLOW
-from freehold_controllers.reconciler.rehearsal import withheld_release
-from freehold_controllers.reconciler.secret import BINDING, Secret
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.in_use import CredentialProtector, ProtectionError, provider_config_status
+from freehold_controllers.reconciler.managed import provider_ref
+from freehold_controllers.reconciler.outcome import blocked_by_error
+from freehold_controllers.reconciler.provider import config_revision
+from freehold_controllers.reconciler.reconcile import STALLED_RESYNC_INTERVAL
+from freehold_controllers.reconciler.rehearsal import read_only_finalizer_result
+from freehold_controllers.reconciler.secret import SECRETS_ROLE_BINDING, CachedSecret
+from freehold_controllers.reconciler.services import Dependencies
 from freehold_controllers.reconciler.status import (
     CIRCUIT_OPEN,
     CREDENTIALS_HELD,
     IN_USE,
     READY,
     SYNCED,
-    Verdict,
-    Verdicts,
+    ConditionUpdate,
+    ConditionUpdates,
     stays_ready,
 )
-from freehold_controllers.runtime.work import Done, Forget, Hold, Result, Unfinished
+from freehold_controllers.runtime.work import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
 
 _log = logging.getLogger(__name__)
 
-_UNTOLD: Verdicts = {IN_USE: None}
+_KEEP_IN_USE: ConditionUpdates = {IN_USE: None}
 """Keeps the InUse condition, which a login does not affect."""
 
-_FOLLOWED = 5
+_MAX_TRACKED_DEPENDENTS = 5
 """Number of dependent resources to watch, and name in the status, while deletion is blocked."""
 
 
-class ProviderConfigs:
+class ProviderConfigReconciler:
     """Reconciles ProviderConfigs."""
 
-    def __init__(self, services: Services) -> None:
-        self._services = services
-        self._in_use = InUse(services.kube, services.manager, services.namespace)
-        self._faults: dict[Key, str | None] = {}
+    def __init__(self, deps: Dependencies) -> None:
+        self._deps = deps
+        self._protector = CredentialProtector(deps.kube, deps.manager, deps.namespace)
+        self._annotation_errors: dict[Key, str | None] = {}
 
-    async def __call__(self, key: Key, _not_before: float) -> Result:
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
         """Reconcile one ProviderConfig. `_not_before` is ignored, because no shared observations are used.
 
         Raises:
             RetryableError: A retry may succeed. The failure is already reported in the status.
             ApiError: A request to the API server failed.
         """
-        services = self._services
-        services.following.forget(key)
+        deps = self._deps
+        deps.tracker.forget(key)
         try:
-            found = await services.kube.get(PROVIDER_CONFIG.path, key.name, key.namespace)
+            config = await deps.kube.get(PROVIDER_CONFIG.path, key.name, key.namespace)
         except NotFound:
-            self._faults.pop(key, None)
+            self._annotation_errors.pop(key, None)
             return Forget()
-        self._tell_fault(found)
-        if found.deleting:
-            return await self._let_go(found)
+        self._warn_invalid_confirmation(config)
+        if config.deleting:
+            return await self._finalize(config)
         # The finalizer blocks deletion while other resources use the ProviderConfig.
-        if not services.read_only:
-            found = await finalizer.add(services.kube, PROVIDER_CONFIG.path, found, services.manager)
-        return await self._verify(found)
+        if not deps.read_only:
+            config = await finalizer.add(deps.kube, PROVIDER_CONFIG.path, config, deps.manager)
+        return await self._verify(config)
 
-    def _tell_fault(self, found: Object) -> None:
+    def _warn_invalid_confirmation(self, config: Object) -> None:
         """Record one Event for an invalid confirmation annotation. The webhook skips annotation-only changes."""
-        fault = confirmation.fault(found.annotations)
-        if fault and fault != self._faults.get(found.key):
-            self._services.tell(found, Reason.VALIDATION_FAILED, fault, type_="Warning")
-        self._faults[found.key] = fault
+        error = confirmation.confirmation_error(config.annotations)
+        if error and error != self._annotation_errors.get(config.key):
+            self._deps.record_event(config, Reason.VALIDATION_FAILED, error, type_="Warning")
+        self._annotation_errors[config.key] = error
 
-    async def _verify(self, found: Object) -> Done | Hold:
-        services, before, beside = self._services, status_of(found), _UNTOLD
+    async def _verify(self, config: Object) -> Result | PauseGroup:
+        deps, before, extra_updates = self._deps, provider_config_status(config), _KEEP_IN_USE
         version = before.secret_resource_version
         try:
-            secret, settings = await services.providers.settings(found.key, found)
+            secret, settings = await deps.connector.settings(config.key, config)
             # Protect the Secret before the first login. Objects created with it need it again to be dropped.
-            found, secret, beside = await self._hold(found, secret)
-            before, version = status_of(found), secret.version
-            facts = await services.snowflake.verify(replace(settings, revision=revision(found, secret)))
+            config, secret, extra_updates = await self._sync_protection(config, secret)
+            before, version = provider_config_status(config), secret.version
+            info = await deps.snowflake.verify(replace(settings, revision=config_revision(config, secret)))
         except CircuitOpen as error:
             # No login was attempted, so keep the existing conditions.
-            await self._write(found, {READY: None, SYNCED: None, STALLED: None, **beside}, before)
-            return Hold(timedelta(seconds=error.retry_in))
+            await self._write_status(config, {READY: None, SYNCED: None, STALLED: None, **extra_updates}, before)
+            return PauseGroup(timedelta(seconds=error.retry_in))
         except (ConfigurationError, SnowflakeError) as error:
-            return await self._tell_failure(found, before, error, version, beside)
-        verdict = Verdict(
+            return await self._report_failure(config, before, error, version, extra_updates)
+        update = ConditionUpdate(
             "True",
             Reason.AVAILABLE,
-            f"connection verified: user {facts.user} in role {facts.role} of account {facts.name}",
+            f"connection verified: user {info.user} in role {info.role} of account {info.name}",
         )
-        await self._write(found, {READY: verdict, SYNCED: verdict, **beside}, _verified(before, facts, version))
-        return Done()
+        await self._write_status(
+            config, {READY: update, SYNCED: update, **extra_updates}, _verified_status(before, info, version)
+        )
+        return Result()
 
-    async def _hold(self, found: Object, secret: Secret) -> tuple[Object, Secret, Verdicts]:
-        if self._services.read_only:
-            return found, secret, _UNTOLD
-        if not self._services.protect_secrets:
+    async def _sync_protection(
+        self, config: Object, secret: CachedSecret
+    ) -> tuple[Object, CachedSecret, ConditionUpdates]:
+        if self._deps.read_only:
+            return config, secret, _KEEP_IN_USE
+        if not self._deps.protect_secrets:
             try:
-                return await self._in_use.unhold(found), secret, _UNTOLD
-            except NotHeld as error:
-                return found, secret, {**_UNTOLD, CREDENTIALS_HELD: Verdict("True", Reason.IN_USE, str(error))}
+                return await self._protector.remove_protection(config), secret, _KEEP_IN_USE
+            except ProtectionError as error:
+                return (
+                    config,
+                    secret,
+                    {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("True", Reason.IN_USE, str(error))},
+                )
         try:
-            return *(await self._in_use.hold(found, secret)), _UNTOLD
-        except NotHeld as error:
+            return *(await self._protector.protect(config, secret)), _KEEP_IN_USE
+        except ProtectionError as error:
             message = (
                 f"{error}, so that the Secret may go before what needs it, as when the namespace is deleted: resources "
-                f"would be stuck then. Make a RoleBinding {BINDING} in namespace {found.namespace} that binds the "
+                f"would be stuck then. Make a RoleBinding {SECRETS_ROLE_BINDING} in namespace {config.namespace} that binds the "
                 "ClusterRole of this name, of the present chart, to the controllers"
             )
             # Read the resource again, because its status may have been written before the failure.
-            live = await self._services.kube.get(PROVIDER_CONFIG.path, found.name, found.namespace)
-            return live, secret, {**_UNTOLD, CREDENTIALS_HELD: Verdict("False", Reason.NOT_HELD, message)}
+            live = await self._deps.kube.get(PROVIDER_CONFIG.path, config.name, config.namespace)
+            return live, secret, {**_KEEP_IN_USE, CREDENTIALS_HELD: ConditionUpdate("False", Reason.NOT_HELD, message)}
 
-    async def _tell_failure(
+    async def _report_failure(
         self,
-        found: Object,
+        config: Object,
         before: ProviderConfigStatus,
         error: ConfigurationError | SnowflakeError,
         version: str | None,
-        beside: Verdicts,
-    ) -> Done:
+        extra_updates: ConditionUpdates,
+    ) -> Result:
         reason = Reason(error.reason) if isinstance(error, ConfigurationError | LoginFailed) else Reason.PING_FAILED
         trace = error.trace if isinstance(error, SnowflakeError) else ""
-        _log.debug("%s: %s %s", found.key, error, trace)
-        stop, verdict = stop_for(error, found.name), Verdict("False", reason, str(error))
-        verdicts = {READY: verdict, SYNCED: verdict, **beside}
-        if version == before.secret_resource_version and stays_ready(stop, found):
+        _log.debug("%s: %s %s", config.key, error, trace)
+        blocked, update = blocked_by_error(error, config.name), ConditionUpdate("False", reason, str(error))
+        updates = {READY: update, SYNCED: update, **extra_updates}
+        if version == before.secret_resource_version and stays_ready(blocked, config):
             # A transient service or network failure does not invalidate the earlier verification.
-            verdicts[READY] = None
+            updates[READY] = None
         new = before.model_copy(update={"secret_resource_version": version})
         # Grants in Snowflake cannot be watched, so retry if the role is not granted.
-        if reason in PASSING or isinstance(error, RoleNotGranted):
-            await self._write(found, verdicts, new, trace)
-            raise Unfinished(str(error), slowly=stop.slowly)
-        await self._write(found, {**verdicts, STALLED: replace(verdict, status="True")}, new, trace)
-        return Done(resync=SLOW)
+        if reason in RETRYABLE or isinstance(error, RoleNotGranted):
+            await self._write_status(config, updates, new, trace)
+            raise RetryableError(str(error), delay_first_retry=blocked.delay_first_retry)
+        await self._write_status(config, {**updates, STALLED: replace(update, status="True")}, new, trace)
+        return Result(requeue_after=STALLED_RESYNC_INTERVAL)
 
-    async def _write(self, found: Object, verdicts: Verdicts, new: ProviderConfigStatus, trace: str = "") -> None:
-        services, told = self._services, {each.message for each in conditions_of(found)}
-        if cause := services.snowflake.breakers.cause(f"{found.namespace}/{found.name}"):
-            verdicts = {**verdicts, CIRCUIT_OPEN: Verdict("True", Reason.CIRCUIT_OPEN, cause)}
-        for verdict in filter(None, verdicts.values()):
+    async def _write_status(
+        self, config: Object, updates: ConditionUpdates, new: ProviderConfigStatus, trace: str = ""
+    ) -> None:
+        deps, reported = self._deps, {each.message for each in get_conditions(config)}
+        if cause := deps.snowflake.breakers.open_reason(f"{config.namespace}/{config.name}"):
+            updates = {**updates, CIRCUIT_OPEN: ConditionUpdate("True", Reason.CIRCUIT_OPEN, cause)}
+        for update in filter(None, updates.values()):
             # Conditions can share a message. Record it once.
-            if verdict.message not in told:
-                told.add(verdict.message)
-                note = f"{verdict.message} ({trace})" if trace else verdict.message
-                services.tell(found, verdict.reason, note, type_="Normal" if verdict.status == "True" else "Warning")
-        conditions = status.conditions(found, verdicts, services.now)
-        new = new.model_copy(update={"observed_generation": found.generation, "conditions": conditions})
-        await status.write(services.kube, PROVIDER_CONFIG.path, found, new, services.manager)
+            if update.message not in reported:
+                reported.add(update.message)
+                message = f"{update.message} ({trace})" if trace else update.message
+                deps.record_event(
+                    config, update.reason, message, type_="Normal" if update.status == "True" else "Warning"
+                )
+        conditions = status.merge_conditions(config, updates, deps.now)
+        new = new.model_copy(update={"observed_generation": config.generation, "conditions": conditions})
+        await status.write(deps.kube, PROVIDER_CONFIG.path, config, new, deps.manager)
 
-    async def _let_go(self, found: Object) -> Done | Hold:
+    async def _finalize(self, config: Object) -> Result | PauseGroup:
         """Remove the finalizer once the ProviderConfig is unused. Until then, keep verifying changed credentials."""
-        services = self._services
-        users = sorted([each async for each in self._users(found)])
-        if not users:
-            return await self._go(found)
-        for user in users[:_FOLLOWED]:
-            services.following.follow(found.key, user)
-        named = ", ".join(map(str, users[:_FOLLOWED]))
-        found = await self._tell_use(found, f"{len(users)} resources still use it, and go first: {named}")
+        deps = self._deps
+        dependents = sorted([each async for each in self._dependents(config)])
+        if not dependents:
+            return await self._release(config)
+        for dependent in dependents[:_MAX_TRACKED_DEPENDENTS]:
+            deps.tracker.track(config.key, dependent)
+        names = ", ".join(map(str, dependents[:_MAX_TRACKED_DEPENDENTS]))
+        config = await self._report_in_use(config, f"{len(dependents)} resources still use it, and go first: {names}")
         try:
-            await services.providers.settings(found.key, found)
+            await deps.connector.settings(config.key, config)
         except ConfigurationError:
             # The Secret may already be gone, as in a namespace deletion. Cached logins keep working.
-            return Done(resync=SLOW)
-        return await self._verify(found)
+            return Result(requeue_after=STALLED_RESYNC_INTERVAL)
+        return await self._verify(config)
 
-    async def _go(self, found: Object) -> Done:
-        if self._services.read_only:
-            await self._tell_use(found, withheld_release().message)
-            return Done(resync=SLOW)
+    async def _release(self, config: Object) -> Result:
+        if self._deps.read_only:
+            await self._report_in_use(config, read_only_finalizer_result().message)
+            return Result(requeue_after=STALLED_RESYNC_INTERVAL)
         try:
-            await self._in_use.let_go(found)
-        except NotHeld as error:
-            await self._tell_use(found, str(error))
-            raise Unfinished(str(error)) from error
-        return Done()
+            await self._protector.finalize(config)
+        except ProtectionError as error:
+            await self._report_in_use(config, str(error))
+            raise RetryableError(str(error)) from error
+        return Result()
 
-    async def _tell_use(self, found: Object, message: str) -> Object:
-        verdict = Verdict("True", Reason.IN_USE, message)
-        verdicts = {READY: None, SYNCED: None, IN_USE: verdict, CREDENTIALS_HELD: None, CIRCUIT_OPEN: None}
-        conditions = status.conditions(found, verdicts, self._services.now)
-        new = status_of(found).model_copy(update={"conditions": conditions})
-        return await status.write(self._services.kube, PROVIDER_CONFIG.path, found, new, self._services.manager)
+    async def _report_in_use(self, config: Object, message: str) -> Object:
+        update = ConditionUpdate("True", Reason.IN_USE, message)
+        updates = {READY: None, SYNCED: None, IN_USE: update, CREDENTIALS_HELD: None, CIRCUIT_OPEN: None}
+        conditions = status.merge_conditions(config, updates, self._deps.now)
+        new = provider_config_status(config).model_copy(update={"conditions": conditions})
+        return await status.write(self._deps.kube, PROVIDER_CONFIG.path, config, new, self._deps.manager)
 
-    async def _users(self, found: Object) -> AsyncIterator[Key]:
-        for name in (*KINDS, *(each.name for each in UTILITIES.values() if each.uses_provider)):
-            for each in await self._resources(name):
-                if provider_of(each) == (found.namespace, found.name):
-                    yield each.key
+    async def _dependents(self, config: Object) -> AsyncIterator[Key]:
+        for name in (*KINDS, *(resource.name for resource in CUSTOM_KINDS.values() if resource.uses_provider)):
+            for resource in await self._list_resources(name):
+                if provider_ref(resource) == (config.namespace, config.name):
+                    yield resource.key
 
-    async def _resources(self, kind: str) -> Iterable[Object]:
+    async def _list_resources(self, kind: str) -> Iterable[Object]:
         """Return all resources of a kind.
 
         For a disabled kind, return only those with finalizers. They need the ProviderConfig once the kind is enabled
         again.
         """
-        if kind in self._services.disabled:
+        if kind in self._deps.disabled:
             with suppress(NotServed):
-                listed = await self._services.kube.list_all(DECLARED[kind].resource.path)
+                listed = await self._deps.kube.list_all(DECLARED_KINDS[kind].resource.path)
                 return [each for each in listed if each.finalizers]
             return ()
-        reflector = self._services.reflectors[kind]
+        reflector = self._deps.reflectors[kind]
         if not reflector.complete:
-            raise Unfinished(f"it isn't known yet which {reflector.path.plural} use it")
+            raise RetryableError(f"it isn't known yet which {reflector.path.plural} use it")
         return reflector.store.values()
 
 
-def _verified(before: ProviderConfigStatus, facts: AccountFacts, version: str | None) -> ProviderConfigStatus:
-    account = VerifiedAccount(key=facts.key, name=facts.name, region=facts.region, locator=facts.locator)
+def _verified_status(before: ProviderConfigStatus, info: SessionInfo, version: str | None) -> ProviderConfigStatus:
+    account = VerifiedAccount(key=info.key, name=info.name, region=info.region, locator=info.locator)
     update = {
         # Set only once, because claims depend on the account key. A login to another account fails earlier.
         "account": before.account or account,
-        "user": facts.user,
-        "role": facts.role,
-        "version": facts.version,
+        "user": info.user,
+        "role": info.role,
+        "version": info.version,
         "secret_resource_version": version,
     }
     return before.model_copy(update=update)

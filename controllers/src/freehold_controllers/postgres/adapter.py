@@ -3,16 +3,16 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Key
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.phases import Standing
-from freehold_controllers.postgres.cluster_pass import Pass
-from freehold_controllers.postgres.objects import Objects
-from freehold_controllers.postgres.services import Services
-from freehold_controllers.runtime.work import Result
+from freehold.postgres.phases import ClusterHealth
+from freehold_controllers.postgres.cluster_pass import ClusterReconcileContext
+from freehold_controllers.postgres.objects import ChildClient
+from freehold_controllers.postgres.services import PostgresDependencies
+from freehold_controllers.runtime.work import ReconcileOutcome
 
-Step = Callable[[Pass], Awaitable[None]]
+ReconcileStep = Callable[[ClusterReconcileContext], Awaitable[None]]
 """Reconciles one part of a cluster and sets its condition. Raises `ReconcileError` on failure."""
 
 
@@ -35,8 +35,10 @@ class Provisioner:
     """
 
     name: str
-    path: GroupResource
-    parts: Callable[[ClusterNames], Iterable[tuple[GroupResource, str]]]
-    steps: Mapping[str, Step]
-    observe: Callable[[Pass], Standing | None]
-    databases: Callable[[Services, Objects, Key, Result], Awaitable[Result]]
+    resource_type: ResourceType
+    children: Callable[[ClusterNames], Iterable[tuple[ResourceType, str]]]
+    steps: Mapping[str, ReconcileStep]
+    observe: Callable[[ClusterReconcileContext], ClusterHealth | None]
+    reconcile_databases: Callable[
+        [PostgresDependencies, ChildClient, Key, ReconcileOutcome], Awaitable[ReconcileOutcome]
+    ]

@@ -5,27 +5,35 @@ from __future__ import annotations
 from typing import Literal
 
 from freehold import conflicts
-from freehold.claim_contest import Awaiting, Held, Undecided, acquire
-from freehold.claims import CLAIM, Claim, Evidence, Holder, new_claim
+from freehold.claim_contest import Acquired, HolderUnknown, TransferPending, acquire
+from freehold.claims import CLAIM, Claim, Holder, OwnershipProof, new_claim
 from freehold.identity import Identity
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Key, Object
-from freehold.postgres.evidence import proven_on
-from freehold_controllers.postgres.objects import Undone
-from freehold_controllers.postgres.services import Services
+from freehold.postgres.evidence import has_proof_in_cluster
+from freehold_controllers.postgres.objects import ReconcileError
+from freehold_controllers.postgres.services import PostgresDependencies
 
 
-def holder_of(path: GroupResource, found: Object) -> Holder:
+def holder_of(resource_type: ResourceType, resource: Object) -> Holder:
     """Return the claim holder that identifies a resource."""
-    return Holder(group=path.group, kind=path.kind, namespace=found.namespace, name=found.name, uid=found.uid)
+    return Holder(
+        group=resource_type.group,
+        kind=resource_type.kind,
+        namespace=resource.namespace,
+        name=resource.name,
+        uid=resource.uid,
+    )
 
 
-def reference(claim: Claim) -> dict[str, str]:
+def claim_reference(claim: Claim) -> dict[str, str]:
     """Return an owner reference to a claim."""
     return {"apiVersion": CLAIM.path.api_version, "kind": CLAIM.kind, "name": claim.name, "uid": claim.uid}
 
 
-async def hold(services: Services, asker: Key, holder: Holder, identity: Identity, account_name: str) -> Claim:
+async def acquire_claim(
+    deps: PostgresDependencies, requester: Key, holder: Holder, identity: Identity, account_name: str
+) -> Claim:
     """Return the holder's claim on an identity, acquiring it if necessary.
 
     Args:
@@ -35,21 +43,29 @@ async def hold(services: Services, asker: Key, holder: Holder, identity: Identit
     Raises:
         ReconcileError: Another resource holds the claim.
     """
-    claim = await services.store.read(identity.hash)
-    if claim is not None and claim.spec.holder.same(holder):
+    claim = await deps.store.read(identity.hash)
+    if claim is not None and claim.spec.holder.is_same(holder):
         return claim
-    outcome = await acquire(services.store, new_claim(identity, account_name, holder))
-    if isinstance(outcome, Held):
+    outcome = await acquire(deps.store, new_claim(identity, account_name, holder))
+    if isinstance(outcome, Acquired):
         return outcome.claim
     owner = outcome.claim.spec.holder
-    services.following.follow(asker, Key(owner.kind, owner.namespace, owner.name))
-    if isinstance(outcome, Awaiting):
-        raise Undone("AwaitingHandOver", conflicts.awaited(outcome.claim, holder, services.conflict_detail))
-    say = conflicts.contested if isinstance(outcome, Undecided) else conflicts.owned
-    raise Undone("ConflictDetected", say(outcome.claim, holder, services.conflict_detail), soon=True)
+    deps.tracker.track(requester, Key(owner.kind, owner.namespace, owner.name))
+    if isinstance(outcome, TransferPending):
+        raise ReconcileError(
+            "AwaitingHandOver", conflicts.transfer_pending_message(outcome.claim, holder, deps.conflict_detail)
+        )
+    format_message = (
+        conflicts.holder_unknown_message if isinstance(outcome, HolderUnknown) else conflicts.conflict_message
+    )
+    raise ReconcileError(
+        "ConflictDetected", format_message(outcome.claim, holder, deps.conflict_detail), retryable=True
+    )
 
 
-async def prove(services: Services, claim: Claim, live: Object, how: Literal["created", "adopted"]) -> Claim:
+async def record_ownership(
+    deps: PostgresDependencies, claim: Claim, live: Object, origin: Literal["created", "adopted"]
+) -> Claim:
     """Record in the claim that its holder owns a Kubernetes object, and return the stored claim.
 
     Raises:
@@ -58,12 +74,12 @@ async def prove(services: Services, claim: Claim, live: Object, how: Literal["cr
     evidence = claim.spec.evidence
     if evidence is not None and evidence.uid == live.uid:
         return claim
-    created = live.created or services.now
-    proof = Evidence(how=how, created_on=created, role=services.manager, time=services.now, uid=live.uid)
-    return await services.store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
+    created = live.created or deps.now
+    proof = OwnershipProof(how=origin, created_on=created, role=deps.manager, time=deps.now, uid=live.uid)
+    return await deps.store.replace(claim, claim.spec.model_copy(update={"evidence": proof}))
 
 
-async def release_within(services: Services, server: str) -> None:
+async def release_claims_in_cluster(deps: PostgresDependencies, cluster_uid: str) -> None:
     """Delete the claims on retained databases and roles of a deleted cluster.
 
     Args:
@@ -72,5 +88,7 @@ async def release_within(services: Services, server: str) -> None:
     Raises:
         Conflict: A claim changed concurrently.
     """
-    for claim in [each async for page in services.store.pages() for each in page if proven_on(each.spec, server)]:
-        await services.store.delete(claim)
+    for claim in [
+        each async for page in deps.store.pages() for each in page if has_proof_in_cluster(each.spec, cluster_uid)
+    ]:
+        await deps.store.delete(claim)

@@ -8,64 +8,64 @@ from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
 from freehold.postgres.clusterclass import CLUSTER_CLASS, PostgresClusterClassSpec, PostgresClusterClassStatus
 from freehold.postgres.common import CLUSTER_CLASSES
-from freehold.resolve import describe
-from freehold_controllers.postgres.dependents import clusters_of
-from freehold_controllers.postgres.report import READY, Report, Verdict
-from freehold_controllers.postgres.services import Services
+from freehold.resolve import format_validation_error
+from freehold_controllers.postgres.dependents import list_class_clusters
+from freehold_controllers.postgres.report import READY, PostgresConditionUpdate, PostgresStatusWriter
+from freehold_controllers.postgres.services import PostgresDependencies
 from freehold_controllers.reconciler import finalizer
-from freehold_controllers.runtime.work import Done, Forget, Result
+from freehold_controllers.runtime.work import Forget, ReconcileOutcome, Result
 
 VALID, INVALID, DELETING = "Valid", "Invalid", "Deleting"
 """Phases."""
 
-_NAMED = 5
+_MAX_LISTED_CLUSTERS = 5
 """Maximum number of blocking clusters listed in a message."""
 
 
-class Classes:
+class ClusterClassReconciler:
     """Reconciles PostgresClusterClasses."""
 
-    def __init__(self, services: Services) -> None:
-        self._services = services
+    def __init__(self, deps: PostgresDependencies) -> None:
+        self._deps = deps
 
-    async def __call__(self, key: Key, _not_before: float) -> Result:
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
         """Reconcile one class.
 
         Raises:
             ApiError: An API request failed.
         """
-        services = self._services
+        deps = self._deps
         try:
-            found = await services.kube.get(CLUSTER_CLASSES, key.name)
+            resource = await deps.kube.get(CLUSTER_CLASSES, key.name)
         except NotFound:
             return Forget()
-        if not found.deleting:
+        if not resource.deleting:
             # Add the finalizer before counting, so that clusters created later are protected too.
-            found = await finalizer.add(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
-        users = sorted(f"{each.namespace}/{each.name}" for each in await clusters_of(services.kube, found.name))
-        if found.deleting and not users:
-            await finalizer.remove(services.kube, CLUSTER_CLASSES, found, services.manager, finalizer.IN_USE)
-            return Done()
-        report = Report(services, CLUSTER_CLASSES, PostgresClusterClassStatus, found)
-        verdict = _verdict(found)
-        report.say(READY, verdict)
-        report.note(clusters=len(users), phase=VALID if verdict.holds else INVALID)
-        if verdict.holds:
-            report.note(converged_generation=found.generation)
-        if found.deleting:
-            named = ", ".join(users[:_NAMED])
-            message = f"{len(users)} PostgresClusters still use it, and go first: {named}"
-            report.note(phase=DELETING)
-            report.say(READY, Verdict(holds=False, reason="InUse", message=message))
-        await report.write()
-        return Done()
+            resource = await finalizer.add(deps.kube, CLUSTER_CLASSES, resource, deps.manager, finalizer.IN_USE)
+        users = sorted(f"{each.namespace}/{each.name}" for each in await list_class_clusters(deps.kube, resource.name))
+        if resource.deleting and not users:
+            await finalizer.remove(deps.kube, CLUSTER_CLASSES, resource, deps.manager, finalizer.IN_USE)
+            return Result()
+        status = PostgresStatusWriter(deps, CLUSTER_CLASSES, PostgresClusterClassStatus, resource)
+        ready = _ready_condition(resource)
+        status.set_condition(READY, ready)
+        status.update(clusters=len(users), phase=VALID if ready.is_true else INVALID)
+        if ready.is_true:
+            status.update(converged_generation=resource.generation)
+        if resource.deleting:
+            listed = ", ".join(users[:_MAX_LISTED_CLUSTERS])
+            message = f"{len(users)} PostgresClusters still use it, and go first: {listed}"
+            status.update(phase=DELETING)
+            status.set_condition(READY, PostgresConditionUpdate(is_true=False, reason="InUse", message=message))
+        await status.write()
+        return Result()
 
 
-def _verdict(found: Object) -> Verdict:
+def _ready_condition(resource: Object) -> PostgresConditionUpdate:
     try:
-        faults = CLUSTER_CLASS.faults(found.parsed(PostgresClusterClassSpec))
+        errors = CLUSTER_CLASS.validate(resource.parsed(PostgresClusterClassSpec))
     except ValidationError as error:
-        faults = (f"the manifest can't be used: {describe(error)}",)
-    if faults:
-        return Verdict(holds=False, reason="InvalidConfiguration", message="; ".join(faults))
-    return Verdict(holds=True, reason="Valid", message="clusters can be of this class")
+        errors = (f"the manifest can't be used: {format_validation_error(error)}",)
+    if errors:
+        return PostgresConditionUpdate(is_true=False, reason="InvalidConfiguration", message="; ".join(errors))
+    return PostgresConditionUpdate(is_true=True, reason="Valid", message="clusters can be of this class")

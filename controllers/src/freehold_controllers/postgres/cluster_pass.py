@@ -8,16 +8,16 @@ from freehold.postgres import ownership, placing
 from freehold.postgres.cluster import PostgresClusterSpec
 from freehold.postgres.cluster_status import PostgresClusterStatus
 from freehold.postgres.common import CLUSTERS
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.objects import Owner
+from freehold.postgres.objects import ChildOwner
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.objects import Objects, Title, by_evidence
-from freehold_controllers.postgres.report import Report
-from freehold_controllers.postgres.services import Services
+from freehold_controllers.postgres.objects import ChildClient, OwnershipStrategy, cluster_ownership
+from freehold_controllers.postgres.report import PostgresStatusWriter
+from freehold_controllers.postgres.services import PostgresDependencies
 
 
-class Pass:
+class ClusterReconcileContext:
     """State of one PostgresCluster reconcile, filled in by successive steps.
 
     Attributes:
@@ -32,24 +32,24 @@ class Pass:
     claim: Claim
     superuser_secret: str
 
-    def __init__(self, services: Services, objects: Objects, found: Object) -> None:
-        self.services = services
-        self.objects = objects
-        self.owner = Owner(CLUSTERS, found.namespace, found.name, found.uid)
-        self.names = ClusterNames(found.namespace, found.name)
-        self.report = Report(services, CLUSTERS, PostgresClusterStatus, found)
-        self.effective: Effective | None = None
+    def __init__(self, deps: PostgresDependencies, children: ChildClient, resource: Object) -> None:
+        self.deps = deps
+        self.children = children
+        self.owner = ChildOwner(CLUSTERS, resource.namespace, resource.name, resource.uid)
+        self.names = ClusterNames(resource.namespace, resource.name)
+        self.status = PostgresStatusWriter(deps, CLUSTERS, PostgresClusterStatus, resource)
+        self.effective: EffectiveSpec | None = None
         self.live: Object | None = None
         self.changed = False
 
     @property
-    def found(self) -> Object:
+    def resource(self) -> Object:
         """The PostgresCluster as last read or written."""
-        return self.report.found
+        return self.status.resource
 
     @property
     def key(self) -> Key:
-        return self.found.key
+        return self.resource.key
 
     @property
     def spec(self) -> PostgresClusterSpec:
@@ -58,32 +58,35 @@ class Pass:
         Raises:
             ValidationError: The spec is invalid.
         """
-        return self.found.parsed(PostgresClusterSpec)
+        return self.resource.parsed(PostgresClusterSpec)
 
     @property
-    def evidence(self) -> str | None:
+    def owned_uid(self) -> str | None:
         """UID of the CloudNativePG Cluster recorded in the claim, or None."""
         return self.claim.spec.evidence.uid if self.claim.spec.evidence else None
 
     @property
-    def wanted(self) -> Effective:
+    def desired(self) -> EffectiveSpec:
         """`effective`, for steps that run after it is resolved."""
         if self.effective is None:
             raise RuntimeError("a step was taken before it was known what the cluster comes to")
         return self.effective
 
     @property
-    def ours(self) -> Object | None:
+    def owned_cluster(self) -> Object | None:
         """`live` if its owner references point to this resource, otherwise None."""
-        return self.live if self.live is not None and placing.belongs(self.live, self.owner) else None
+        return self.live if self.live is not None and placing.is_owned_by(self.live, self.owner) else None
 
     @property
-    def title(self) -> Title:
+    def ownership_strategy(self) -> OwnershipStrategy:
         """The rules for checking and taking ownership of `live`."""
-        adopts, restores = self.spec.adoption_policy == "adopt", ownership.restores(self.found, self.live)
-        return by_evidence(self.owner, self.evidence, adopts=adopts, restores=restores)
+        adopt, restore_pending = (
+            self.spec.adoption_policy == "adopt",
+            ownership.is_restore_pending(self.resource, self.live),
+        )
+        return cluster_ownership(self.owner, self.owned_uid, adopt=adopt, restore_pending=restore_pending)
 
-    async def prove(self, live: Object, *, taken_over: bool = False) -> None:
+    async def record_ownership(self, live: Object, *, adopted: bool = False) -> None:
         """Record in the claim that we own a Cluster that has our owner reference.
 
         Args:
@@ -93,15 +96,15 @@ class Pass:
             Conflict: The claim changed concurrently.
         """
         # A Cluster older than the resource was adopted, even if that reconcile crashed before recording it.
-        older = live.created and self.found.created and live.created < self.found.created
-        self.claim = await claims.prove(
-            self.services, self.claim, live, "adopted" if taken_over or older else "created"
+        older = live.created and self.resource.created and live.created < self.resource.created
+        self.claim = await claims.record_ownership(
+            self.deps, self.claim, live, "adopted" if adopted or older else "created"
         )
 
-    def follow(self, kind: str, name: str, namespace: str | None = None) -> None:
+    def watch(self, kind: str, name: str, namespace: str | None = None) -> None:
         """Enqueue the cluster when an object changes. Call this before reading the object.
 
         The namespace defaults to that of the cluster.
         """
-        topic = Key(kind, self.found.namespace if namespace is None else namespace, name)
-        self.services.following.follow(self.key, topic)
+        dependency = Key(kind, self.resource.namespace if namespace is None else namespace, name)
+        self.deps.tracker.track(self.key, dependency)

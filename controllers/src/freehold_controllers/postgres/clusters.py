@@ -12,35 +12,35 @@ from datetime import timedelta
 
 from pydantic import ValidationError
 
-from freehold.kinds.utility.declaration import KUBERNETES
+from freehold.kinds.utility.declaration import KUBERNETES_ACCOUNT_KEY
 from freehold.kube.errors import NotFound, NotServed
-from freehold.kube.objects import DEFINITIONS, Key, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres import cluster, effective
 from freehold.postgres.clusterclass import PostgresClusterClassSpec
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.ownership import Ownership
-from freehold.postgres.phases import Phase, Severity, Standing
-from freehold.resolve import describe
+from freehold.postgres.phases import ClusterHealth, Phase, PhaseSeverity
+from freehold.resolve import format_validation_error
 from freehold_controllers.postgres import claims, deletion
 from freehold_controllers.postgres.adapter import Provisioner
-from freehold_controllers.postgres.cluster_pass import Pass
-from freehold_controllers.postgres.objects import Objects, Undone
-from freehold_controllers.postgres.report import AVAILABLE, CONVERGED, PAUSED, READY, Verdict
-from freehold_controllers.postgres.services import Services
+from freehold_controllers.postgres.cluster_pass import ClusterReconcileContext
+from freehold_controllers.postgres.objects import ChildClient, ReconcileError
+from freehold_controllers.postgres.report import AVAILABLE, CONVERGED, PAUSED, READY, PostgresConditionUpdate
+from freehold_controllers.postgres.services import PostgresDependencies
 from freehold_controllers.reconciler import finalizer
-from freehold_controllers.runtime.work import Done, Forget, Result, Unfinished
+from freehold_controllers.runtime.work import Forget, ReconcileOutcome, Result, RetryableError
 
 
-class Clusters:
+class ClusterReconciler:
     """Reconciles PostgresClusters."""
 
-    def __init__(self, services: Services, provisioner: Provisioner) -> None:
-        self._services = services
+    def __init__(self, deps: PostgresDependencies, provisioner: Provisioner) -> None:
+        self._deps = deps
         self._provisioner = provisioner
-        self._objects = Objects(services.kube, services.manager)
+        self._children = ChildClient(deps.kube, deps.manager)
 
-    async def __call__(self, key: Key, _not_before: float) -> Result:
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
         """Reconcile a cluster and then its databases.
 
         Raises:
@@ -48,157 +48,165 @@ class Clusters:
             ApiError: An API request failed.
         """
         try:
-            result = await self._cluster(key)
-        except Unfinished:
-            await self._provisioner.databases(self._services, self._objects, key, Done())
+            result = await self._reconcile_cluster(key)
+        except RetryableError:
+            await self._provisioner.reconcile_databases(self._deps, self._children, key, Result())
             raise
-        return await self._provisioner.databases(self._services, self._objects, key, result)
+        return await self._provisioner.reconcile_databases(self._deps, self._children, key, result)
 
-    async def _cluster(self, key: Key) -> Result:
-        services = self._services
-        services.following.forget(key)
+    async def _reconcile_cluster(self, key: Key) -> ReconcileOutcome:
+        deps = self._deps
+        deps.tracker.forget(key)
         try:
-            found = await services.kube.get(CLUSTERS, key.name, key.namespace)
+            resource = await deps.kube.get(CLUSTERS, key.name, key.namespace)
         except NotFound:
             return Forget()
-        run = Pass(services, self._objects, found)
-        if found.deleting:
-            return await self._let_go(run)
-        stands = await self._pass(run)
-        await run.report.write()
-        if run.report.again:
-            raise Unfinished(f"{key} isn't as declared yet")
-        return Done(every=stands.again + timedelta(seconds=1) if stands and stands.again else None)
+        ctx = ClusterReconcileContext(deps, self._children, resource)
+        if resource.deleting:
+            return await self._finalize(ctx)
+        health = await self._run_steps(ctx)
+        await ctx.status.write()
+        if ctx.status.retry:
+            raise RetryableError(f"{key} isn't as declared yet")
+        return Result(interval=health.requeue_after + timedelta(seconds=1) if health and health.requeue_after else None)
 
-    async def _let_go(self, run: Pass) -> Result:
-        if finalizer.FINALIZER not in run.found.finalizers:
-            return Done()
+    async def _finalize(self, ctx: ClusterReconcileContext) -> ReconcileOutcome:
+        if finalizer.FINALIZER not in ctx.resource.finalizers:
+            return Result()
         try:
-            if await deletion.let_go(run, self._provisioner):
-                return Done()
-            run.report.say(READY, Verdict(holds=False, reason="Deleting", message="it is deleted", passes=True))
-        except Undone as error:
-            run.report.undone(READY, error)
-        await run.report.write()
-        if run.report.again:
-            raise Unfinished(f"{run.key} can't be let go yet")
-        return Done()
+            if await deletion.finalize_cluster(ctx, self._provisioner):
+                return Result()
+            ctx.status.set_condition(
+                READY, PostgresConditionUpdate(is_true=False, reason="Deleting", message="it is deleted", waiting=True)
+            )
+        except ReconcileError as error:
+            ctx.status.set_error(READY, error)
+        await ctx.status.write()
+        if ctx.status.retry:
+            raise RetryableError(f"{ctx.key} can't be let go yet")
+        return Result()
 
-    async def _pass(self, run: Pass) -> Standing | None:
+    async def _run_steps(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:
         try:
-            await self._prepare(run)
-        except Undone as error:
-            run.report.undone(CONVERGED, error)
-            return self._tell(run)
+            await self._prepare(ctx)
+        except ReconcileError as error:
+            ctx.status.set_error(CONVERGED, error)
+            return self._summarize(ctx)
         for type_, step in self._provisioner.steps.items():
             try:
-                await step(run)
-            except Undone as error:
-                run.report.undone(type_, error)
-        return self._tell(run)
+                await step(ctx)
+            except ReconcileError as error:
+                ctx.status.set_error(type_, error)
+        return self._summarize(ctx)
 
-    async def _prepare(self, run: Pass) -> None:
+    async def _prepare(self, ctx: ClusterReconcileContext) -> None:
         """Resolve the effective spec, add the finalizer, acquire the claim and check ownership.
 
         Raises:
             ReconcileError: The resource is invalid, paused or in conflict, or its class or provisioner is missing.
         """
-        run.live = await self._provisioned(run)
-        run.effective = await self._effective(run)
-        if run.spec.paused:
-            raise Undone(PAUSED, "spec.paused is true: nothing is changed before it is false again")
-        run.report.found = await finalizer.add(self._services.kube, CLUSTERS, run.found, self._services.manager)
-        identity = cluster.identity(run.owner.namespace, run.owner.name)
-        holder = claims.holder_of(CLUSTERS, run.found)
-        run.claim = await claims.hold(self._services, run.key, holder, identity, KUBERNETES.capitalize())
-        run.owner = replace(run.owner, claim=claims.reference(run.claim))
+        ctx.live = await self._read_cluster(ctx)
+        ctx.effective = await self._resolve_effective(ctx)
+        if ctx.spec.paused:
+            raise ReconcileError(PAUSED, "spec.paused is true: nothing is changed before it is false again")
+        ctx.status.resource = await finalizer.add(self._deps.kube, CLUSTERS, ctx.resource, self._deps.manager)
+        identity = cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name)
+        holder = claims.holder_of(CLUSTERS, ctx.resource)
+        ctx.claim = await claims.acquire_claim(
+            self._deps, ctx.key, holder, identity, KUBERNETES_ACCOUNT_KEY.capitalize()
+        )
+        ctx.owner = replace(ctx.owner, claim=claims.claim_reference(ctx.claim))
         # Check now, so that no child objects are created for a foreign Cluster.
-        if run.live is not None and (judgement := run.title.judge(run.live)).ownership is Ownership.TAKEN:
-            raise Undone("OwnedByOther", judgement.why)
+        if ctx.live is not None and (check := ctx.ownership_strategy.check(ctx.live)).ownership is Ownership.FOREIGN:
+            raise ReconcileError("OwnedByOther", check.message)
 
-    async def _provisioned(self, run: Pass) -> Object | None:
-        path = self._provisioner.path
-        run.follow(DEFINITIONS.kind, path.definition, "")
+    async def _read_cluster(self, ctx: ClusterReconcileContext) -> Object | None:
+        resource_type = self._provisioner.resource_type
+        ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, resource_type.crd_name, "")
         try:
-            return await run.objects.get(path, run.owner.name, run.owner.namespace)
+            return await ctx.children.get(resource_type, ctx.owner.name, ctx.owner.namespace)
         except NotServed as error:
-            message = f"the API server knows no {path.definition}: install {self._provisioner.name}"
-            raise Undone("ProvisionerNotInstalled", message) from error
+            message = f"the API server knows no {resource_type.crd_name}: install {self._provisioner.name}"
+            raise ReconcileError("ProvisionerNotInstalled", message) from error
 
-    async def _effective(self, run: Pass) -> Effective:
+    async def _resolve_effective(self, ctx: ClusterReconcileContext) -> EffectiveSpec:
         try:
-            spec = run.spec
+            spec = ctx.spec
         except ValidationError as error:
-            raise Undone("InvalidConfiguration", f"the manifest can't be used: {describe(error)}") from error
-        run.follow(CLUSTER_CLASSES.kind, spec.class_, "")
+            raise ReconcileError(
+                "InvalidConfiguration", f"the manifest can't be used: {format_validation_error(error)}"
+            ) from error
+        ctx.watch(CLUSTER_CLASSES.kind, spec.class_, "")
         try:
-            class_ = await self._services.kube.get(CLUSTER_CLASSES, spec.class_)
+            class_ = await self._deps.kube.get(CLUSTER_CLASSES, spec.class_)
         except NotFound as error:
             message = (
                 f"spec.class: there is no PostgresClusterClass {spec.class_}: apply it; this goes on by itself then"
             )
-            raise Undone("ClusterClassNotFound", message) from error
+            raise ReconcileError("ClusterClassNotFound", message) from error
         try:
-            merged = effective.merge(class_.parsed(PostgresClusterClassSpec), spec)
+            merged = effective.merge_with_class(class_.parsed(PostgresClusterClassSpec), spec)
         except ValidationError as error:
-            raise Undone("InvalidConfiguration", f"its class can't be used: {describe(error)}") from error
-        if faults := effective.faults(merged, run.owner.name):
-            raise Undone("InvalidConfiguration", "; ".join(faults))
+            raise ReconcileError(
+                "InvalidConfiguration", f"its class can't be used: {format_validation_error(error)}"
+            ) from error
+        if errors := effective.effective_errors(merged, ctx.owner.name):
+            raise ReconcileError("InvalidConfiguration", "; ".join(errors))
         return merged
 
-    def _tell(self, run: Pass) -> Standing | None:
+    def _summarize(self, ctx: ClusterReconcileContext) -> ClusterHealth | None:
         """Set the phase and the Available, Converged and Ready conditions, and return the cluster's health."""
-        report, stands = run.report, self._provisioner.observe(run)
-        report.say(AVAILABLE, _available(stands))
-        undone = _undone(run, self._provisioner.steps)
-        if undone is None and stands is not None and stands.settled:
+        status, health = ctx.status, self._provisioner.observe(ctx)
+        status.set_condition(AVAILABLE, _available_condition(health))
+        unmet = _first_unmet_condition(ctx, self._provisioner.steps)
+        if unmet is None and health is not None and health.settled:
             message = "the cluster is as declared"
-            report.say(CONVERGED, Verdict(holds=True, reason="Converged", message=message))
-            report.note(converged_generation=run.found.generation)
-        elif undone is None or (undone.passes and stands is not None and not stands.settled):
+            status.set_condition(CONVERGED, PostgresConditionUpdate(is_true=True, reason="Converged", message=message))
+            status.update(converged_generation=ctx.resource.generation)
+        elif unmet is None or (unmet.waiting and health is not None and not health.settled):
             # The cluster's health is more informative than a step that is waiting for it.
-            report.say(CONVERGED, _unsettled(stands))
+            status.set_condition(CONVERGED, _unsettled_condition(health))
         else:
-            report.say(CONVERGED, undone)
-        ready = _ready(report.verdicts[CONVERGED], stands)
-        report.say(READY, ready)
-        report.note(phase=_phase(run, stands, converged=report.verdicts[CONVERGED].holds))
-        if not ready.holds and (report.before.phase in (None, Phase.READY)):
-            report.note(last_transition_time=self._services.now.replace(microsecond=0))
-        return stands
+            status.set_condition(CONVERGED, unmet)
+        ready = _ready_condition(status.conditions[CONVERGED], health)
+        status.set_condition(READY, ready)
+        status.update(phase=_compute_phase(ctx, health, converged=status.conditions[CONVERGED].is_true))
+        if not ready.is_true and (status.before.phase in (None, Phase.READY)):
+            status.update(last_transition_time=self._deps.now.replace(microsecond=0))
+        return health
 
 
-def _available(stands: Standing | None) -> Verdict:
-    if stands is not None and stands.available:
-        return Verdict(holds=True, reason="PrimaryHealthy", message="the primary is healthy")
-    return _unsettled(stands)
+def _available_condition(health: ClusterHealth | None) -> PostgresConditionUpdate:
+    if health is not None and health.available:
+        return PostgresConditionUpdate(is_true=True, reason="PrimaryHealthy", message="the primary is healthy")
+    return _unsettled_condition(health)
 
 
-def _unsettled(stands: Standing | None) -> Verdict:
-    if stands is None:
+def _unsettled_condition(health: ClusterHealth | None) -> PostgresConditionUpdate:
+    if health is None:
         message = "it has no servers yet"
-        return Verdict(holds=False, reason="ClusterNotReady", message=message, passes=True)
-    passes = stands.severity is Severity.NONE
-    return Verdict(holds=False, reason=stands.reason, message=stands.message, passes=passes)
+        return PostgresConditionUpdate(is_true=False, reason="ClusterNotReady", message=message, waiting=True)
+    waiting = health.severity is PhaseSeverity.NONE
+    return PostgresConditionUpdate(is_true=False, reason=health.reason, message=health.message, waiting=waiting)
 
 
-def _undone(run: Pass, steps: Iterable[str]) -> Verdict | None:
+def _first_unmet_condition(ctx: ClusterReconcileContext, steps: Iterable[str]) -> PostgresConditionUpdate | None:
     """Return the first failed step condition, else the first waiting one. Roles are reported by their databases."""
-    said = (run.report.verdicts.get(type_) for type_ in (CONVERGED, *steps))
-    return min((each for each in said if each and not each.holds), key=lambda each: each.passes, default=None)
+    conditions = (ctx.status.conditions.get(type_) for type_ in (CONVERGED, *steps))
+    return min((each for each in conditions if each and not each.is_true), key=lambda each: each.waiting, default=None)
 
 
-def _ready(converged: Verdict, stands: Standing | None) -> Verdict:
-    if stands is None or not (converged.holds or converged.reason == PAUSED):
+def _ready_condition(converged: PostgresConditionUpdate, health: ClusterHealth | None) -> PostgresConditionUpdate:
+    if health is None or not (converged.is_true or converged.reason == PAUSED):
         return converged
-    if not stands.available:
-        return _unsettled(stands)
-    return Verdict(holds=True, reason=stands.reason, message=converged.message)
+    if not health.available:
+        return _unsettled_condition(health)
+    return PostgresConditionUpdate(is_true=True, reason=health.reason, message=converged.message)
 
 
-def _phase(run: Pass, stands: Standing | None, *, converged: bool) -> Phase:
-    if run.effective is None:
+def _compute_phase(ctx: ClusterReconcileContext, health: ClusterHealth | None, *, converged: bool) -> Phase:
+    if ctx.effective is None:
         return Phase.FAILED
-    if stands is None:
+    if health is None:
         return Phase.PENDING
-    return Phase.CONFIGURING if stands.phase is Phase.READY and not converged else stands.phase
+    return Phase.CONFIGURING if health.phase is Phase.READY and not converged else health.phase

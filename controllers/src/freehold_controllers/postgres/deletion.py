@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import NotServed
-from freehold.kube.objects import CONFIG_MAPS, DEFINITIONS, SECRETS, Object
-from freehold.lifecycle.wishes import abandoned
+from freehold.kube.objects import CONFIG_MAPS, CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Object
+from freehold.lifecycle.wishes import is_abandoned
 from freehold.postgres import cluster, ownership, placing
 from freehold.postgres.common import CLUSTERS, DATABASES
-from freehold.resolve import account_by
+from freehold.resolve import account_from_object
 from freehold_controllers.postgres import claims
 from freehold_controllers.postgres.adapter import Provisioner
-from freehold_controllers.postgres.cluster_pass import Pass
-from freehold_controllers.postgres.dependents import databases_on
-from freehold_controllers.postgres.objects import Undone, refusals
+from freehold_controllers.postgres.cluster_pass import ClusterReconcileContext
+from freehold_controllers.postgres.dependents import list_cluster_databases
+from freehold_controllers.postgres.objects import ReconcileError, translate_write_errors
 from freehold_controllers.reconciler import finalizer
 
-_NAMED = 5
+_MAX_LISTED_DATABASES = 5
 """Maximum number of blocking PostgresDatabases listed in a message."""
 
 
-async def let_go(run: Pass, provisioner: Provisioner) -> bool:
+async def finalize_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner) -> bool:
     """Advance the deletion and return True once the finalizer is removed.
 
     If this returns False, a watch event triggers the next reconcile.
@@ -30,67 +30,71 @@ async def let_go(run: Pass, provisioner: Provisioner) -> bool:
     Raises:
         ReconcileError: Deletion is blocked.
     """
-    run.report.note(phase="Deleting")
-    if run.found.spec.get("paused"):
-        raise Undone("ReconcilePaused", "spec.paused is true: set it to false to have the cluster deleted")
-    await _require_unused(run)
-    claim = await run.services.store.read(cluster.identity(run.owner.namespace, run.owner.name).hash)
+    ctx.status.update(phase="Deleting")
+    if ctx.resource.spec.get("paused"):
+        raise ReconcileError("ReconcilePaused", "spec.paused is true: set it to false to have the cluster deleted")
+    await _require_unused(ctx)
+    claim = await ctx.deps.store.read(cluster.cluster_identity(ctx.owner.namespace, ctx.owner.name).hash)
     claimed = False
-    if claim is not None and claim.spec.holder.same(claims.holder_of(CLUSTERS, run.found)):
-        claimed, run.claim, run.owner = True, claim, replace(run.owner, claim=claims.reference(claim))
-    drops = await _drops(run)
-    served = await _look(run, provisioner, needed=drops and claimed and run.evidence is not None)
+    if claim is not None and claim.spec.holder.is_same(claims.holder_of(CLUSTERS, ctx.resource)):
+        claimed, ctx.claim, ctx.owner = True, claim, replace(ctx.owner, claim=claims.claim_reference(claim))
+    delete_data = await _should_delete_data(ctx)
+    served = await _read_cluster(ctx, provisioner, required=delete_data and claimed and ctx.owned_uid is not None)
     # Use owner references, not the claim: this resource never owned a Cluster that a predecessor retained.
-    if drops and run.ours:
-        await run.objects.drop(provisioner.path, run.ours)
+    if delete_data and ctx.owned_cluster:
+        await ctx.children.delete(provisioner.resource_type, ctx.owned_cluster)
         return False
-    if claimed and run.ours:
+    if claimed and ctx.owned_cluster:
         # A crash may have prevented recording ownership, which is needed to reclaim the Cluster later.
-        await run.prove(run.ours)
-    if not drops:
-        with refusals("what is retained"):
-            await _leave_behind(run, provisioner)
-    if claimed and (run.evidence is None or (served and run.evidence != (run.live and run.live.uid))):
-        if run.evidence is not None:
-            await claims.release_within(run.services, run.evidence)
-        await run.services.store.delete(run.claim)
-    await finalizer.remove(run.services.kube, CLUSTERS, run.found, run.services.manager)
+        await ctx.record_ownership(ctx.owned_cluster)
+    if not delete_data:
+        with translate_write_errors("what is retained"):
+            await _orphan_children(ctx, provisioner)
+    if claimed and (ctx.owned_uid is None or (served and ctx.owned_uid != (ctx.live and ctx.live.uid))):
+        if ctx.owned_uid is not None:
+            await claims.release_claims_in_cluster(ctx.deps, ctx.owned_uid)
+        await ctx.deps.store.delete(ctx.claim)
+    await finalizer.remove(ctx.deps.kube, CLUSTERS, ctx.resource, ctx.deps.manager)
     return True
 
 
-async def _require_unused(run: Pass) -> None:
+async def _require_unused(ctx: ClusterReconcileContext) -> None:
     """Block deletion while PostgresDatabases use the cluster, because their data would be deleted with it.
 
     Raises:
         ReconcileError: The cluster is in use.
     """
-    found = await databases_on(run.services.kube, run.key)
-    users = [f"{each.namespace}/{each.name}" for each in found if await _uses(each, run)]
+    resources = await list_cluster_databases(ctx.deps.kube, ctx.key)
+    users = [f"{each.namespace}/{each.name}" for each in resources if await _uses_cluster(each, ctx)]
     if users:
-        named = ", ".join(sorted(users)[:_NAMED])
-        raise Undone("DatabasesRemain", f"{len(users)} PostgresDatabases are still on it, and go first: {named}")
+        listed = ", ".join(sorted(users)[:_MAX_LISTED_DATABASES])
+        raise ReconcileError(
+            "DatabasesRemain", f"{len(users)} PostgresDatabases are still on it, and go first: {listed}"
+        )
 
 
-async def _uses(databases: Object, run: Pass) -> bool:
+async def _uses_cluster(resource: Object, ctx: ClusterReconcileContext) -> bool:
     """Return True if a PostgresDatabase is in the cluster's namespace or holds a claim on the cluster.
 
     The reference and finalizer are not enough, because any user in any namespace can write both.
     """
-    if databases.namespace == run.found.namespace:
+    if resource.namespace == ctx.resource.namespace:
         return True
-    if finalizer.FINALIZER not in databases.finalizers:
+    if finalizer.FINALIZER not in resource.finalizers:
         return False
-    held = await run.services.store.of_holder(claims.holder_of(DATABASES, databases))
-    return any(each.spec.identity.account.name == account_by(run.found).name for each in held)
+    held_claims = await ctx.deps.store.list_by_holder(claims.holder_of(DATABASES, resource))
+    return any(each.spec.identity.account.name == account_from_object(ctx.resource).name for each in held_claims)
 
 
-async def _drops(run: Pass) -> bool:
+async def _should_delete_data(ctx: ClusterReconcileContext) -> bool:
     """Return True if the data must be deleted. Deleting the CRD, and with it all resources, never deletes data."""
-    asked = run.found.spec.get("clusterDeletionPolicy") == "Delete" and not abandoned(run.found.annotations)
-    return asked and not (await run.services.kube.get(DEFINITIONS, CLUSTERS.definition)).deleting
+    requested = ctx.resource.spec.get("clusterDeletionPolicy") == "Delete" and not is_abandoned(
+        ctx.resource.annotations
+    )
+    return requested and not (await ctx.deps.kube.get(CUSTOM_RESOURCE_DEFINITIONS, CLUSTERS.crd_name)).deleting
 
 
-async def _look(run: Pass, provisioner: Provisioner, *, needed: bool) -> bool:
+async def _read_cluster(ctx: ClusterReconcileContext, provisioner: Provisioner, *, required: bool) -> bool:
     """Read the provisioner's cluster object into `ctx.live`. Return False if its type is not served.
 
     An unreadable object is still retained safely, because the claim is its second owner.
@@ -98,37 +102,37 @@ async def _look(run: Pass, provisioner: Provisioner, *, needed: bool) -> bool:
     Raises:
         ReconcileError: The type is not served and `required` is set.
     """
-    path = provisioner.path
-    run.follow(DEFINITIONS.kind, path.definition, "")
+    resource_type = provisioner.resource_type
+    ctx.watch(CUSTOM_RESOURCE_DEFINITIONS.kind, resource_type.crd_name, "")
     try:
-        run.live = await run.objects.get(path, run.owner.name, run.owner.namespace)
+        ctx.live = await ctx.children.get(resource_type, ctx.owner.name, ctx.owner.namespace)
     except NotServed as error:
-        if not needed:
+        if not required:
             return False
         message = (
-            f"the API server knows no {path.definition}, so its data can't be deleted: install {provisioner.name}, or "
+            f"the API server knows no {resource_type.crd_name}, so its data can't be deleted: install {provisioner.name}, or "
             "set spec.clusterDeletionPolicy to Retain"
         )
-        raise Undone("ProvisionerNotInstalled", message) from error
+        raise ReconcileError("ProvisionerNotInstalled", message) from error
     return True
 
 
-async def _leave_behind(run: Pass, provisioner: Provisioner) -> None:
+async def _orphan_children(ctx: ClusterReconcileContext, provisioner: Provisioner) -> None:
     """Remove our ownership from all child objects so that they keep working after the resource is deleted."""
-    names, resources = run.names, run.report.before.resources
+    names, resources = ctx.names, ctx.status.before.resources
     published = resources.super_user_secret_ref if resources else None
     secret = published.name if published else names.superuser_secret
-    for path, name in ((SECRETS, secret), (CONFIG_MAPS, names.config_map), *provisioner.parts(names)):
-        part = await _get(run, path, name)
-        if part is not None and (patch := placing.left_behind(part, run.owner)):
-            await run.objects.change(path, part, patch)
-    if run.live is not None and (patch := ownership.released(run.live, run.owner)):
-        await run.objects.change(provisioner.path, run.live, patch)
+    for resource_type, name in ((SECRETS, secret), (CONFIG_MAPS, names.config_map), *provisioner.children(names)):
+        child = await _get_if_served(ctx, resource_type, name)
+        if child is not None and (patch := placing.retain_patch(child, ctx.owner)):
+            await ctx.children.patch(resource_type, child, patch)
+    if ctx.live is not None and (patch := ownership.remove_owner_patch(ctx.live, ctx.owner)):
+        await ctx.children.patch(provisioner.resource_type, ctx.live, patch)
 
 
-async def _get(run: Pass, path: GroupResource, name: str) -> Object | None:
+async def _get_if_served(ctx: ClusterReconcileContext, resource_type: ResourceType, name: str) -> Object | None:
     try:
-        return await run.objects.get(path, name, run.owner.namespace)
+        return await ctx.children.get(resource_type, name, ctx.owner.namespace)
     except NotServed:
         # No object can exist without its CRD.
         return None

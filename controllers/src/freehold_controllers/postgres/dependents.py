@@ -3,42 +3,50 @@ from __future__ import annotations
 from collections.abc import Sequence
 from http import HTTPStatus
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Key, Object
 from freehold.postgres.common import CLUSTERS, DATABASES
-from freehold_controllers.postgres.routing import key_of
+from freehold_controllers.postgres.routing import reconcile_key
 
 
-async def databases_on(kube: Kube, cluster: Key) -> list[Object]:
+async def list_cluster_databases(kube: KubeClient, cluster: Key) -> list[Object]:
     """List the PostgresDatabases in all namespaces that reference a cluster.
 
     Raises:
         ApiError: An API request failed.
     """
-    named = f"spec.clusterRef.name={cluster.name}"
+    selector = f"spec.clusterRef.name={cluster.name}"
     # Field selectors have no OR. The reference is immutable, so the two lists cannot miss a resource.
-    beside = await _at_least(kube, DATABASES, named, cluster.namespace)
-    guests = await _at_least(kube, DATABASES, f"{named},spec.clusterRef.namespace={cluster.namespace}")
-    return list({each.key: each for each in (*beside, *guests) if key_of(DATABASES, each) == cluster}.values())
+    same_namespace = await _list_with_fallback(kube, DATABASES, selector, cluster.namespace)
+    cross_namespace = await _list_with_fallback(
+        kube, DATABASES, f"{selector},spec.clusterRef.namespace={cluster.namespace}"
+    )
+    return list(
+        {
+            each.key: each for each in (*same_namespace, *cross_namespace) if reconcile_key(DATABASES, each) == cluster
+        }.values()
+    )
 
 
-async def clusters_of(kube: Kube, class_: str) -> list[Object]:
+async def list_class_clusters(kube: KubeClient, class_: str) -> list[Object]:
     """List the PostgresClusters that reference a class.
 
     Raises:
         ApiError: An API request failed.
     """
-    found = await _at_least(kube, CLUSTERS, f"spec.class={class_}")
-    return [each for each in found if each.spec.get("class") == class_]
+    clusters = await _list_with_fallback(kube, CLUSTERS, f"spec.class={class_}")
+    return [each for each in clusters if each.spec.get("class") == class_]
 
 
-async def _at_least(kube: Kube, path: GroupResource, fields: str, namespace: str | None = None) -> Sequence[Object]:
+async def _list_with_fallback(
+    kube: KubeClient, resource_type: ResourceType, selector: str, namespace: str | None = None
+) -> Sequence[Object]:
     """List objects by field selector, or all objects if the selector is rejected, as it is before Kubernetes 1.31."""
     try:
-        return await kube.list_all(path, namespace, field_selector=fields)
+        return await kube.list_all(resource_type, namespace, field_selector=selector)
     except ApiError as error:
         if error.status != HTTPStatus.BAD_REQUEST:
             raise
-    return await kube.list_all(path, namespace)
+    return await kube.list_all(resource_type, namespace)

@@ -11,103 +11,111 @@ import typer
 
 from freehold import logs, tracing
 from freehold.claim_store import ClaimStore
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.health import Endpoints
 from freehold.kinds.kind import Domain
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
-from freehold.kube.conditions import established, serves
-from freehold.kube.objects import DEFINITIONS, Key, Object
-from freehold.options import ConflictDetail, LogFormat, LogLevel, grouped
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import is_established, serves_version
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
+from freehold.options import ConflictDetail, LogFormat, LogLevel, with_option_groups
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
-from freehold_controllers.postgres.classes import Classes
+from freehold_controllers.postgres.classes import ClusterClassReconciler
 from freehold_controllers.postgres.cloudnativepg import CLOUDNATIVEPG
-from freehold_controllers.postgres.clusters import Clusters
-from freehold_controllers.postgres.routing import MADE, Router
-from freehold_controllers.postgres.services import Services
-from freehold_controllers.postgres.sql import Psycopg
-from freehold_controllers.postgres.watching import Watching
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.secret import Secrets
+from freehold_controllers.postgres.clusters import ClusterReconciler
+from freehold_controllers.postgres.routing import CHILD_TYPES, EventMapper
+from freehold_controllers.postgres.services import PostgresDependencies
+from freehold_controllers.postgres.sql import PsycopgClient
+from freehold_controllers.postgres.watching import KopfWatcher
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.secret import SecretCache
 from freehold_controllers.runtime import kept
-from freehold_controllers.runtime.connections import reset_unacknowledged
-from freehold_controllers.runtime.dispatch import Keys
-from freehold_controllers.runtime.process import Process
-from freehold_controllers.runtime.settings import Options, Settings
-from freehold_controllers.runtime.tuning import tune
-from freehold_controllers.runtime.watches import Wake, Watch
-from freehold_controllers.runtime.work import Reconcile, Result
+from freehold_controllers.runtime.connections import reset_unacknowledged_connections
+from freehold_controllers.runtime.dispatch import KeyHooks
+from freehold_controllers.runtime.process import Manager
+from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
+from freehold_controllers.runtime.tuning import tune_interpreter
+from freehold_controllers.runtime.watches import ReconcileRequest, Watch
+from freehold_controllers.runtime.work import Reconcile, ReconcileOutcome
 
-INSTALLED_BY_OTHERS = tuple(each for each in MADE if each.group)
+THIRD_PARTY_TYPES = tuple(each for each in CHILD_TYPES if each.group)
 """Types whose CRDs may be installed or removed while the controller runs."""
 
 
-@grouped
+@with_option_groups
 def run(
-    options: Options,
+    options: ControllerOptions,
     endpoints: Endpoints,
-    conflict_detail: ConflictDetail = Detail.NAMESPACE,
+    conflict_detail: ConflictDetail = OwnerDetail.NAMESPACE,
     log_level: LogLevel = "info",
     log_format: LogFormat = logs.Format.JSON,
 ) -> None:
     """Reconcile PostgresClusterClasses, PostgresClusters and PostgresDatabases with CloudNativePG and PostgreSQL."""
     logs.configure(log_level, log_format)
     settings = options.settings(Domain.POSTGRES, endpoints)
-    tune()
-    with tracing.exported(settings.name):
+    tune_interpreter()
+    with tracing.export_spans(settings.name):
         asyncio.run(serve(settings, conflict_detail))
 
 
-async def serve(settings: Settings, conflict_detail: Detail) -> None:
+async def serve(settings: ManagerSettings, conflict_detail: OwnerDetail) -> None:
     """Run the controller until SIGTERM or SIGINT."""
-    following = Following()
-    async with Kube.from_environment() as kube:
-        router = Router(following)
-        watching = Watching(router, settings.works_in)
-        definitions = [_definition(each, following, watching) for each in INSTALLED_BY_OTHERS]
-        keys = Keys(unwatched=router.keys, forget=following.forget)
-        process = Process(
+    tracker = DependencyTracker()
+    async with KubeClient.from_environment() as kube:
+        mapper = EventMapper(tracker)
+        watcher = KopfWatcher(mapper, settings.watch_namespaces)
+        crd_watches = [_crd_watch(each, tracker, watcher) for each in THIRD_PARTY_TYPES]
+        keys = KeyHooks(unwatched=mapper.keys, forget=tracker.forget)
+        manager = Manager(
             kube,
             settings,
-            definitions,
-            keys=keys,
-            unready=watching.unready,
-            dead=watching.hanging,
-            lost=reset_unacknowledged,
+            crd_watches,
+            key_hooks=keys,
+            readiness_check=watcher.readiness_error,
+            liveness_check=watcher.liveness_error,
+            on_lost=reset_unacknowledged_connections,
         )
         # Fence Kubernetes writes too, because they create and drop PostgreSQL objects.
-        kube.fence = process.member.require_active
-        secrets = Secrets(process, following)
-        services = Services(
+        kube.fence = manager.replica.require_active
+        secrets = SecretCache(manager, tracker)
+        deps = PostgresDependencies(
             kube=kube,
             manager=settings.name,
             store=ClaimStore(kube),
-            recorder=process.recorder,
-            following=following,
-            follow_secret=secrets.follow,
+            recorder=manager.recorder,
+            tracker=tracker,
+            watch_secret=secrets.track,
             conflict_detail=conflict_detail,
             random=SystemRandom(),
-            sql=Psycopg(process.member.require_active),
-            works_in=settings.works_in,
+            sql=PsycopgClient(manager.replica.require_active),
+            namespaces=settings.watch_namespaces,
         )
         by_kind: dict[str, Reconcile] = {
-            CLUSTERS.kind: Clusters(services, CLOUDNATIVEPG),
-            CLUSTER_CLASSES.kind: Classes(services),
+            CLUSTERS.kind: ClusterReconciler(deps, CLOUDNATIVEPG),
+            CLUSTER_CLASSES.kind: ClusterClassReconciler(deps),
         }
-        await process.run(partial(_reconcile, by_kind), partial(watching.run, process.wake), secrets.sweeping)
+        await manager.run(partial(_reconcile, by_kind), partial(watcher.run, manager.enqueue), secrets.run_eviction)
 
 
-def _definition(path: GroupResource, following: Following, watching: Watching) -> Watch:
+def _crd_watch(resource_type: ResourceType, tracker: DependencyTracker, watcher: KopfWatcher) -> Watch:
     """Return a watch on a CRD that enqueues the resources waiting for it."""
 
-    def wakes(before: Object | None, after: Object | None) -> Iterable[Wake]:
-        watching.defined(path, served=after is not None and established(after) and serves(after, path.version))
-        return following.wakes(None, after or before)
+    def map_event(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+        watcher.set_served(
+            resource_type,
+            served=after is not None and is_established(after) and serves_version(after, resource_type.version),
+        )
+        return tracker.keys_to_enqueue(None, after or before)
 
-    return Watch(DEFINITIONS, wakes=wakes, keep=kept.definition, field_selector=f"metadata.name={path.definition}")
+    return Watch(
+        CUSTOM_RESOURCE_DEFINITIONS,
+        map_change=map_event,
+        transform=kept.trim_crd,
+        field_selector=f"metadata.name={resource_type.crd_name}",
+    )
 
 
-async def _reconcile(by_kind: dict[str, Reconcile], key: Key, not_before: float) -> Result:
+async def _reconcile(by_kind: dict[str, Reconcile], key: Key, not_before: float) -> ReconcileOutcome:
     return await by_kind[key.kind](key, not_before)
 
 

@@ -13,17 +13,17 @@ from enum import Enum
 from functools import partial
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound, Unavailable
 from freehold.kube.objects import Object
 from freehold.postgres import ownership, placing
-from freehold.postgres.normal_form import Struct, changes
-from freehold.postgres.objects import Owner
-from freehold.postgres.ownership import Judgement, Ownership
+from freehold.postgres.normal_form import Struct, build_merge_patch
+from freehold.postgres.objects import ChildOwner
+from freehold.postgres.ownership import Ownership, OwnershipCheck
 
 
-class Undone(Exception):
+class ReconcileError(Exception):
     """A reconcile step could not reach the desired state. The message gives the cause and the remedy.
 
     Attributes:
@@ -32,21 +32,21 @@ class Undone(Exception):
         waiting: The step is waiting for a dependency and has not failed.
     """
 
-    def __init__(self, reason: str, message: str, *, soon: bool = False, waits: bool = False) -> None:
+    def __init__(self, reason: str, message: str, *, retryable: bool = False, waiting: bool = False) -> None:
         super().__init__(message)
         self.reason = reason
-        self.soon = soon
-        self.waits = waits
+        self.retryable = retryable
+        self.waiting = waiting
 
     @classmethod
-    def together(cls, faults: Sequence[Undone]) -> Undone:
+    def combine(cls, errors: Sequence[ReconcileError]) -> ReconcileError:
         """Merge several errors into one with the reason of the first."""
-        soon, waits = any(each.soon for each in faults), all(each.waits for each in faults)
-        return cls(faults[0].reason, "; ".join(map(str, faults)), soon=soon, waits=waits)
+        retryable, waiting = any(each.retryable for each in errors), all(each.waiting for each in errors)
+        return cls(errors[0].reason, "; ".join(map(str, errors)), retryable=retryable, waiting=waiting)
 
 
 @contextmanager
-def refusals(what: str, reason: str = "Refused") -> Iterator[None]:
+def translate_write_errors(description: str, reason: str = "Refused") -> Iterator[None]:
     """Convert a rejected write into a `ReconcileError`, so that the reconcile can report it and continue.
 
     Args:
@@ -59,33 +59,35 @@ def refusals(what: str, reason: str = "Refused") -> Iterator[None]:
     try:
         yield
     except (Invalid, Forbidden) as error:
-        raise Undone(reason, f"{what} is refused: {error.message}") from error
+        raise ReconcileError(reason, f"{description} is refused: {error.message}") from error
     except Unavailable as error:
         if not error.status:
             raise
         # Usually the CloudNativePG webhook is unreachable because its operator is down.
-        raise Undone("NotAnswered", f"{what} can't be written now: {error.message}", soon=True) from error
+        raise ReconcileError(
+            "NotAnswered", f"{description} can't be written now: {error.message}", retryable=True
+        ) from error
 
 
-class Did(Enum):
+class OperationResult(Enum):
     """The action that `ChildClient.ensure` took."""
 
-    NOTHING = "it is as it is to be"
+    UNCHANGED = "it is as it is to be"
     CREATED = "it was made"
-    CHANGED = "it was changed"
-    TAKEN_OVER = "it was nobody's, and is ours"
+    UPDATED = "it was changed"
+    ADOPTED = "it was nobody's, and is ours"
 
 
 @dataclass(frozen=True, slots=True)
-class Made:
+class EnsureResult:
     """The object after `ChildClient.ensure`, and the action taken."""
 
     live: Object
-    did: Did
+    operation: OperationResult
 
 
 @dataclass(frozen=True, slots=True)
-class Title:
+class OwnershipStrategy:
     """Rules for checking and taking ownership of an existing object.
 
     Attributes:
@@ -94,50 +96,63 @@ class Title:
         repair_patch: Builds the merge patch that adds missing owner references, or returns None if none are missing.
     """
 
-    judge: Callable[[Object], Judgement]
-    take: Callable[[Object], dict[str, Any]]
-    keep: Callable[[Object], dict[str, Any] | None]
+    check: Callable[[Object], OwnershipCheck]
+    adopt_patch: Callable[[Object], dict[str, Any]]
+    repair_patch: Callable[[Object], dict[str, Any] | None]
 
 
-def by_evidence(owner: Owner, evidence: str | None, *, adopts: bool, restores: bool) -> Title:
+def cluster_ownership(
+    owner: ChildOwner, owned_uid: str | None, *, adopt: bool, restore_pending: bool
+) -> OwnershipStrategy:
     """Return the strategy for the CloudNativePG Cluster. See `check_cluster_ownership` for the arguments."""
-    return Title(
-        partial(ownership.judge, owner=owner, evidence=evidence, adopts=adopts, restores=restores),
-        partial(ownership.taken_over, owner=owner),
-        partial(ownership.kept, owner=owner),
+    return OwnershipStrategy(
+        partial(
+            ownership.check_cluster_ownership,
+            owner=owner,
+            owned_uid=owned_uid,
+            adopt=adopt,
+            restore_pending=restore_pending,
+        ),
+        partial(ownership.add_owner_patch, owner=owner),
+        partial(ownership.repair_owner_patch, owner=owner),
     )
 
 
-def by_owner(owner: Owner, *, adopts: bool = False) -> Title:
+def child_ownership(owner: ChildOwner, *, adopt: bool = False) -> OwnershipStrategy:
     """Return the strategy for all other child objects. See `check_child_ownership` for the arguments."""
-    return Title(
-        partial(placing.judge, owner=owner, adopts=adopts),
-        partial(placing.taken_back, owner=owner),
-        partial(ownership.kept, owner=owner),
+    return OwnershipStrategy(
+        partial(placing.check_child_ownership, owner=owner, adopt=adopt),
+        partial(placing.adopt_child_patch, owner=owner),
+        partial(ownership.repair_owner_patch, owner=owner),
     )
 
 
-class Objects:
+class ChildClient:
     """Client for child objects. All methods raise `ApiError` if the API server does not respond."""
 
-    def __init__(self, kube: Kube, manager: str) -> None:
+    def __init__(self, kube: KubeClient, manager: str) -> None:
         self._kube = kube
         self._manager = manager
 
-    async def get(self, path: GroupResource, name: str, namespace: str) -> Object | None:
+    async def get(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
         """Return the object from an uncached read, or None if it does not exist.
 
         Raises:
             NotServed: The API server does not serve the resource type.
         """
         try:
-            return await self._kube.get(path, name, namespace)
+            return await self._kube.get(resource_type, name, namespace)
         except NotFound:
             return None
 
-    async def bring_about(
-        self, path: GroupResource, wanted: Mapping[str, Any], fields: Struct, title: Title, live: Object | None = None
-    ) -> Made:
+    async def ensure(
+        self,
+        resource_type: ResourceType,
+        desired: Mapping[str, Any],
+        fields: Struct,
+        strategy: OwnershipStrategy,
+        live: Object | None = None,
+    ) -> EnsureResult:
         """Create, adopt or patch an object so that it matches `desired`.
 
         Args:
@@ -148,58 +163,72 @@ class Objects:
             ReconcileError: The object has another owner or is being deleted, or the write was denied.
             Conflict: The object changed concurrently.
         """
-        name, namespace = wanted["metadata"]["name"], wanted["metadata"]["namespace"]
-        live = live or await self.get(path, name, namespace)
-        with refusals(f"{path.kind} {name}"):
+        name, namespace = desired["metadata"]["name"], desired["metadata"]["namespace"]
+        live = live or await self.get(resource_type, name, namespace)
+        with translate_write_errors(f"{resource_type.kind} {name}"):
             if live is not None:
-                return await self._keep(path, wanted, fields, title, live)
+                return await self._update_existing(resource_type, desired, fields, strategy, live)
             try:
-                return Made(await self._kube.create(path, wanted, namespace, field_manager=self._manager), Did.CREATED)
+                return EnsureResult(
+                    await self._kube.create(resource_type, desired, namespace, field_manager=self._manager),
+                    OperationResult.CREATED,
+                )
             except AlreadyExists as error:
                 # Created concurrently. The next reconcile checks who owns it.
                 raise Conflict(error.status, error.reason, error.message) from error
 
-    async def _keep(
-        self, path: GroupResource, wanted: Mapping[str, Any], fields: Struct, title: Title, live: Object
-    ) -> Made:
-        judgement, did = title.judge(live), Did.NOTHING
-        if judgement.ownership is Ownership.TAKEN:
+    async def _update_existing(
+        self,
+        resource_type: ResourceType,
+        desired: Mapping[str, Any],
+        fields: Struct,
+        strategy: OwnershipStrategy,
+        live: Object,
+    ) -> EnsureResult:
+        check, operation = strategy.check(live), OperationResult.UNCHANGED
+        if check.ownership is Ownership.FOREIGN:
             # Foreign Secrets and ConfigMaps are not watched, so their deletion triggers no event.
-            raise Undone("OwnedByOther", judgement.why, soon=True)
+            raise ReconcileError("OwnedByOther", check.message, retryable=True)
         if live.deleting:
-            raise Undone("Terminating", f"{path.kind} {live.name} is being deleted; it is made anew when it is gone")
-        if judgement.ownership is not Ownership.OURS:
-            live, did = await self.change(path, live, title.take(live)), Did.TAKEN_OVER
-        elif references := title.keep(live):
-            live = await self.change(path, live, references)
-        if patch := changes(fields, wanted, live):
-            live = await self.change(path, live, patch)
-            did = Did.CHANGED if did is Did.NOTHING else did
-        return Made(live, did)
+            raise ReconcileError(
+                "Terminating", f"{resource_type.kind} {live.name} is being deleted; it is made anew when it is gone"
+            )
+        if check.ownership is not Ownership.OWNED:
+            live, operation = await self.patch(resource_type, live, strategy.adopt_patch(live)), OperationResult.ADOPTED
+        elif references := strategy.repair_patch(live):
+            live = await self.patch(resource_type, live, references)
+        if patch := build_merge_patch(fields, desired, live):
+            live = await self.patch(resource_type, live, patch)
+            operation = OperationResult.UPDATED if operation is OperationResult.UNCHANGED else operation
+        return EnsureResult(live, operation)
 
-    async def change(self, path: GroupResource, live: Object, patch: Mapping[str, Any]) -> Object:
+    async def patch(self, resource_type: ResourceType, live: Object, patch: Mapping[str, Any]) -> Object:
         """Apply a merge patch, which must include the expected resourceVersion.
 
         Raises:
             Conflict: The object changed concurrently.
         """
-        return await self._kube.patch(path, live.name, live.namespace, patch, field_manager=self._manager)
+        return await self._kube.patch(resource_type, live.name, live.namespace, patch, field_manager=self._manager)
 
-    async def drop(self, path: GroupResource, live: Object) -> None:
+    async def delete(self, resource_type: ResourceType, live: Object) -> None:
         """Delete the object by UID, unless it is already deleted or terminating. The caller must check ownership."""
         if live.deleting:
             return
         with suppress(NotFound):
-            await self._kube.delete(path, live.name, live.namespace, uid=live.uid)
+            await self._kube.delete(resource_type, live.name, live.namespace, uid=live.uid)
 
-    async def clear(self, path: GroupResource, name: str, owner: Owner, *, retained: bool = False) -> bool:
+    async def delete_if_owned(
+        self, resource_type: ResourceType, name: str, owner: ChildOwner, *, retained: bool = False
+    ) -> bool:
         """Delete an object in the owner's namespace if it belongs to the owner. Return True if it did.
 
         Args:
             retained: Also delete an object that an earlier resource of the same name retained.
         """
-        live = await self.get(path, name, owner.namespace)
-        if live is None or not (placing.belongs(live, owner) or (retained and placing.returns(live, owner))):
+        live = await self.get(resource_type, name, owner.namespace)
+        if live is None or not (
+            placing.is_owned_by(live, owner) or (retained and placing.was_retained_by(live, owner))
+        ):
             return False
-        await self.drop(path, live)
+        await self.delete(resource_type, live)
         return True

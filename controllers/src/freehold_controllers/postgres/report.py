@@ -9,17 +9,17 @@ from typing import Generic, TypeVar
 from pydantic import ValidationError
 
 from freehold.kinds.common import Condition
-from freehold.kinds.resource import GroupResource
-from freehold.kube.conditions import STALLED, condition, conditions_of
+from freehold.kinds.resource import ResourceType
+from freehold.kube.conditions import STALLED, build_condition, get_conditions
 from freehold.kube.objects import Object
 from freehold.lifecycle.reasons import Reason
-from freehold.postgres.common import Phased
+from freehold.postgres.common import PhasedStatus
 from freehold.postgres.phases import Phase
-from freehold_controllers.postgres.objects import Undone
-from freehold_controllers.postgres.services import Services
+from freehold_controllers.postgres.objects import ReconcileError
+from freehold_controllers.postgres.services import PostgresDependencies
 from freehold_controllers.reconciler import status
 
-S = TypeVar("S", bound=Phased)
+S = TypeVar("S", bound=PhasedStatus)
 
 READY, AVAILABLE, CONVERGED = "Ready", "Available", "Converged"
 
@@ -27,25 +27,25 @@ PAUSED = Reason.RECONCILE_PAUSED.value
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class PostgresConditionUpdate:
     """A condition without timestamps.
 
     Attributes:
         waiting: The condition is false because work is in progress, not because of a failure.
     """
 
-    holds: bool
+    is_true: bool
     reason: str
     message: str
-    passes: bool = False
+    waiting: bool = False
 
     @classmethod
-    def undone(cls, error: Undone) -> Verdict:
+    def from_error(cls, error: ReconcileError) -> PostgresConditionUpdate:
         """Return the false condition that reports an error."""
-        return cls(holds=False, reason=error.reason, message=str(error), passes=error.waits)
+        return cls(is_true=False, reason=error.reason, message=str(error), waiting=error.waiting)
 
 
-class Report(Generic[S]):
+class PostgresStatusWriter(Generic[S]):
     """Collects and writes the status of one resource.
 
     Attributes:
@@ -55,40 +55,42 @@ class Report(Generic[S]):
         retry: True if any reported error is retryable.
     """
 
-    def __init__(self, services: Services, path: GroupResource, model: type[S], found: Object) -> None:
-        self.found = found
-        self.before = _status(model, found)
-        self.verdicts: dict[str, Verdict] = {}
-        self.again = False
-        self._services = services
-        self._path = path
-        self._facts: dict[str, object] = {}
+    def __init__(
+        self, deps: PostgresDependencies, resource_type: ResourceType, model: type[S], resource: Object
+    ) -> None:
+        self.resource = resource
+        self.before = _parse_status(model, resource)
+        self.conditions: dict[str, PostgresConditionUpdate] = {}
+        self.retry = False
+        self._deps = deps
+        self._resource_type = resource_type
+        self._fields: dict[str, object] = {}
 
     @property
-    def status(self) -> S:
+    def current(self) -> S:
         """The status with all field updates applied."""
-        return self.before.model_copy(update=self._facts)
+        return self.before.model_copy(update=self._fields)
 
-    def say(self, type_: str, verdict: Verdict) -> None:
+    def set_condition(self, type_: str, update: PostgresConditionUpdate) -> None:
         """Set a condition."""
-        self.verdicts[type_] = verdict
+        self.conditions[type_] = update
 
-    def undone(self, type_: str, error: Undone) -> None:
+    def set_error(self, type_: str, error: ReconcileError) -> None:
         """Set a condition to false because of an error."""
-        self.say(type_, Verdict.undone(error))
-        self.again |= error.soon
+        self.set_condition(type_, PostgresConditionUpdate.from_error(error))
+        self.retry |= error.retryable
 
-    def note(self, **facts: object) -> None:
+    def update(self, **fields: object) -> None:
         """Set status fields."""
-        self._facts |= facts
+        self._fields |= fields
 
-    async def keep(self) -> None:
+    async def checkpoint(self) -> None:
         """Write the status fields now, so that they survive a crash during the next action.
 
         Raises:
             Conflict: The resource changed since it was read.
         """
-        await self._apply(self.status)
+        await self._apply(self.current)
 
     async def write(self) -> None:
         """Write the status if it changed, and record an Event for each transition.
@@ -96,57 +98,59 @@ class Report(Generic[S]):
         Raises:
             Conflict: The resource changed since it was read.
         """
-        services, found = self._services, self.found
-        previous = {each.type: each for each in conditions_of(found)}
-        new = self.status.model_copy(
-            update={"observed_generation": found.generation, "conditions": self._conditions(previous)}
+        deps, resource = self._deps, self.resource
+        previous = {each.type: each for each in get_conditions(resource)}
+        new = self.current.model_copy(
+            update={"observed_generation": resource.generation, "conditions": self._merge_conditions(previous)}
         )
         await self._apply(new)
         # Record Events after the write, which may fail and be retried. Identical conditions share one Event.
-        news = (verdict for type_, verdict in self.verdicts.items() if _news(previous.get(type_), verdict))
-        for verdict in dict.fromkeys(news):
-            fine = verdict.holds or verdict.passes
-            services.tell(found, verdict.reason, verdict.message, type_="Normal" if fine else "Warning")
+        transitions = (
+            update for type_, update in self.conditions.items() if _is_transition(previous.get(type_), update)
+        )
+        for update in dict.fromkeys(transitions):
+            normal = update.is_true or update.waiting
+            deps.record_event(resource, update.reason, update.message, type_="Normal" if normal else "Warning")
 
     async def _apply(self, new: S) -> None:
-        services = self._services
-        self.found = await status.write(services.kube, self._path, self.found, new, services.manager)
+        deps = self._deps
+        self.resource = await status.write(deps.kube, self._resource_type, self.resource, new, deps.manager)
 
-    def _stalled(self) -> dict[str, Verdict]:
+    def _stalled_condition(self) -> dict[str, PostgresConditionUpdate]:
         """Return the kstatus Stalled condition if it is true. Argo CD and Flux use it to detect failure."""
-        ready = self.verdicts.get(READY)
-        if ready is None or ready.holds or ready.passes or self.again or self.status.phase != Phase.FAILED:
+        ready = self.conditions.get(READY)
+        if ready is None or ready.is_true or ready.waiting or self.retry or self.current.phase != Phase.FAILED:
             return {}
-        return {STALLED: replace(ready, holds=True)}
+        return {STALLED: replace(ready, is_true=True)}
 
-    def _conditions(self, previous: Mapping[str, Condition]) -> list[Condition]:
-        said = {
-            type_: condition(
+    def _merge_conditions(self, previous: Mapping[str, Condition]) -> list[Condition]:
+        updated = {
+            type_: build_condition(
                 type_,
-                "True" if verdict.holds else "False",
-                verdict.reason,
-                verdict.message,
-                generation=self.found.generation,
+                "True" if update.is_true else "False",
+                update.reason,
+                update.message,
+                generation=self.resource.generation,
                 previous=tuple(previous.values()),
-                now=self._services.now,
+                now=self._deps.now,
             )
-            for type_, verdict in (self.verdicts | self._stalled()).items()
+            for type_, update in (self.conditions | self._stalled_condition()).items()
         }
-        conditions = {type_: each for type_, each in previous.items() if type_ != STALLED} | said
+        conditions = {type_: each for type_, each in previous.items() if type_ != STALLED} | updated
         first = (READY, AVAILABLE, CONVERGED)
         return sorted(conditions.values(), key=lambda each: (each.type not in first, each.type))
 
 
-def _news(before: Condition | None, verdict: Verdict) -> bool:
+def _is_transition(before: Condition | None, update: PostgresConditionUpdate) -> bool:
     """Return True if the status or reason changed. A new condition counts only if it is false."""
     if before is None:
-        return not verdict.holds
-    return before.status != ("True" if verdict.holds else "False") or before.reason != verdict.reason
+        return not update.is_true
+    return before.status != ("True" if update.is_true else "False") or before.reason != update.reason
 
 
-def _status(model: type[S], found: Object) -> S:
+def _parse_status(model: type[S], resource: Object) -> S:
     try:
-        return model.model_validate(found.status)
+        return model.model_validate(resource.status)
     except ValidationError:
         # The status was edited by hand.
         return model()

@@ -4,22 +4,22 @@ from __future__ import annotations
 
 from freehold.postgres.cluster_status import RestoreSource, RestoreStatus
 from freehold.postgres.recovery import BootstrapFrom
-from freehold_controllers.postgres.cluster_pass import Pass
+from freehold_controllers.postgres.cluster_pass import ClusterReconcileContext
 
 
-async def mark(run: Pass) -> None:
+async def record_restore(ctx: ClusterReconcileContext) -> None:
     """Store the restore source in the status before the Cluster is created, so that a crash cannot skip the sweep.
 
     Raises:
         Conflict: The resource changed since it was read.
     """
-    source = run.spec.bootstrap_from
+    source = ctx.spec.bootstrap_from
     if source is not None:
-        run.report.note(restore=RestoreStatus(source=_told(source)))
-        await run.report.keep()
+        ctx.status.update(restore=RestoreStatus(source=_build_restore_source(source)))
+        await ctx.status.checkpoint()
 
 
-def _told(source: BootstrapFrom) -> RestoreSource:
+def _build_restore_source(source: BootstrapFrom) -> RestoreSource:
     snapshot, archive = source.volume_snapshot, source.object_storage
     return RestoreSource(
         volume_snapshot=snapshot.storage if snapshot else None,

@@ -8,104 +8,111 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key, Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.objects import (
     BACKUPS,
     CNPG_CLUSTERS,
     CNPG_DATABASES,
-    LABELS,
+    MANAGED_BY_LABELS,
     OBJECT_STORES,
     POOLERS,
     SCHEDULED_BACKUPS,
     controller_of,
 )
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.tally import Tally
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.tally import ResourceMetrics
 from freehold_controllers.runtime import kept
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.watches import Wake, urgency
+from freehold_controllers.runtime.watches import ReconcileRequest, change_priority
 
-OURS = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
+FREEHOLD_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
 """Freehold's own kinds."""
 
-MADE = (CNPG_CLUSTERS, POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES, OBJECT_STORES, SECRETS, CONFIG_MAPS)
+CHILD_TYPES = (CNPG_CLUSTERS, POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES, OBJECT_STORES, SECRETS, CONFIG_MAPS)
 """Types of the objects that the controller creates."""
 
-WATCHED = (*OURS, *MADE)
+WATCHED_TYPES = (*FREEHOLD_TYPES, *CHILD_TYPES)
 
-_OF_CLUSTER = frozenset({POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES})
+_CLUSTER_REFERENCING_TYPES = frozenset({POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES})
 """Types that name their CloudNativePG Cluster in `spec.cluster`."""
 
-SELECTORS: Mapping[GroupResource, str] = dict.fromkeys((SECRETS, CONFIG_MAPS), ",".join(map("=".join, LABELS.items())))
+LABEL_SELECTORS: Mapping[ResourceType, str] = dict.fromkeys(
+    (SECRETS, CONFIG_MAPS), ",".join(map("=".join, MANAGED_BY_LABELS.items()))
+)
 """Label selectors for types with many unrelated objects. User-provided Secrets are watched by name."""
 
 
-class Router:
+class EventMapper:
     """Maps watch events to keys. It tracks the last seen resources so that status writes do not trigger reconciles."""
 
-    def __init__(self, following: Following) -> None:
-        self._following = following
-        self._asked: dict[Key, Object] = {}
+    def __init__(self, tracker: DependencyTracker) -> None:
+        self._tracker = tracker
+        self._last_seen: dict[Key, Object] = {}
         self._routes: dict[Key, Key | None] = {}
-        self._tally = Tally()
+        self._metrics = ResourceMetrics()
 
     def keys(self) -> set[Key]:
         """Return the reconcile keys of all known objects."""
         return set(filter(None, self._routes.values()))
 
-    def wakes(self, path: GroupResource, found: Object, *, gone: bool) -> Iterator[Wake]:
+    def map_event(self, resource_type: ResourceType, obj: Object, *, deleted: bool) -> Iterator[ReconcileRequest]:
         """Yield the keys to enqueue for a changed or deleted object, with their priorities."""
-        priority = self._news(found, gone=gone) if path in OURS else Priority.CHANGE
+        priority = self._record_change(obj, deleted=deleted) if resource_type in FREEHOLD_TYPES else Priority.CHANGE
         if priority is None:
             return
-        earlier, key = self._routes.pop(found.key, None), key_of(path, found)
-        if not gone:
-            self._routes[found.key] = key
+        earlier, key = self._routes.pop(obj.key, None), reconcile_key(resource_type, obj)
+        if not deleted:
+            self._routes[obj.key] = key
         if key := key or earlier:
             yield key, priority
-        if path == CLUSTERS and (class_ := found.spec.get("class")):
+        if resource_type == CLUSTERS and (class_ := obj.spec.get("class")):
             # The class reports the number of its clusters.
             yield Key(CLUSTER_CLASSES.kind, "", class_), Priority.RETRY
-        yield from self._following.wakes(None, found)
+        yield from self._tracker.keys_to_enqueue(None, obj)
 
-    def listed(self, path: GroupResource, namespace: str | None, there: Collection[Key]) -> Iterator[Wake]:
+    def map_list(
+        self, resource_type: ResourceType, namespace: str | None, existing: Collection[Key]
+    ) -> Iterator[ReconcileRequest]:
         """Yield the keys to enqueue for objects that were deleted while no watch was running.
 
         Args:
             namespace: Namespace of the list, or None for all.
             existing: Keys of all objects in the list.
         """
-        known = [key for key in self._routes if key.kind == path.kind and namespace in (None, key.namespace)]
+        known = [key for key in self._routes if key.kind == resource_type.kind and namespace in (None, key.namespace)]
         for key in known:
-            if key not in there:
-                named = Object({"kind": key.kind, "metadata": {"namespace": key.namespace, "name": key.name}})
-                yield from self.wakes(path, self._asked.get(key, named), gone=True)
+            if key not in existing:
+                stub = Object({"kind": key.kind, "metadata": {"namespace": key.namespace, "name": key.name}})
+                yield from self.map_event(resource_type, self._last_seen.get(key, stub), deleted=True)
 
-    def _news(self, found: Object, *, gone: bool) -> Priority | None:
-        if gone:
-            self._tally.note(self._asked.pop(found.key, None), None)
+    def _record_change(self, obj: Object, *, deleted: bool) -> Priority | None:
+        if deleted:
+            self._metrics.on_change(self._last_seen.pop(obj.key, None), None)
             return Priority.RETRY
-        before = self._asked.get(found.key)
-        parts = {"spec": {"class": found.spec.get("class")}, "status": {"conditions": found.status.get("conditions")}}
-        self._asked[found.key] = after = Object({**kept.content(found).raw, **parts})
-        self._tally.note(before, after)
-        return urgency(before, found)
+        before = self._last_seen.get(obj.key)
+        tracked_fields = {
+            "spec": {"class": obj.spec.get("class")},
+            "status": {"conditions": obj.status.get("conditions")},
+        }
+        self._last_seen[obj.key] = after = Object({**kept.trim_metadata(obj).raw, **tracked_fields})
+        self._metrics.on_change(before, after)
+        return change_priority(before, obj)
 
 
-def key_of(path: GroupResource, found: Object) -> Key | None:
+def reconcile_key(resource_type: ResourceType, obj: Object) -> Key | None:
     """Return the key of the object's cluster, or the object's own key for a class, or None if unknown."""
-    if path == CLUSTER_CLASSES:
-        return found.key
-    namespace, name = found.namespace, None
-    if path in (CLUSTERS, CNPG_CLUSTERS):
-        name = found.name
-    elif path == DATABASES:
-        reference = found.spec.get("clusterRef") or {}
+    if resource_type == CLUSTER_CLASSES:
+        return obj.key
+    namespace, name = obj.namespace, None
+    if resource_type in (CLUSTERS, CNPG_CLUSTERS):
+        name = obj.name
+    elif resource_type == DATABASES:
+        reference = obj.spec.get("clusterRef") or {}
         namespace, name = reference.get("namespace") or namespace, reference.get("name")
-    elif path in _OF_CLUSTER:
-        name = (found.spec.get("cluster") or {}).get("name")
-    elif (controller := controller_of(found)) and controller.get("kind") == CLUSTERS.kind:
+    elif resource_type in _CLUSTER_REFERENCING_TYPES:
+        name = (obj.spec.get("cluster") or {}).get("name")
+    elif (controller := controller_of(obj)) and controller.get("kind") == CLUSTERS.kind:
         name = controller.get("name")
     return Key(CLUSTERS.kind, namespace, name) if name else None

@@ -9,16 +9,16 @@ from random import Random
 from typing import Literal
 
 from freehold.claim_store import ClaimStore
-from freehold.conflicts import Detail
-from freehold.kube.client import Kube
-from freehold.kube.events import Recorder
+from freehold.conflicts import OwnerDetail
+from freehold.kube.client import KubeClient
+from freehold.kube.events import EventRecorder
 from freehold.kube.objects import Key, Object
-from freehold_controllers.postgres.sql import Servers
-from freehold_controllers.reconciler.following import Following
+from freehold_controllers.postgres.sql import SqlClient
+from freehold_controllers.reconciler.following import DependencyTracker
 
 
 @dataclass(frozen=True, slots=True)
-class Services:
+class PostgresDependencies:
     """Clients and settings shared by the PostgreSQL reconcilers.
 
     Attributes:
@@ -30,22 +30,24 @@ class Services:
         namespaces: Namespaces to reconcile. Empty means all.
     """
 
-    kube: Kube
+    kube: KubeClient
     manager: str
     store: ClaimStore
-    recorder: Recorder
-    following: Following
-    follow_secret: Callable[[Key, str, str], Awaitable[None]]
-    conflict_detail: Detail
+    recorder: EventRecorder
+    tracker: DependencyTracker
+    watch_secret: Callable[[Key, str, str], Awaitable[None]]
+    conflict_detail: OwnerDetail
     random: Random
-    sql: Servers
-    works_in: frozenset[str]
+    sql: SqlClient
+    namespaces: frozenset[str]
 
     @property
     def now(self) -> datetime:
         """Current time according to the API server."""
         return self.kube.server_time
 
-    def tell(self, about: Object, reason: str, note: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
+    def record_event(
+        self, resource: Object, reason: str, message: str, *, type_: Literal["Normal", "Warning"] = "Normal"
+    ) -> None:
         """Record an Event."""
-        self.recorder.record(about, type_, reason, note)
+        self.recorder.record(resource, type_, reason, message)

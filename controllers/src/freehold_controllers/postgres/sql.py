@@ -12,14 +12,14 @@ from typing import Any, Protocol
 import psycopg
 
 from freehold.postgres import sqlstates
-from freehold.postgres.connection import PORT
+from freehold.postgres.connection import POSTGRES_PORT
 from freehold.postgres.credentials import SUPERUSER
 from freehold.sql import Sql
 
-_CONNECTING, _SILENCE = 5, 10
+_CONNECT_TIMEOUT_SECONDS, _TCP_TIMEOUT_SECONDS = 5, 10
 """Connect timeout, and time without TCP acknowledgments after which a connection counts as dead."""
 
-_SETTINGS = {
+_SESSION_SETTINGS = {
     # A database owner can preset these for all sessions, and could use that to run code as the superuser.
     "search_path": "pg_catalog,pg_temp",
     "role": "none",
@@ -29,12 +29,12 @@ _SETTINGS = {
     "statement_timeout": "60s",
 }
 
-_LONGEST = 90
+_MAX_CONNECTION_SECONDS = 90
 """Maximum lifetime of a connection. `statement_timeout` does not cover a commit that waits for standbys."""
 
 
 @dataclass(frozen=True, slots=True)
-class Login:
+class SuperuserLogin:
     """Connection parameters for the superuser.
 
     Attributes:
@@ -45,7 +45,7 @@ class Login:
     host: str
     password: str = field(repr=False)
     ca: str = field(repr=False)
-    port: int = PORT
+    port: int = POSTGRES_PORT
 
 
 class SqlError(Exception):
@@ -60,52 +60,52 @@ class SqlError(Exception):
         self.sqlstate = sqlstate
 
 
-class Servers(Protocol):
+class SqlClient(Protocol):
     """Runs SQL on PostgreSQL servers. Both methods raise `SqlError`."""
 
-    async def rows(self, login: Login, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
         """Run a query and return its rows."""
 
-    async def run(self, login: Login, database: str, statements: Sequence[Sql]) -> None:
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         """Run statements atomically. A statement that cannot run in a transaction block must be the only one."""
 
 
-class Psycopg:
+class PsycopgClient:
     """`SqlClient` that uses psycopg. Each call opens a new connection, so it never reaches a former primary."""
 
     def __init__(self, fence: Callable[[], None]) -> None:
         """Call `fence` after connecting and just before sending SQL. It raises to abort the call."""
         self._fence = fence
 
-    async def rows(self, login: Login, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
         """Run a query and return its rows."""
-        async with _connected(login, database) as connection:
+        async with _connection(login, database) as connection:
             self._fence()
             return await (await connection.execute(query.text.encode())).fetchall()
 
-    async def run(self, login: Login, database: str, statements: Sequence[Sql]) -> None:
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         """Run statements atomically."""
-        async with _connected(login, database) as connection:
+        async with _connection(login, database) as connection:
             self._fence()
             # A single query string runs as one transaction (see "Multiple Statements in a Simple Query").
             await connection.execute(";\n".join(each.text for each in statements).encode())
 
 
 @asynccontextmanager
-async def _connected(login: Login, database: str) -> AsyncIterator[psycopg.AsyncConnection]:
+async def _connection(login: SuperuserLogin, database: str) -> AsyncIterator[psycopg.AsyncConnection]:
     try:
-        async with asyncio.timeout(_LONGEST), await _connect(login, database) as connection:
+        async with asyncio.timeout(_MAX_CONNECTION_SECONDS), await _connect(login, database) as connection:
             yield connection
     except psycopg.Error as error:
-        raise SqlError(error.sqlstate or sqlstates.of_connecting(str(error))) from None
+        raise SqlError(error.sqlstate or sqlstates.infer_sqlstate(str(error))) from None
     except TimeoutError:
         raise SqlError(None) from None
 
 
-async def _connect(login: Login, database: str) -> psycopg.AsyncConnection:
+async def _connect(login: SuperuserLogin, database: str) -> psycopg.AsyncConnection:
     # libpq reads the CA only from a file, and the container's file system is read-only.
-    with os.fdopen(os.memfd_create("ca.crt"), "wb", buffering=0) as authority:
-        authority.write(login.ca.encode())
+    with os.fdopen(os.memfd_create("ca.crt"), "wb", buffering=0) as ca_file:
+        ca_file.write(login.ca.encode())
         return await psycopg.AsyncConnection.connect(
             host=login.host,
             port=login.port,
@@ -113,16 +113,16 @@ async def _connect(login: Login, database: str) -> psycopg.AsyncConnection:
             user=SUPERUSER,
             password=login.password,
             sslmode="verify-full",
-            sslrootcert=f"/proc/self/fd/{authority.fileno()}",
+            sslrootcert=f"/proc/self/fd/{ca_file.fileno()}",
             gssencmode="disable",
             # A standby's catalog may lag and make an existing database appear missing.
             target_session_attrs="primary",
-            connect_timeout=_CONNECTING,
-            keepalives_idle=_CONNECTING,
+            connect_timeout=_CONNECT_TIMEOUT_SECONDS,
+            keepalives_idle=_CONNECT_TIMEOUT_SECONDS,
             keepalives_interval=1,
-            tcp_user_timeout=_SILENCE * 1000,
+            tcp_user_timeout=_TCP_TIMEOUT_SECONDS * 1000,
             application_name="freehold",
             client_encoding="UTF8",
-            options=" ".join(f"-c {name}={value}" for name, value in _SETTINGS.items()),
+            options=" ".join(f"-c {name}={value}" for name, value in _SESSION_SETTINGS.items()),
             autocommit=True,
         )

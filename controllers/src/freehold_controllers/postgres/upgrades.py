@@ -4,14 +4,14 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from freehold.postgres.cluster_status import MajorUpgradeStatus
-from freehold.postgres.versions import Upgrade
+from freehold.postgres.versions import MajorVersionChange
 
-LONGEST = 10
+MAX_UPGRADE_HISTORY = 10
 """Maximum number of major upgrades kept in the status."""
 
 
-def history(
-    before: Sequence[MajorUpgradeStatus], change: Upgrade | None, major: int | None, now: datetime
+def update_upgrade_history(
+    before: Sequence[MajorUpgradeStatus], upgrade: MajorVersionChange | None, major: int | None, now: datetime
 ) -> tuple[MajorUpgradeStatus, ...]:
     """Return the major upgrade history after an observation.
 
@@ -20,10 +20,10 @@ def history(
         upgrade: The pending upgrade, or None if the major version is unchanged.
         major: Major version of the data, or None if unknown.
     """
-    *done, last = before or (None,)
-    kept = tuple(each for each in done if each)
-    if change is not None:
-        return (*kept, *_going(last, change, now))[-LONGEST:]
+    *earlier, last = before or (None,)
+    kept = tuple(each for each in earlier if each)
+    if upgrade is not None:
+        return (*kept, *_latest_upgrade_entries(last, upgrade, now))[-MAX_UPGRADE_HISTORY:]
     if last is None or last.phase == "Held":
         # A blocked upgrade is no longer requested.
         return kept
@@ -32,18 +32,20 @@ def history(
     return (*kept, last)
 
 
-def _going(last: MajorUpgradeStatus | None, change: Upgrade, now: datetime) -> tuple[MajorUpgradeStatus, ...]:
-    versions = (str(change.from_), str(change.to))
-    same = last is not None and (last.source_pg_version, last.target_pg_version) == versions
-    phase = "Held" if change.hold else "Upgrading"
+def _latest_upgrade_entries(
+    last: MajorUpgradeStatus | None, upgrade: MajorVersionChange, now: datetime
+) -> tuple[MajorUpgradeStatus, ...]:
+    version_pair = (str(upgrade.from_), str(upgrade.to))
+    same = last is not None and (last.source_pg_version, last.target_pg_version) == version_pair
+    phase = "Held" if upgrade.blocker else "Upgrading"
     if last is not None and same and last.phase == phase:
         return (last,)
     new = MajorUpgradeStatus.model_validate(
         {
             "phase": phase,
-            "sourcePgVersion": versions[0],
-            "targetPgVersion": versions[1],
-            "startedAt": None if change.hold else now,
+            "sourcePgVersion": version_pair[0],
+            "targetPgVersion": version_pair[1],
+            "startedAt": None if upgrade.blocker else now,
         }
     )
     return (new,) if last is None or last.phase == "Held" else (last, new)

@@ -8,13 +8,13 @@ from datetime import timedelta
 from typing import Literal
 
 from freehold import tenure
-from freehold.claims import Mark
-from freehold_controllers.runtime.work import LONGEST
+from freehold.claims import CreateAttempt
+from freehold_controllers.runtime.work import RECONCILE_TIMEOUT
 
-ARRIVAL = timedelta(seconds=5)
+MAX_TRANSIT_TIME = timedelta(seconds=5)
 """Maximum time for a statement to reach Snowflake."""
 
-Attempt = int | Literal["DROP", "CREATE OR ALTER"]
+StatementId = int | Literal["DROP", "CREATE OR ALTER"]
 """Identifies a statement of a claim: the number of a create attempt, the intended DROP, or a CREATE OR ALTER.
 
 CREATE OR ALTER is tracked because it can create a missing object. The claim does not record it, so each process assumes
@@ -23,7 +23,7 @@ that its predecessor has sent one.
 
 
 @dataclass(slots=True)
-class _Known:
+class _InFlightState:
     """In-flight state of one claim.
 
     Attributes:
@@ -33,11 +33,11 @@ class _Known:
     """
 
     epoch: int | None
-    heard: dict[Attempt, float] = field(default_factory=dict)
-    creating: bool = False
+    first_seen: dict[StatementId, float] = field(default_factory=dict)
+    create_allowed: bool = False
 
 
-class Attempts:
+class InFlightStatements:
     """Tracks statements whose response was lost and that may still be running in Snowflake.
 
     A statement counts as sent when it is first checked, whichever process sent it. Claims are identified by uid.
@@ -47,45 +47,54 @@ class Attempts:
     def __init__(self, statement_timeout: timedelta, clock: Callable[[], float] = time.monotonic) -> None:
         self._statement_timeout = statement_timeout
         self._clock = clock
-        self._known: dict[str, _Known] = {}
+        self._by_claim: dict[str, _InFlightState] = {}
 
-    def within(self, limit: timedelta | None = None) -> timedelta:
+    def create_window(self, timeout: timedelta | None = None) -> timedelta:
         """Return how long after its attempt is recorded a CREATE may still take effect.
 
         This includes queueing time, which the reconcile timeout limits.
         """
-        return LONGEST + self._lasting(limit)
+        return RECONCILE_TIMEOUT + self._max_duration(timeout)
 
-    def under_way(self, claim: str, attempt: Attempt, limit: timedelta | None = None) -> bool:
+    def is_in_flight(self, claim_uid: str, statement_id: StatementId, timeout: timedelta | None = None) -> bool:
         """Return True if a statement with an unknown outcome may still take effect."""
         now = self._clock()
-        return now - self._of(claim).heard.setdefault(attempt, now) < self._lasting(limit).total_seconds()
+        return (
+            now - self._state_for(claim_uid).first_seen.setdefault(statement_id, now)
+            < self._max_duration(timeout).total_seconds()
+        )
 
-    def may_create(self, claim: str, mark: Mark | None, limit: timedelta | None = None) -> bool:
+    def may_create(
+        self, claim_uid: str, create_attempt: CreateAttempt | None, timeout: timedelta | None = None
+    ) -> bool:
         """Return False while a CREATE sent by the shard's previous owner may still be running."""
-        known = self._of(claim)
-        unknown = mark is not None and mark.since is not None and self.under_way(claim, mark.attempt, limit)
-        known.creating = known.creating or known.epoch is None or not unknown
-        return known.creating
+        state = self._state_for(claim_uid)
+        pending = (
+            create_attempt is not None
+            and create_attempt.since is not None
+            and self.is_in_flight(claim_uid, create_attempt.attempt, timeout)
+        )
+        state.create_allowed = state.create_allowed or state.epoch is None or not pending
+        return state.create_allowed
 
-    def _of(self, claim: str) -> _Known:
-        epoch = held.epoch if (held := tenure.present()) else None
-        known = self._known.get(claim)
-        if known is None or known.epoch != epoch:
-            known = self._known[claim] = _Known(epoch)
-        return known
+    def _state_for(self, claim_uid: str) -> _InFlightState:
+        epoch = token.epoch if (token := tenure.current_fencing_token()) else None
+        state = self._by_claim.get(claim_uid)
+        if state is None or state.epoch != epoch:
+            state = self._by_claim[claim_uid] = _InFlightState(epoch)
+        return state
 
-    def _lasting(self, limit: timedelta | None) -> timedelta:
-        return max(self._statement_timeout, limit or self._statement_timeout) + ARRIVAL
+    def _max_duration(self, timeout: timedelta | None) -> timedelta:
+        return max(self._statement_timeout, timeout or self._statement_timeout) + MAX_TRANSIT_TIME
 
-    def over(self, claim: str, attempt: Attempt) -> None:
+    def finish(self, claim_uid: str, statement_id: StatementId) -> None:
         """Record that a statement has finished, even if the claim still lists it as pending."""
-        self._of(claim).heard[attempt] = -math.inf
+        self._state_for(claim_uid).first_seen[statement_id] = -math.inf
 
-    def begin(self, claim: str, attempt: Attempt) -> None:
+    def begin(self, claim_uid: str, statement_id: StatementId) -> None:
         """Reset a statement that is about to be sent. It counts as sent at the next check."""
-        self._of(claim).heard.pop(attempt, None)
+        self._state_for(claim_uid).first_seen.pop(statement_id, None)
 
-    def forget(self, claim: str) -> None:
+    def forget(self, claim_uid: str) -> None:
         """Discard the state of a deleted claim."""
-        self._known.pop(claim, None)
+        self._by_claim.pop(claim_uid, None)

@@ -6,12 +6,12 @@ from typing import TypeVar
 
 from freehold.lifecycle.reasons import Reason
 from freehold.snowflake.errors import LoginFailed, OutcomeUnknown, SnowflakeError
-from freehold_controllers.reconciler.outcome import Stopped
+from freehold_controllers.reconciler.outcome import ReconcileError
 
 T = TypeVar("T")
 
 
-async def all_of(works: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
+async def run_all(operations: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
     """Run operations in order and continue after failures.
 
     One failing binding must not block the others, because it may depend on one of them. A failed login or an unknown
@@ -20,31 +20,31 @@ async def all_of(works: Sequence[Callable[[], Awaitable[T]]]) -> list[T]:
     Raises:
         ReconcileError, SnowflakeError: The failure that `merge_failures` selects.
     """
-    done: list[T] = []
-    failures: list[Stopped | SnowflakeError] = []
-    for work in works:
+    results: list[T] = []
+    failures: list[ReconcileError | SnowflakeError] = []
+    for operation in operations:
         try:
-            done.append(await work())
+            results.append(await operation())
         except (LoginFailed, OutcomeUnknown):
             raise
-        except (Stopped, SnowflakeError) as error:
+        except (ReconcileError, SnowflakeError) as error:
             failures.append(error)
     if failures:
-        raise as_one(failures)
-    return done
+        raise merge_failures(failures)
+    return results
 
 
-def as_one(failures: Sequence[Stopped | SnowflakeError]) -> Stopped | SnowflakeError:
+def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> ReconcileError | SnowflakeError:
     """Return the failure to report, with the plans of all failures combined.
 
     This is the first real error or, if there is none, the first ReadOnly result, preferring one with a plan.
     """
-    first = min(failures, key=_weight)
-    plan = tuple(each for failure in failures if isinstance(failure, Stopped) for each in failure.stop.plan)
-    return Stopped(replace(first.stop, plan=plan)) if isinstance(first, Stopped) else first
+    first = min(failures, key=_failure_rank)
+    plan = tuple(each for failure in failures if isinstance(failure, ReconcileError) for each in failure.blocked.plan)
+    return ReconcileError(replace(first.blocked, plan=plan)) if isinstance(first, ReconcileError) else first
 
 
-def _weight(failure: Stopped | SnowflakeError) -> int:
-    if not isinstance(failure, Stopped) or failure.stop.reason is not Reason.READ_ONLY:
+def _failure_rank(failure: ReconcileError | SnowflakeError) -> int:
+    if not isinstance(failure, ReconcileError) or failure.blocked.reason is not Reason.READ_ONLY:
         return 0
-    return 1 if failure.stop.plan else 2
+    return 1 if failure.blocked.plan else 2

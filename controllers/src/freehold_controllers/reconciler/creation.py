@@ -14,16 +14,16 @@ from freehold import fingerprint, planning
 from freehold.claims import ClaimSpec
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.steps import Step
-from freehold.lifecycle.decision import Hidden, Stop, View, attempt_unknown
+from freehold.lifecycle.decision import Blocked, NameTaken, ObservedState, has_pending_create
 from freehold.lifecycle.reasons import Reason
 from freehold.observation import Observation
 from freehold.snowflake import birth
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import NAME_TAKEN, NOT_GRANTED, SnowflakeError
-from freehold.snowflake.preflight import missing_parent, missing_sight
-from freehold_controllers.reconciler.holding import Holding
-from freehold_controllers.reconciler.outcome import Stopped, require, stop_for
-from freehold_controllers.reconciler.remote import Remote
+from freehold.snowflake.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
+from freehold.snowflake.preflight import check_parents, missing_show_privilege
+from freehold_controllers.reconciler.holding import ClaimHandle
+from freehold_controllers.reconciler.outcome import ReconcileError, blocked_by_error, raise_if_blocked
+from freehold_controllers.reconciler.remote import ExternalClient
 
 V = TypeVar("V")
 
@@ -31,8 +31,8 @@ _log = logging.getLogger(__name__)
 
 
 async def create(
-    remote: Remote, holding: Holding, spec: SnowflakeSpec, *, within: timedelta, force_new: str | None = None
-) -> View:
+    client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec, *, window: timedelta, force_new: str | None = None
+) -> ObservedState:
     """Try to create the object.
 
     Args:
@@ -47,121 +47,127 @@ async def create(
             case the attempt stays pending in the claim.
         ReconcileError: A precondition such as the parent object is missing, or the created object is not ours.
     """
-    earlier = holding.spec.mark
+    previous_attempt = handle.spec.mark
     # Build the statement first. A spec that cannot be rendered must not count as an attempt.
-    statement = planning.create(remote.kind, remote.target, spec)
-    if holding.spec.evidence is None:
-        require(await missing_parent(remote, spec))
-        require(await missing_sight(remote))
+    statement = planning.build_create(client.kind, client.target, spec)
+    if handle.spec.evidence is None:
+        raise_if_blocked(await check_parents(client, spec))
+        raise_if_blocked(await missing_show_privilege(client))
     # Without a recorded attempt, an object created just before a crash would look foreign.
-    put = fingerprint.put(remote.kind, spec)
-    await holding.begin_attempt(await remote.now(), within, put)
-    if remote.target.slot is not None and (seen := await remote.look("shallow")) is not None:
+    desired_hash = fingerprint.desired_value_hash(client.kind, spec)
+    await handle.begin_attempt(await client.now(), window, desired_hash)
+    if client.target.binding is not None and (observed := await client.observe("shallow")) is not None:
         # Another user has set the binding since it was observed. GRANT would succeed anyway, so do not send it.
-        await holding.refuse_attempt(earlier)
-        return seen
+        await handle.record_failed_attempt(previous_attempt)
+        return observed
     try:
-        await remote.send(statement)
+        await client.execute(statement)
     except SnowflakeError as error:
         if not error.outcome_known:
             raise
         # Record the failure before observing, because any existing object is not from this attempt. A crash here leaves
         # the attempt pending, but an older object cannot be mistaken for its result.
-        await holding.refuse_attempt(earlier)
-        if error.number not in NAME_TAKEN:
-            error.remedy = _remedy(remote, error) or error.remedy
-            if error.number in NOT_GRANTED:
+        await handle.record_failed_attempt(previous_attempt)
+        if error.number not in NAME_TAKEN_NUMBERS:
+            error.remedy = _permission_hint(client, error) or error.remedy
+            if error.number in NOT_GRANTED_NUMBERS:
                 # Name the binding, because the resource may have others that were granted.
-                raise Stopped(replace(stop_for(error, remote.target), reason=Reason.GRANT_NOT_EXECUTED)) from error
+                raise ReconcileError(
+                    replace(blocked_by_error(error, client.target), reason=Reason.GRANT_NOT_EXECUTED)
+                ) from error
             raise
-        _log.info("%s: %s", remote.target, error)
-        return await remote.look("deep") or Hidden()
+        _log.info("%s: %s", client.target, error)
+        return await client.observe("deep") or NameTaken()
     # Observe immediately, because created_on and the owner prove ownership. After a crash, they are compared with the
     # recorded attempt.
-    seen = await remote.look("shallow")
-    if seen is None and (filling := remote.kind.filling):
-        reason = Reason.GRANT_NOT_EXECUTED if filling.granted else Reason.RECONCILE_ERROR
-        raise Stopped(Stop(reason, f"{remote.target} was accepted by Snowflake, and isn't shown"))
-    seen = await birth.owned(remote, seen) if seen and seen.dated else None
-    if seen is None or (remote.target.slot is None and seen.owner != remote.role):
-        raise Stopped(_taken_at_birth(remote, seen))
+    observed = await client.observe("shallow")
+    if observed is None and (binding_statements := client.kind.filling):
+        reason = Reason.GRANT_NOT_EXECUTED if binding_statements.granted else Reason.RECONCILE_ERROR
+        raise ReconcileError(Blocked(reason, f"{client.target} was accepted by Snowflake, and isn't shown"))
+    observed = await birth.with_owner(client, observed) if observed and observed.has_created_on else None
+    if observed is None or (client.target.binding is None and observed.owner != client.role):
+        raise ReconcileError(_owned_by_future_grant(client, observed))
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
-    await record(remote, holding, "created", seen, force_new=force_new, holds=put)
-    await _finish(remote, holding, spec)
-    return await remote.view("deep", holding.spec.evidence)
+    await record_ownership(client, handle, "created", observed, force_new=force_new, value_hash=desired_hash)
+    await _run_post_create_steps(client, handle, spec)
+    return await client.observe_or_absence("deep", handle.spec.evidence)
 
 
-async def record(
-    remote: Remote,
-    holding: Holding,
-    how: Literal["created", "adopted"],
-    seen: Observation,
+async def record_ownership(
+    client: ExternalClient,
+    handle: ClaimHandle,
+    origin: Literal["created", "adopted"],
+    observed: Observation,
     *,
     force_new: str | None = None,
-    holds: str | None = None,
+    value_hash: str | None = None,
 ) -> None:
     """Record proof of ownership with the client's role and provider. `value_hash` defaults to the observed value."""
-    holds = holds or fingerprint.held(remote.kind, seen)
-    now, provider = await remote.now(), remote.settings.provider
-    await holding.record(how, seen, remote.role, now, provider=provider, force_new=force_new, holds=holds)
+    value_hash = value_hash or fingerprint.observed_value_hash(client.kind, observed)
+    now, provider = await client.now(), client.settings.provider
+    await handle.record_ownership(
+        origin, observed, client.role, now, provider=provider, force_new=force_new, value_hash=value_hash
+    )
 
 
-async def with_owner(remote: Remote, claim: ClaimSpec, view: V) -> V | Observation:
+async def with_ownership_details(client: ExternalClient, claim: ClaimSpec, state: V) -> V | Observation:
     """Add the owner and adoption details to an observation if the claim has a pending create attempt.
 
     They show whether the attempt created the object.
     """
-    if not isinstance(view, Observation) or not attempt_unknown(claim):
-        return view
-    kind, further = remote.kind, None
-    if kind.adoptable(view) and kind.adoption_details.difference(view.details or ()):
-        further = await replace(remote, details=remote.details | kind.adoption_details).look("deep")
-    return await birth.owned(remote, further or view)
+    if not isinstance(state, Observation) or not has_pending_create(claim):
+        return state
+    kind, detailed = client.kind, None
+    if kind.adoptable(state) and kind.adoption_details.difference(state.details or ()):
+        detailed = await replace(client, details=client.details | kind.adoption_details).observe("deep")
+    return await birth.with_owner(client, detailed or state)
 
 
-def _remedy(remote: Remote, error: SnowflakeError) -> str:
+def _permission_hint(client: ExternalClient, error: SnowflakeError) -> str:
     """Return a hint for a permission error on a binding or on the parent of a new object, or an empty string."""
     if error.error_class is not ErrorClass.PERMISSION:
         return ""
-    if remote.kind.filling and remote.target.slot:
-        return remote.kind.filling.refused(remote.target.slot)
-    if f"operate on {remote.kind.level.name.lower()} " not in error.message:
+    if client.kind.filling and client.target.binding:
+        return client.kind.filling.refused(client.target.binding)
+    if f"operate on {client.kind.level.name.lower()} " not in error.message:
         return ""
-    if role := remote.kind.created_by:
+    if role := client.kind.created_by:
         return f"Only {role} may: name it in useRole, and in allowedRoles of the ProviderConfig."
-    return f"Run {planning.grant_to_create(remote.kind, remote.target, remote.role)}."
+    return f"Run {planning.build_create_grant(client.kind, client.target, client.role)}."
 
 
-async def _finish(remote: Remote, holding: Holding, spec: SnowflakeSpec) -> None:
+async def _run_post_create_steps(client: ExternalClient, handle: ClaimHandle, spec: SnowflakeSpec) -> None:
     """Run the kind's post-create steps.
 
     They are not retried after a crash, because later they could affect objects that others have created.
     """
-    for step in remote.kind.after_create(remote.target, spec) if remote.kind.after_create else ():
+    for step in client.kind.after_create(client.target, spec) if client.kind.after_create else ():
         try:
-            if await remote.needs(step):
-                await _take(remote, holding, step)
+            if await client.should_run(step):
+                await _run_step_with_claim(client, handle, step)
         except SnowflakeError as error:
             _log.warning("%s was left out after creation: %s", step.statement, error)
 
 
-async def _take(remote: Remote, holding: Holding, step: Step) -> None:
+async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step: Step) -> None:
     """Run a step unless another resource has claimed its target since the object was created."""
     if step.claims is None:
-        await remote.take(step)
-    elif other := await holding.beside(*step.claims):
-        await remote.take(step)
+        await client.run_step(step)
+    elif related := await handle.acquire_related(*step.claims):
+        await client.run_step(step)
         # Keep the claim after an error. The statement may still be running, and ends before the claim goes stale.
-        await other.give_up()
+        await related.release()
     else:
         _log.warning("%s was left out after creation: another resource claims what it acts on", step.statement)
 
 
-def _taken_at_birth(remote: Remote, seen: Observation | None) -> Stop:
-    fate = f"belongs to role {seen.owner}" if seen and seen.owner else f"can't be seen by role {remote.role}"
-    return Stop(
+def _owned_by_future_grant(client: ExternalClient, observed: Observation | None) -> Blocked:
+    problem = (
+        f"belongs to role {observed.owner}" if observed and observed.owner else f"can't be seen by role {client.role}"
+    )
+    return Blocked(
         Reason.OWNED_BY_OTHER,
-        f"{remote.target} was created and {fate}: a future OWNERSHIP grant has taken it at birth, so that Freehold "
-        f"leaves it alone. Run GRANT OWNERSHIP ... TO ROLE {remote.role}, or declare it under a "
+        f"{client.target} was created and {problem}: a future OWNERSHIP grant has taken it at birth, so that Freehold "
+        f"leaves it alone. Run GRANT OWNERSHIP ... TO ROLE {client.role}, or declare it under a "
         "ProviderConfig of that role",
     )

@@ -6,24 +6,24 @@ from datetime import datetime
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kube.errors import Conflict, NotFound
 from freehold.kube.objects import Object
-from freehold.lifecycle.decision import Stop
-from freehold.lifecycle.drop_cap import cap_of, recent, refusal
+from freehold.lifecycle.decision import Blocked
+from freehold.lifecycle.drop_cap import check_drop_limit, hourly_drop_limit, recent_drops
 from freehold.lifecycle.reasons import Reason
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.services import Dependencies
 
-_ATTEMPTS = 10
+_MAX_STATUS_WRITE_ATTEMPTS = 10
 """Maximum number of tries to write a ProviderConfig's status when updates conflict."""
 
 
-def hindrance(services: Services, managed: Managed) -> Stop | None:
+def drop_cap_blocker(deps: Dependencies, managed: ManagedResource) -> Blocked | None:
     """Check the drop cap against the cached ProviderConfig. Return None if the drop is allowed or not capped."""
-    config = services.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
-    return refusal(config, services.now) if managed.kind.holds_data and config else None
+    config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
+    return check_drop_limit(config, deps.now) if managed.kind.holds_data and config else None
 
 
-async def spend(services: Services, managed: Managed) -> datetime | None:
+async def reserve_drop(deps: Dependencies, managed: ManagedResource) -> datetime | None:
     """Count a DROP against the cap before it is sent. The read is live, because the cap may have just been set.
 
     Returns:
@@ -36,44 +36,46 @@ async def spend(services: Services, managed: Managed) -> datetime | None:
     namespace, name = managed.provider
     if not managed.kind.holds_data:
         return None
-    now = services.now
-    for _ in range(_ATTEMPTS):
+    now = deps.now
+    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
         try:
-            config = await services.kube.get(PROVIDER_CONFIG.path, name, namespace)
+            config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
         except NotFound:
             return None
-        if cap_of(config) is None:
+        if hourly_drop_limit(config) is None:
             return None
-        if stop := refusal(config, now):
-            raise Stopped(stop)
+        if blocked := check_drop_limit(config, now):
+            raise ReconcileError(blocked)
         try:
-            await _write(services, config, [*recent(config, now), now])
+            await _write_recent_drops(deps, config, [*recent_drops(config, now), now])
         except Conflict:
             continue
         return now
-    raise Stopped(Stop(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", soon=True))
+    raise ReconcileError(Blocked(Reason.DELETING, f"ProviderConfig {namespace}/{name} keeps changing", retryable=True))
 
 
-async def give_back(services: Services, managed: Managed, counted: datetime | None) -> None:
+async def cancel_drop_reservation(deps: Dependencies, managed: ManagedResource, reserved_at: datetime | None) -> None:
     """Remove the entry that `reserve_drop` returned, after the DROP is known to have had no effect."""
-    if counted is None:
+    if reserved_at is None:
         return
     namespace, name = managed.provider
-    for _ in range(_ATTEMPTS):
-        config = await services.kube.get(PROVIDER_CONFIG.path, name, namespace)
+    for _ in range(_MAX_STATUS_WRITE_ATTEMPTS):
+        config = await deps.kube.get(PROVIDER_CONFIG.path, name, namespace)
         try:
-            await _write(services, config, [each for each in recent(config, services.now) if each != counted])
+            await _write_recent_drops(
+                deps, config, [each for each in recent_drops(config, deps.now) if each != reserved_at]
+            )
         except Conflict:
             continue
         return
 
 
-async def _write(services: Services, config: Object, drops: Sequence[datetime]) -> None:
+async def _write_recent_drops(deps: Dependencies, config: Object, drops: Sequence[datetime]) -> None:
     # Keep at most as many entries as the cap, because a confirmation allows any number of drops.
-    kept = drops[len(drops) - min(len(drops), cap_of(config) or 0) :]
+    kept = drops[len(drops) - min(len(drops), hourly_drop_limit(config) or 0) :]
     body = {
         "metadata": {"resourceVersion": config.resource_version},
         "status": {"recentDrops": [each.isoformat().replace("+00:00", "Z") for each in kept] or None},
     }
-    path, manager = PROVIDER_CONFIG.path, services.manager
-    await services.kube.patch(path, config.name, config.namespace, body, subresource="status", field_manager=manager)
+    path, manager = PROVIDER_CONFIG.path, deps.manager
+    await deps.kube.patch(path, config.name, config.namespace, body, subresource="status", field_manager=manager)

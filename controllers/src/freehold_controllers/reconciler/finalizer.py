@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
 
 FINALIZER = "freehold.dev/claim"
@@ -15,29 +15,31 @@ IN_USE = "freehold.dev/in-use"
 """Finalizer on Secrets and RoleBindings that Freehold depends on."""
 
 
-async def add(kube: Kube, path: GroupResource, found: Object, manager: str, finalizer: str = FINALIZER) -> Object:
+async def add(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:
     """Add a finalizer if it is missing, and return the updated object.
 
     Raises:
         Conflict: The object has changed since it was read.
         Invalid: The object is already being deleted.
     """
-    if finalizer in found.finalizers:
-        return found
-    return await _write(kube, path, found, (*found.finalizers, finalizer), manager)
+    if finalizer in obj.finalizers:
+        return obj
+    return await _patch_finalizers(kube, path, obj, (*obj.finalizers, finalizer), manager)
 
 
-async def remove(kube: Kube, path: GroupResource, found: Object, manager: str, finalizer: str = FINALIZER) -> Object:
+async def remove(kube: KubeClient, path: ResourceType, obj: Object, manager: str, finalizer: str = FINALIZER) -> Object:
     """Remove a finalizer if it is present, and return the updated object.
 
     Raises:
         Conflict: The object has changed since it was read.
     """
-    if finalizer not in found.finalizers:
-        return found
-    return await _write(kube, path, found, [each for each in found.finalizers if each != finalizer], manager)
+    if finalizer not in obj.finalizers:
+        return obj
+    return await _patch_finalizers(kube, path, obj, [each for each in obj.finalizers if each != finalizer], manager)
 
 
-async def _write(kube: Kube, path: GroupResource, found: Object, finalizers: Sequence[str], manager: str) -> Object:
-    metadata = {"finalizers": list(finalizers), "resourceVersion": found.resource_version}
-    return await kube.patch(path, found.name, found.namespace, {"metadata": metadata}, field_manager=manager)
+async def _patch_finalizers(
+    kube: KubeClient, path: ResourceType, obj: Object, finalizers: Sequence[str], manager: str
+) -> Object:
+    metadata = {"finalizers": list(finalizers), "resourceVersion": obj.resource_version}
+    return await kube.patch(path, obj.name, obj.namespace, {"metadata": metadata}, field_manager=manager)

@@ -6,15 +6,15 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from freehold.kube.objects import Key
-from freehold.metrics import LiveGauge, Series
+from freehold.metrics import CallbackGauge, GaugeSamples
 
-_AGE = LiveGauge(
+_LAST_SUCCESS_AGE = CallbackGauge(
     "freehold_last_success_age_seconds",
     "Longest time that a resource of this process has gone without a successful reconcile, by kind; at most since the "
     "process took it on. Resources that wait on purpose, such as paused ones, don't count.",
     ["kind"],
 )
-_OVERDUE = LiveGauge(
+_DEEP_OBSERVATIONS_OVERDUE = CallbackGauge(
     "freehold_deep_observations_overdue",
     "Resources of this process without a successful deep observation for twice its interval, by kind.",
     ["kind"],
@@ -22,7 +22,7 @@ _OVERDUE = LiveGauge(
 
 
 @dataclass(slots=True)
-class _Times:
+class _SuccessTimes:
     """Monotonic times of a resource's last success and last deep observation, and the deep interval, in seconds."""
 
     success: float
@@ -30,7 +30,7 @@ class _Times:
     interval: float
 
 
-class Freshness:
+class LastSuccessMetrics:
     """Exports the time since the last successful reconcile of this process's resources.
 
     The status cannot provide this, because it has no timestamp that changes on every reconcile.
@@ -38,16 +38,16 @@ class Freshness:
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
-        self._times: dict[Key, _Times] = {}
-        _AGE.read_from(self._ages)
-        _OVERDUE.read_from(self._overdue)
+        self._times: dict[Key, _SuccessTimes] = {}
+        _LAST_SUCCESS_AGE.set_callback(self._ages)
+        _DEEP_OBSERVATIONS_OVERDUE.set_callback(self._overdue)
 
-    def expect(self, key: Key, interval: float) -> None:
+    def track(self, key: Key, interval: float) -> None:
         """Start tracking a resource if it is new, and set the seconds between its deep observations."""
         now = self._clock()
-        self._times.setdefault(key, _Times(now, now, interval)).interval = interval
+        self._times.setdefault(key, _SuccessTimes(now, now, interval)).interval = interval
 
-    def succeeded(self, key: Key, *, deep: bool) -> None:
+    def record_success(self, key: Key, *, deep: bool) -> None:
         """Record a successful reconcile. `deep` is True if it included a deep observation."""
         if times := self._times.get(key):
             times.success = self._clock()
@@ -58,13 +58,13 @@ class Freshness:
         """Stop tracking a resource."""
         self._times.pop(key, None)
 
-    def _ages(self) -> Series:
+    def _ages(self) -> GaugeSamples:
         now, ages = self._clock(), dict[tuple[str], float]()
         for key, times in self._times.items():
             ages[key.kind,] = max(ages.get((key.kind,), 0), now - times.success)
         return ages.items()
 
-    def _overdue(self) -> Series:
+    def _overdue(self) -> GaugeSamples:
         now, overdue = self._clock(), Counter[tuple[str]]()
         for key, times in self._times.items():
             overdue[key.kind,] += now - times.deep > 2 * times.interval

@@ -4,19 +4,19 @@ import asyncio
 from collections.abc import Sequence
 
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG, ProviderConfigStatus
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Forbidden, NotFound
 from freehold.kube.objects import ROLE_BINDINGS, SECRETS, Object
 from freehold_controllers.reconciler import finalizer, status
-from freehold_controllers.reconciler.secret import BINDING, Secret, secret_of
+from freehold_controllers.reconciler.secret import SECRETS_ROLE_BINDING, CachedSecret, credentials_secret_name
 
 
-class NotHeld(Exception):
+class ProtectionError(Exception):
     """A finalizer cannot be added to or removed from a Secret or RoleBinding. The message is shown to users."""
 
 
-class InUse:
+class CredentialProtector:
     """Manages the in-use finalizers on the Secrets and RoleBindings of all ProviderConfigs.
 
     Operations are serialized. If two ProviderConfigs are deleted together, the second must see that the first is gone,
@@ -24,7 +24,7 @@ class InUse:
     are in one shard.
     """
 
-    def __init__(self, kube: Kube, manager: str, installation: str) -> None:
+    def __init__(self, kube: KubeClient, manager: str, installation_namespace: str) -> None:
         """Initialize the protector.
 
         Args:
@@ -33,10 +33,10 @@ class InUse:
         """
         self._kube = kube
         self._manager = manager
-        self._installation = installation
-        self._one_at_a_time = asyncio.Lock()
+        self._installation_namespace = installation_namespace
+        self._lock = asyncio.Lock()
 
-    async def hold(self, config: Object, secret: Secret) -> tuple[Object, Secret]:
+    async def protect(self, config: Object, secret: CachedSecret) -> tuple[Object, CachedSecret]:
         """Protect a ProviderConfig's Secret and RoleBinding, and release the Secret it used before.
 
         Returns:
@@ -46,19 +46,19 @@ class InUse:
             ProtectionError: Permissions or the RoleBinding are missing. This matters only if the namespace is deleted.
             ApiError: A request to the API server failed.
         """
-        async with self._one_at_a_time:
-            wanted = secret.head.name if secret.head else None
-            before = status_of(config).held_secret
-            if before not in (None, wanted):
-                config = await self._release_secret(config, before)
-            if secret.head is None:
+        async with self._lock:
+            current_name = secret.partial.name if secret.partial else None
+            previous_name = provider_config_status(config).held_secret
+            if previous_name not in (None, current_name):
+                config = await self._release_secret(config, previous_name)
+            if secret.partial is None:
                 return config, secret
-            await self._hold_binding(config.namespace)
+            await self._protect_role_binding(config.namespace)
             # Record the name first, so that a crash cannot leave an untracked finalizer.
-            config = await self._remember(config, wanted)
-            return config, await self._hold_secret(secret, secret.head)
+            config = await self._record_protected_secret(config, current_name)
+            return config, await self._protect_secret(secret, secret.partial)
 
-    async def unhold(self, config: Object) -> Object:
+    async def remove_protection(self, config: Object) -> Object:
         """Release the Secret after protection was turned off, even if other ProviderConfigs use it.
 
         Returns:
@@ -68,92 +68,94 @@ class InUse:
             ProtectionError: Freehold is not allowed to remove the Secret's finalizer.
             ApiError: A request to the API server failed.
         """
-        if not (held := status_of(config).held_secret):
+        if not (secret_name := provider_config_status(config).held_secret):
             return config
         try:
-            await self._release(SECRETS, held, config.namespace)
+            await self._remove_finalizer(SECRETS, secret_name, config.namespace)
         except Forbidden as error:
-            raise NotHeld(
-                f"protectSecrets is off, so Freehold may not release Secret {held}, which it held before: remove the "
+            raise ProtectionError(
+                f"protectSecrets is off, so Freehold may not release Secret {secret_name}, which it held before: remove the "
                 f"Secret's finalizer {finalizer.IN_USE} by hand"
             ) from error
-        await self._release_binding(config.namespace)
-        return await self._remember(config, None)
+        await self._release_role_binding(config.namespace)
+        return await self._record_protected_secret(config, None)
 
-    async def let_go(self, config: Object) -> None:
+    async def finalize(self, config: Object) -> None:
         """Release the Secret and RoleBinding, then the ProviderConfig. In this order, a crash leads to a retry.
 
         Raises:
             ProtectionError: Freehold is not allowed to release the Secret.
             ApiError: A request to the API server failed.
         """
-        async with self._one_at_a_time:
-            if held := status_of(config).held_secret:
-                config = await self._release_secret(config, held)
+        async with self._lock:
+            if secret_name := provider_config_status(config).held_secret:
+                config = await self._release_secret(config, secret_name)
             # Release the RoleBinding after the Secret, because it grants the permission to update the Secret.
-            if not any(map(secret_of, await self._others(config))):
-                await self._release_binding(config.namespace)
+            if not any(map(credentials_secret_name, await self._list_other_configs(config))):
+                await self._release_role_binding(config.namespace)
             await finalizer.remove(self._kube, PROVIDER_CONFIG.path, config, self._manager)
 
-    async def _hold_binding(self, namespace: str) -> None:
-        if namespace == self._installation:
+    async def _protect_role_binding(self, namespace: str) -> None:
+        if namespace == self._installation_namespace:
             return
         try:
-            binding = await self._kube.get(ROLE_BINDINGS, BINDING, namespace)
+            binding = await self._kube.get(ROLE_BINDINGS, SECRETS_ROLE_BINDING, namespace)
             if binding.deleting and finalizer.IN_USE not in binding.finalizers:
-                raise NotHeld(f"RoleBinding {BINDING} is being deleted")
+                raise ProtectionError(f"RoleBinding {SECRETS_ROLE_BINDING} is being deleted")
             await finalizer.add(self._kube, ROLE_BINDINGS, binding, self._manager, finalizer.IN_USE)
         except NotFound as error:
-            raise NotHeld(f"there is no RoleBinding {BINDING}") from error
+            raise ProtectionError(f"there is no RoleBinding {SECRETS_ROLE_BINDING}") from error
         except Forbidden as error:
-            raise NotHeld(f"Freehold may not change RoleBinding {BINDING}: {error.message}") from error
+            raise ProtectionError(
+                f"Freehold may not change RoleBinding {SECRETS_ROLE_BINDING}: {error.message}"
+            ) from error
 
-    async def _hold_secret(self, secret: Secret, head: Object) -> Secret:
-        if head.deleting and finalizer.IN_USE not in head.finalizers:
-            raise NotHeld(f"Secret {head.name} is being deleted")
+    async def _protect_secret(self, secret: CachedSecret, partial: Object) -> CachedSecret:
+        if partial.deleting and finalizer.IN_USE not in partial.finalizers:
+            raise ProtectionError(f"Secret {partial.name} is being deleted")
         try:
-            held = await finalizer.add(self._kube, SECRETS, head, self._manager, finalizer.IN_USE)
+            patched = await finalizer.add(self._kube, SECRETS, partial, self._manager, finalizer.IN_USE)
         except Forbidden as error:
-            raise NotHeld(f"Freehold may not change Secret {head.name}: {error.message}") from error
+            raise ProtectionError(f"Freehold may not change Secret {partial.name}: {error.message}") from error
         # The patch changed only the resourceVersion, so the data is still current.
-        return Secret(held.resource_version, secret.data, head)
+        return CachedSecret(patched.resource_version, secret.data, partial)
 
     async def _release_secret(self, config: Object, name: str) -> Object:
-        if name not in map(secret_of, await self._others(config)):
+        if name not in map(credentials_secret_name, await self._list_other_configs(config)):
             try:
-                await self._release(SECRETS, name, config.namespace)
+                await self._remove_finalizer(SECRETS, name, config.namespace)
             except Forbidden as error:
-                raise NotHeld(
-                    f"Freehold may not release Secret {name}: bind ClusterRole {BINDING} again by a RoleBinding "
-                    f"{BINDING}, or remove the Secret's finalizer {finalizer.IN_USE} by hand"
+                raise ProtectionError(
+                    f"Freehold may not release Secret {name}: bind ClusterRole {SECRETS_ROLE_BINDING} again by a RoleBinding "
+                    f"{SECRETS_ROLE_BINDING}, or remove the Secret's finalizer {finalizer.IN_USE} by hand"
                 ) from error
-        return await self._remember(config, None)
+        return await self._record_protected_secret(config, None)
 
-    async def _release_binding(self, namespace: str) -> None:
+    async def _release_role_binding(self, namespace: str) -> None:
         try:
-            await self._release(ROLE_BINDINGS, BINDING, namespace)
+            await self._remove_finalizer(ROLE_BINDINGS, SECRETS_ROLE_BINDING, namespace)
         except Forbidden:
             # The RoleBinding itself grants this permission, so Forbidden means there is nothing to release.
             return
 
-    async def _release(self, path: GroupResource, name: str, namespace: str) -> None:
+    async def _remove_finalizer(self, path: ResourceType, name: str, namespace: str) -> None:
         try:
-            found = await self._kube.get(path, name, namespace)
-            await finalizer.remove(self._kube, path, found, self._manager, finalizer.IN_USE)
+            obj = await self._kube.get(path, name, namespace)
+            await finalizer.remove(self._kube, path, obj, self._manager, finalizer.IN_USE)
         except NotFound:
             return
 
-    async def _others(self, config: Object) -> Sequence[Object]:
+    async def _list_other_configs(self, config: Object) -> Sequence[Object]:
         """List the other ProviderConfigs in the namespace. The read is live, because a wrong release may be final."""
         listed = await self._kube.list_all(PROVIDER_CONFIG.path, config.namespace)
         return [each for each in listed if each.name != config.name]
 
-    async def _remember(self, config: Object, name: str | None) -> Object:
-        new = status_of(config).model_copy(update={"held_secret": name})
+    async def _record_protected_secret(self, config: Object, name: str | None) -> Object:
+        new = provider_config_status(config).model_copy(update={"held_secret": name})
         return await status.write(self._kube, PROVIDER_CONFIG.path, config, new, self._manager)
 
 
-def status_of(config: Object) -> ProviderConfigStatus:
+def provider_config_status(config: Object) -> ProviderConfigStatus:
     """Parse the status of a ProviderConfig. Return an empty status if it is invalid."""
     try:
         return ProviderConfigStatus.model_validate(config.status)

@@ -9,38 +9,40 @@ from freehold.identifiers import InvalidName
 from freehold.identity import Identity
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kube.objects import NAMESPACES, Key
-from freehold.lifecycle.decision import Stop
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
-from freehold.resolve import Provider, Resolved, Unresolved, provider_of_spec, resolve
+from freehold.resolve import Provider, Resolved, Unresolved, resolve, resolve_provider
 from freehold_controllers.reconciler import references
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.provider import Login
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.provider import VerifiedLogin
+from freehold_controllers.reconciler.services import Dependencies
 
 
-async def resolved(services: Services, managed: Managed) -> Resolved:
+async def resolve_names(deps: Dependencies, managed: ManagedResource) -> Resolved:
     """Resolve the names of the resource's objects and check that its ProviderConfig allows them.
 
     Raises:
         ReconcileError: A name is invalid, a dependency is missing, or the ProviderConfig denies the request.
     """
-    get = services.get_for(managed.key)
+    get = deps.getter_for(managed.key)
     try:
         outcome = await resolve(managed.kind, managed.object.namespace, managed.spec, get)
     except InvalidName as error:
-        raise Stopped(Stop(Reason.VALIDATION_FAILED, str(error))) from error
+        raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, str(error))) from error
     # Check permissions first, so that errors do not reveal whether a forbidden reference exists.
     if outcome.provider is not None:
         names = outcome.names if isinstance(outcome, Resolved) else ()
-        usage = permissions.Usage.of(managed.kind, managed.object.namespace, {}, managed.spec, names)
-        await _require_of(outcome.provider, services, managed.key, usage)
+        usage = permissions.AccessRequest.from_spec(managed.kind, managed.object.namespace, {}, managed.spec, names)
+        await _check_allowlists(outcome.provider, deps, managed.key, usage)
     if isinstance(outcome, Unresolved):
-        raise references.unresolved(str(outcome))
+        raise references.unresolved_error(str(outcome))
     return outcome
 
 
-async def require_permission(services: Services, asker: Key, spec: SnowflakeSpec, usage: permissions.Usage) -> None:
+async def check_permission(
+    deps: Dependencies, dependent: Key, spec: SnowflakeSpec, usage: permissions.AccessRequest
+) -> None:
     """Repeat the webhook's allowlist check. The webhook may be disabled, or the ProviderConfig may have changed.
 
     Args:
@@ -50,33 +52,35 @@ async def require_permission(services: Services, asker: Key, spec: SnowflakeSpec
     Raises:
         ReconcileError: The request is denied, or the ProviderConfig does not exist.
     """
-    provider = await provider_of_spec(asker.namespace, spec, services.get_for(asker))
+    provider = await resolve_provider(dependent.namespace, spec, deps.getter_for(dependent))
     if isinstance(provider, Unresolved):
-        raise Stopped(Stop(Reason.DEPENDENCY_NOT_READY, str(provider), passing=True))
-    await _require_of(provider, services, asker, usage)
+        raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, str(provider), keeps_ready=True))
+    await _check_allowlists(provider, deps, dependent, usage)
 
 
-async def _require_of(provider: Provider, services: Services, asker: Key, usage: permissions.Usage) -> None:
-    selects = provider.spec.allowed_namespace_selector is not None
-    if selects and (found := await services.get_for(asker)(NAMESPACES, "", asker.namespace)):
-        usage = replace(usage, labels=found.labels)
-    place, allowed = (provider.namespace, provider.name), services.allowed_privileged_roles
-    if denied := permissions.check(provider.spec, place, usage, allowed_privileged_roles=allowed):
-        raise Stopped(Stop(Reason(denied.reason), denied.message))
+async def _check_allowlists(
+    provider: Provider, deps: Dependencies, dependent: Key, usage: permissions.AccessRequest
+) -> None:
+    has_selector = provider.spec.allowed_namespace_selector is not None
+    if has_selector and (namespace := await deps.getter_for(dependent)(NAMESPACES, "", dependent.namespace)):
+        usage = replace(usage, labels=namespace.labels)
+    provider_key, allowed = (provider.namespace, provider.name), deps.allowed_privileged_roles
+    if denied := permissions.check_access(provider.spec, provider_key, usage, allowed_privileged_roles=allowed):
+        raise ReconcileError(Blocked(Reason(denied.reason), denied.message))
 
 
-def identities(found: Resolved, login: Login) -> tuple[Identity, ...]:
+def verified_identities(resolved: Resolved, login: VerifiedLogin) -> tuple[Identity, ...]:
     """Return the resolved identities after checking that they belong to the login's account.
 
     Raises:
         ReconcileError: The ProviderConfig has changed since the login.
     """
-    provider = f"ProviderConfig {found.provider.namespace}/{found.provider.name}"
-    if not found.identities:
+    provider = f"ProviderConfig {resolved.provider.namespace}/{resolved.provider.name}"
+    if not resolved.identities:
         message = f"{provider} has no proven account any more"
-        raise Stopped(Stop(Reason.DEPENDENCY_NOT_READY, message, passing=True))
-    (account,) = {each.account for each in found.identities}
+        raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True))
+    (account,) = {each.account for each in resolved.identities}
     if account != login.account.key:
         message = f"{provider} leads to {account} now, the log-in to {login.account.key}"
-        raise Stopped(Stop(Reason.ACCOUNT_CHANGED, message, soon=True))
-    return found.identities
+        raise ReconcileError(Blocked(Reason.ACCOUNT_CHANGED, message, retryable=True))
+    return resolved.identities

@@ -5,32 +5,32 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from freehold.lifecycle.decision import Stop
-from freehold.lifecycle.reasons import PASSING, Reason
+from freehold.lifecycle.decision import Blocked
+from freehold.lifecycle.reasons import RETRYABLE, Reason
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import ConfigurationError, LoginFailed, RoleNotGranted, SnowflakeError
 from freehold_controllers.reconciler.status import DELETE_BLOCKED
 
 
-class Stopped(Exception):
+class ReconcileError(Exception):
     """A reconcile cannot continue.
 
     Attributes:
         blocked: The reason and message to report in the status.
     """
 
-    def __init__(self, stop: Stop) -> None:
-        super().__init__(stop.message)
-        self.stop = stop
+    def __init__(self, blocked: Blocked) -> None:
+        super().__init__(blocked.message)
+        self.blocked = blocked
 
 
-def require(stop: Stop | None) -> None:
+def raise_if_blocked(blocked: Blocked | None) -> None:
     """Raise `ReconcileError` unless `blocked` is None."""
-    if stop is not None:
-        raise Stopped(stop)
+    if blocked is not None:
+        raise ReconcileError(blocked)
 
 
-_REASONS: Mapping[ErrorClass, Reason] = {
+_REASON_BY_ERROR_CLASS: Mapping[ErrorClass, Reason] = {
     ErrorClass.TERMINAL: Reason.TERMINAL_ERROR,
     ErrorClass.SYNTAX: Reason.TERMINAL_ERROR,
     ErrorClass.UNSUPPORTED: Reason.TERMINAL_ERROR,
@@ -39,7 +39,7 @@ _REASONS: Mapping[ErrorClass, Reason] = {
 }
 """All other error classes map to the retryable reason ReconcileError."""
 
-_BLOCKING = frozenset(
+_BLOCKS_DELETION = frozenset(
     {
         *(ErrorClass.TERMINAL, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED),
         *(ErrorClass.PERMISSION, ErrorClass.EXISTS, ErrorClass.CONFLICT),
@@ -47,14 +47,16 @@ _BLOCKING = frozenset(
 )
 """Error classes that block a DROP until a user intervenes."""
 
-_PASSING = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
+_KEEPS_READY = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
 """Error classes that reveal nothing about the object, so the resource stays Ready."""
 
-_SLOW = frozenset({ErrorClass.THROTTLED, ErrorClass.UNKNOWN})
+_DELAYS_FIRST_RETRY = frozenset({ErrorClass.THROTTLED, ErrorClass.UNKNOWN})
 """Error classes for which an immediate retry does not help."""
 
 
-def stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreign: str | None = None) -> Stop:
+def blocked_by_error(
+    error: SnowflakeError | ConfigurationError, subject: object, cross_namespace_provider: str | None = None
+) -> Blocked:
     """Convert an error to the reason and message for a resource's status.
 
     Args:
@@ -62,42 +64,44 @@ def stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreig
         cross_namespace_provider: Name of the ProviderConfig if it is in another namespace. Login details such as its
             user and Secret are then hidden.
     """
-    kind, trace = (error.error_class, error.trace) if isinstance(error, SnowflakeError) else (None, "")
+    error_class, trace = (error.error_class, error.trace) if isinstance(error, SnowflakeError) else (None, "")
     if isinstance(error, LoginFailed | ConfigurationError):
         reason, message = Reason(error.reason), str(error)
-        if foreign:
-            message, trace = f"ProviderConfig {foreign} can't be used now: ask who runs it", ""
+        if cross_namespace_provider:
+            message, trace = f"ProviderConfig {cross_namespace_provider} can't be used now: ask who runs it", ""
     else:
-        reason = _REASONS.get(error.error_class, Reason.RECONCILE_ERROR)
+        reason = _REASON_BY_ERROR_CLASS.get(error.error_class, Reason.RECONCILE_ERROR)
         message = f"{subject}: Snowflake says {error}"
-    return Stop(
+    return Blocked(
         reason,
         message,
-        passing=kind in _PASSING,
+        keeps_ready=error_class in _KEEPS_READY,
         # Role grants in Snowflake cannot be watched, so retry.
-        soon=isinstance(error, RoleNotGranted),
-        slowly=kind in _SLOW,
+        retryable=isinstance(error, RoleNotGranted),
+        delay_first_retry=error_class in _DELAYS_FIRST_RETRY,
         trace=trace,
     )
 
 
-def deletion_stop_for(error: SnowflakeError | ConfigurationError, subject: object, foreign: str | None = None) -> Stop:
+def deletion_blocked_by_error(
+    error: SnowflakeError | ConfigurationError, subject: object, cross_namespace_provider: str | None = None
+) -> Blocked:
     """Convert an error as `blocked_by_error` does, for a resource that is being deleted."""
-    blocks = isinstance(error, SnowflakeError) and error.error_class in _BLOCKING
+    blocks = isinstance(error, SnowflakeError) and error.error_class in _BLOCKS_DELETION
     reason = Reason.DELETE_BLOCKED if blocks else Reason.DELETING
-    stop = stop_for(error, subject, foreign)
-    return replace(stop, reason=reason, soon=stop.soon or stop.reason in PASSING)
+    blocked = blocked_by_error(error, subject, cross_namespace_provider)
+    return replace(blocked, reason=reason, retryable=blocked.retryable or blocked.reason in RETRYABLE)
 
 
-def undeletable(stop: Stop, *, read_only: bool) -> Stop:
+def deletion_blocked(blocked: Blocked, *, read_only: bool) -> Blocked:
     """Mark a failure as blocking deletion, and add a hint on how to abandon the object.
 
     The hint is omitted in ReadOnly mode, where finalizers are never removed.
     """
-    message = f"not dropped yet: {stop.message}"
+    message = f"not dropped yet: {blocked.message}"
     if not read_only:
         message = (
             f"{message.removesuffix('.')}. To delete the resource and leave the object behind, set the annotation "
             'freehold.dev/abandon-on-delete: "true"'
         )
-    return replace(stop, message=message, passing=False, condition=DELETE_BLOCKED)
+    return replace(blocked, message=message, keeps_ready=False, condition=DELETE_BLOCKED)

@@ -10,23 +10,30 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from freehold import bulk, conflicts
-from freehold.claim_contest import Awaiting, Held, Refused, Undecided, acquire_all, spelt_otherwise
-from freehold.claim_rules import GRACE
-from freehold.claim_store import claim_of
+from freehold.claim_contest import (
+    Acquired,
+    ClaimConflict,
+    HolderUnknown,
+    TransferPending,
+    acquire_all,
+    differs_in_spelling,
+)
+from freehold.claim_rules import GRACE_PERIOD
+from freehold.claim_store import parse_claim
 from freehold.claims import CLAIM, Claim, Holder, new_claim
-from freehold.identity import Identity, Slot
+from freehold.identity import Binding, Identity
 from freehold.kinds.registry import KINDS
 from freehold.kube.objects import Key
-from freehold.lifecycle.decision import Stop
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
-from freehold.lifecycle.surplus import surplus_of
+from freehold.lifecycle.surplus import find_stale_claims
 from freehold_controllers.reconciler import cautions
-from freehold_controllers.reconciler.basis import Basis
+from freehold_controllers.reconciler.basis import CachedRead
 from freehold_controllers.reconciler.finalizer import FINALIZER
-from freehold_controllers.reconciler.holding import Holding
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.holding import ClaimHandle
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.services import Dependencies
 
 
 class Claimant(Protocol):
@@ -39,11 +46,11 @@ class Claimant(Protocol):
     def holder(self) -> Holder: ...
 
     @property
-    def fills_slots(self) -> bool: ...
+    def has_bindings(self) -> bool: ...
 
 
 @dataclass(frozen=True, slots=True)
-class Owned:
+class HeldClaims:
     """The claims that a resource holds.
 
     Attributes:
@@ -51,40 +58,42 @@ class Owned:
         stale: Claims on bindings that are no longer in the spec and may have to be revoked.
     """
 
-    holdings: tuple[Holding, ...]
-    surplus: tuple[Claim, ...] = ()
+    handles: tuple[ClaimHandle, ...]
+    stale: tuple[Claim, ...] = ()
 
 
-def at_rest(services: Services, basis: Basis, managed: Managed, identities: Sequence[Identity]) -> Owned | None:
+def cached_settled_claims(
+    deps: Dependencies, cached: CachedRead, managed: ManagedResource, identities: Sequence[Identity]
+) -> HeldClaims | None:
     """Return the resource's claims from the cache, or None if a live read is needed.
 
     The cache is sufficient if the claims match the sorted `identities` exactly and are all settled. The claims are
     added to `cached` for later confirmation.
     """
     hashes = [each.hash for each in identities]
-    if FINALIZER not in managed.object.finalizers or any(bulk.of(each.name) for each in identities):
+    if FINALIZER not in managed.object.finalizers or any(bulk.parse_bulk_grant(each.name) for each in identities):
         return None
-    if _copied(services, managed) != frozenset(hashes):
+    if _cached_claim_names(deps, managed) != frozenset(hashes):
         return None
-    holdings = []
+    handles = []
     for name in hashes:
-        services.following.follow(managed.key, Key(CLAIM.kind, "", name))
-        stored = basis.copy(CLAIM.path, "", name)
-        if stored is None or not (claim := claim_of(stored)).spec.at_rest:
+        deps.tracker.track(managed.key, Key(CLAIM.kind, "", name))
+        stored = cached.get(CLAIM.path, "", name)
+        if stored is None or not (claim := parse_claim(stored)).spec.settled:
             return None
-        holdings.append(Holding(services.store, claim))
-    return Owned(tuple(holdings))
+        handles.append(ClaimHandle(deps.store, claim))
+    return HeldClaims(tuple(handles))
 
 
-async def hold(
-    services: Services,
+async def acquire_claims(
+    deps: Dependencies,
     managed: Claimant,
     identities: Sequence[Identity],
     account_name: str,
     *,
     ceded: Collection[str] = (),
-    read: Mapping[str, Claim | None] | None = None,
-) -> Owned:
+    prefetched: Mapping[str, Claim | None] | None = None,
+) -> HeldClaims:
     """Acquire the claims for all identities of a resource, or acquire no new claim.
 
     Args:
@@ -98,56 +107,58 @@ async def hold(
             object.
     """
     for each in (*(identity.hash for identity in identities), *ceded):
-        services.following.follow(managed.key, Key(CLAIM.kind, "", each))
-    found = dict(read or {})
-    found |= await services.store.read_all([each.hash for each in identities if each.hash not in found])
-    wanted = [new_claim(each, account_name, managed.holder) for each in identities]
+        deps.tracker.track(managed.key, Key(CLAIM.kind, "", each))
+    existing = dict(prefetched or {})
+    existing |= await deps.store.read_all([each.hash for each in identities if each.hash not in existing])
+    desired = [new_claim(each, account_name, managed.holder) for each in identities]
     ours = {
         claim.name: claim
-        for each in wanted
-        if (claim := found[each.name])
-        and claim.spec.holder.same(managed.holder)
-        and not spelt_otherwise(claim.spec, each.spec)
+        for each in desired
+        if (claim := existing[each.name])
+        and claim.spec.holder.is_same(managed.holder)
+        and not differs_in_spelling(claim.spec, each.spec)
     }
-    asked = [each for each in wanted if each.name not in ours]
-    surplus: Sequence[Claim] = ()
-    if managed.fills_slots or asked or any(claim.spec.evidence is None for claim in ours.values()):
+    missing = [each for each in desired if each.name not in ours]
+    stale: Sequence[Claim] = ()
+    if managed.has_bindings or missing or any(claim.spec.evidence is None for claim in ours.values()):
         # A claim pins the identity. Before a create or adoption, check that the resource does not already own an object
         # that its references or provider resolved to earlier.
-        surplus = await _sort_out(services, managed, identities)
-    outcome = await acquire_all(services.store, asked, dry_run=services.read_only)
-    had = [each.claim for each in outcome if isinstance(each, Held)] if isinstance(outcome, tuple) else []
-    if len(had) < len(asked):
+        stale = await _prune_claims(deps, managed, identities)
+    outcome = await acquire_all(deps.store, missing, dry_run=deps.read_only)
+    acquired = [each.claim for each in outcome if isinstance(each, Acquired)] if isinstance(outcome, tuple) else []
+    if len(acquired) < len(missing):
         if len(identities) > 1:
             # All or nothing. Unused claims would block other resources.
-            await _give_up(services, await _listed(services, managed))
-        raise Stopped(_refusal(services, managed, outcome))
-    ours |= {claim.name: claim for claim in had}
-    return Owned(
-        tuple(Holding(services.store, ours[each.hash]) for each in identities),
+            await _release_unused(deps, await _list_claims(deps, managed))
+        raise ReconcileError(_blocked_by_holder(deps, managed, outcome))
+    ours |= {claim.name: claim for claim in acquired}
+    return HeldClaims(
+        tuple(ClaimHandle(deps.store, ours[each.hash]) for each in identities),
         # A ceded claim that this resource now holds was just transferred to it and must not be revoked.
-        tuple(each for each in surplus if each.name not in ceded),
+        tuple(each for each in stale if each.name not in ceded),
     )
 
 
-async def _sort_out(services: Services, managed: Claimant, identities: Sequence[Identity]) -> Sequence[Claim]:
+async def _prune_claims(deps: Dependencies, managed: Claimant, identities: Sequence[Identity]) -> Sequence[Claim]:
     """Release the unused claims and return the stale bindings to revoke. Raise if the identity has changed."""
-    found = surplus_of(await _held(services, managed, *(each.hash for each in identities)), identities)
-    for each in found.pinned:
-        pinned, now = each.spec.identity, identities[0]
-        raise Stopped(
-            Stop(
+    stale = find_stale_claims(
+        await _list_claims_if_unknown(deps, managed, *(claim.hash for claim in identities)), identities
+    )
+    for claim in stale.pinned:
+        pinned, current = claim.spec.identity, identities[0]
+        raise ReconcileError(
+            Blocked(
                 Reason.IDENTITY_CHANGED,
                 f"the resource owns {pinned.fqn} in account {pinned.account.name} ({pinned.account.key}), but computes "
-                f"to {now.fqn} in {now.account} now: nothing is sent. Change the manifest, reference or provider back, "
+                f"to {current.fqn} in {current.account} now: nothing is sent. Change the manifest, reference or provider back, "
                 "or delete the resource and apply it again",
             )
         )
-    await _give_up(services, found.idle)
-    return found.filled
+    await _release_unused(deps, stale.unused)
+    return stale.bound
 
 
-async def require_recorded(services: Services, managed: Managed, identity: Identity) -> None:
+async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:
     """Delay an ownership transfer until the resource that manages the object has recorded its ownership.
 
     An object that changed owner any earlier would look foreign to that resource. Also warn if the two resources name
@@ -160,90 +171,102 @@ async def require_recorded(services: Services, managed: Managed, identity: Ident
     Raises:
         ReconcileError: Ownership is not recorded yet. The resource is enqueued when that may have changed.
     """
-    moved = managed.kind.moves(identity.name) if isinstance(identity.name, Slot) else None
-    if moved is None:
+    transferred = managed.kind.moves(identity.name) if isinstance(identity.name, Binding) else None
+    if transferred is None:
         return
-    words, name = moved
-    namespace_class = next((kind.object_class for kind in KINDS.values() if kind.object_type == words), words)
-    object_ = Identity(identity.account, namespace_class, name)
-    services.following.follow(managed.key, Key(CLAIM.kind, "", object_.hash))
-    claim = await services.store.read(object_.hash)
+    object_type, name = transferred
+    namespace_class = next(
+        (kind.object_class for kind in KINDS.values() if kind.object_type == object_type), object_type
+    )
+    target = Identity(identity.account, namespace_class, name)
+    deps.tracker.track(managed.key, Key(CLAIM.kind, "", target.hash))
+    claim = await deps.store.read(target.hash)
     if claim is None:
         return
     holder = claim.spec.holder
-    whose = str(holder) if holder.namespace == managed.object.namespace else f"a {holder.kind} in another namespace"
-    declared = f"{words.lower()} {object_.fqn} is declared by {whose}"
+    holder_name = (
+        str(holder) if holder.namespace == managed.object.namespace else f"a {holder.kind} in another namespace"
+    )
+    declared = f"{object_type.lower()} {target.fqn} is declared by {holder_name}"
     if claim.spec.evidence is not None:
-        cautions.owners_disagree(services, managed, declared, holder)
+        cautions.warn_owner_mismatch(deps, managed, declared, holder)
         return
-    services.following.follow(managed.key, Key(holder.kind, holder.namespace, holder.name))
+    deps.tracker.track(managed.key, Key(holder.kind, holder.namespace, holder.name))
     message = f"{declared}, which hasn't made it yet"
-    raise Stopped(Stop(Reason.DEPENDENCY_NOT_READY, message, soon=True, brief=True))
+    raise ReconcileError(Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True))
 
 
-async def _give_up(services: Services, claims: Iterable[Claim]) -> None:
-    for each in claims if not services.read_only else ():
-        if not each.spec.telling:
-            await services.store.delete(each)
+async def _release_unused(deps: Dependencies, claims: Iterable[Claim]) -> None:
+    for claim in claims if not deps.read_only else ():
+        if not claim.spec.may_own_object:
+            await deps.store.delete(claim)
 
 
-def _refusal(services: Services, managed: Claimant, outcome: tuple[Held | Awaiting, ...] | Refused | Undecided) -> Stop:
+def _blocked_by_holder(
+    deps: Dependencies,
+    managed: Claimant,
+    outcome: tuple[Acquired | TransferPending, ...] | ClaimConflict | HolderUnknown,
+) -> Blocked:
     """Describe why a claim was not acquired, and enqueue the resource when the holder changes."""
-    lacking = next(each for each in outcome if isinstance(each, Awaiting)) if isinstance(outcome, tuple) else outcome
-    claim = lacking.claim
-    services.following.follow(managed.key, _key_of_holder(claim))
-    if isinstance(lacking, Awaiting):
-        message = conflicts.awaited(claim, managed.holder, services.conflict_detail)
-        return Stop(Reason.AWAITING_HAND_OVER, message)
-    say = conflicts.contested if isinstance(lacking, Undecided) else conflicts.owned
-    message = say(claim, managed.holder, services.conflict_detail)
+    failure = (
+        next(each for each in outcome if isinstance(each, TransferPending)) if isinstance(outcome, tuple) else outcome
+    )
+    claim = failure.claim
+    deps.tracker.track(managed.key, _holder_key(claim))
+    if isinstance(failure, TransferPending):
+        message = conflicts.transfer_pending_message(claim, managed.holder, deps.conflict_detail)
+        return Blocked(Reason.AWAITING_HAND_OVER, message)
+    format_message = (
+        conflicts.holder_unknown_message if isinstance(failure, HolderUnknown) else conflicts.conflict_message
+    )
+    message = format_message(claim, managed.holder, deps.conflict_detail)
     # During the grace period the claim is valid even without its holder. No event marks the end, so retry.
     since = claim.held_since
-    return Stop(Reason.CONFLICT_DETECTED, message, soon=since is not None and services.now - since < GRACE)
+    return Blocked(Reason.CONFLICT_DETECTED, message, retryable=since is not None and deps.now - since < GRACE_PERIOD)
 
 
-async def let_go(services: Services, managed: Managed) -> bool:
+async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:
     """Release the claims of a resource that has become observe-only. The objects are not changed.
 
     Returns:
         True if no claim remains. Unsettled claims are kept.
     """
     # Read live while the finalizer is set. Once it is removed, a missed claim would never be released.
-    first = FINALIZER in managed.object.finalizers
-    held = await (_listed(services, managed) if first else _held(services, managed))
-    for each in held:
-        if not each.spec.unsettled:
-            await services.store.delete(each)
-            if each.spec.evidence is not None:
-                note = f"{each.spec.identity.fqn} is only observed from now on, and owned by no resource"
-                services.tell(managed.object, Reason.RELEASED, note)
-    return not any(each.spec.unsettled for each in held)
+    has_finalizer = FINALIZER in managed.object.finalizers
+    held = await (_list_claims(deps, managed) if has_finalizer else _list_claims_if_unknown(deps, managed))
+    for claim in held:
+        if not claim.spec.in_flight:
+            await deps.store.delete(claim)
+            if claim.spec.evidence is not None:
+                message = f"{claim.spec.identity.fqn} is only observed from now on, and owned by no resource"
+                deps.record_event(managed.object, Reason.RELEASED, message)
+    return not any(claim.spec.in_flight for claim in held)
 
 
-def holds_nothing(services: Services, managed: Managed) -> bool:
+def holds_nothing(deps: Dependencies, managed: ManagedResource) -> bool:
     """Return True if the resource has neither a finalizer nor, according to the cache, any claim."""
-    return FINALIZER not in managed.object.finalizers and _copied(services, managed) == frozenset()
+    return FINALIZER not in managed.object.finalizers and _cached_claim_names(deps, managed) == frozenset()
 
 
-def _copied(services: Services, managed: Claimant) -> frozenset[str] | None:
+def _cached_claim_names(deps: Dependencies, managed: Claimant) -> frozenset[str] | None:
     """Return the names of the resource's cached claims, or None if the cache has not synced."""
-    return services.inventory.held_by(managed.holder) if services.reflectors[CLAIM.kind].complete else None
+    return deps.claim_index.held_by(managed.holder) if deps.reflectors[CLAIM.kind].complete else None
 
 
-async def _held(services: Services, managed: Claimant, *known: str) -> Sequence[Claim]:
+async def _list_claims_if_unknown(deps: Dependencies, managed: Claimant, *known: str) -> Sequence[Claim]:
     """List the resource's claims live. Return nothing if the cache shows no claims other than `known`."""
     # Listing is expensive, because the API server scans all claims.
-    if (copied := _copied(services, managed)) is not None and copied <= set(known):
+    if (cached_names := _cached_claim_names(deps, managed)) is not None and cached_names <= set(known):
         return ()
-    return await _listed(services, managed)
+    return await _list_claims(deps, managed)
 
 
-async def _listed(services: Services, managed: Claimant) -> Sequence[Claim]:
+async def _list_claims(deps: Dependencies, managed: Claimant) -> Sequence[Claim]:
     """List the resource's claims from the API server."""
-    found = await services.store.of_holder(managed.holder)
-    return [each for each in found if each.spec.holder.same(managed.holder)]
+    claims = await deps.store.list_by_holder(managed.holder)
+    return [each for each in claims if each.spec.holder.is_same(managed.holder)]
 
 
-def _key_of_holder(claim: Claim) -> Key:
+def _holder_key(claim: Claim) -> Key:
     holder = claim.spec.holder
     return Key(holder.kind, holder.namespace, holder.name)

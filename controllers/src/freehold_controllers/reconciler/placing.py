@@ -15,19 +15,19 @@ from freehold import tenure
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.property import Change
 from freehold.kinds.registry import KINDS
-from freehold.kinds.spec_fields import properties
+from freehold.kinds.spec_fields import spec_fields
 from freehold.kube.objects import Object
-from freehold.placement import partition_of
-from freehold_controllers.runtime.dispatch import by_key
+from freehold.placement import shard_for
+from freehold_controllers.runtime.dispatch import default_shard
 from freehold_controllers.runtime.partitions import NotActive
 
-_CONTAINER = "(database|schema)(Name|Ref)"
+_CONTAINER_FIELDS = "(database|schema)(Name|Ref)"
 """Pattern for the fields that name an object's database or schema."""
 
-_SUBJECT = "on[A-Z].*|(object|table|view|target)(Name|Ref)|future|all"
+_BINDING_TARGET_FIELDS = "on[A-Z].*|(object|table|view|target)(Name|Ref)|future|all"
 """Pattern for the fields that name a binding's target."""
 
-_OTHERWISE: Mapping[str, str] = {
+_SCOPE_FIELDS_BY_KIND: Mapping[str, str] = {
     "AccountRoleAssignment": "role(Name|Ref)",
     "DatabaseRoleAssignment": "databaseRole(Ref)?",
     "GrantPrivilegesToShare": "share(Ref)?",
@@ -35,34 +35,34 @@ _OTHERWISE: Mapping[str, str] = {
 """Patterns for the kinds whose bindings are listed by role or grantee."""
 
 
-def place(found: Object) -> int:
+def shard_key(resource: Object) -> int:
     """Return the shard of a resource in a Snowflake domain."""
-    if found.kind == PROVIDER_CONFIG.kind:
+    if resource.kind == PROVIDER_CONFIG.kind:
         # The ProviderConfigs of a namespace share Secrets and a RoleBinding (see `CredentialProtector`).
-        return partition_of(found.namespace)
-    if found.kind not in KINDS:
-        return by_key(found.key)
-    if KINDS[found.kind].surroundings:
+        return shard_for(resource.namespace)
+    if resource.kind not in KINDS:
+        return default_shard(resource.key)
+    if KINDS[resource.kind].surroundings:
         # `graph_lock` is local to a process, so all tasks share one shard however they name their schema.
-        return partition_of(found.kind)
-    scope = {name: found.spec[name] for name in scope_fields(found.kind) if name in found.spec}
-    return partition_of(found.namespace, scope or KINDS[found.kind].object_class)
+        return shard_for(resource.kind)
+    scope = {name: resource.spec[name] for name in scope_fields(resource.kind) if name in resource.spec}
+    return shard_for(resource.namespace, scope or KINDS[resource.kind].object_class)
 
 
 @cache
 def scope_fields(kind: str) -> tuple[str, ...]:
     """Return the spec fields that name a kind's scope. Account-level kinds have none."""
-    pattern = _OTHERWISE.get(kind, _SUBJECT if KINDS[kind].slots else _CONTAINER)
-    fixed = (each.name for each in properties(KINDS[kind].spec) if each.facts.change is Change.IDENTITY)
-    return tuple(name for name in fixed if re.fullmatch(pattern, name))
+    pattern = _SCOPE_FIELDS_BY_KIND.get(kind, _BINDING_TARGET_FIELDS if KINDS[kind].slots else _CONTAINER_FIELDS)
+    identity_fields = (each.name for each in spec_fields(KINDS[kind].spec) if each.property.change is Change.IDENTITY)
+    return tuple(name for name in identity_fields if re.fullmatch(pattern, name))
 
 
-def require_placed(found: Object) -> None:
+def check_shard(resource: Object) -> None:
     """Check that a freshly read resource belongs to the shard of the current reconcile.
 
     Raises:
         NotActive: The resource was recreated in another shard, and the cache does not show that yet.
     """
-    held = tenure.present()
-    if held is not None and place(found) != held.partition:
-        raise NotActive(f"{found.key} was deleted and applied anew, and lies in another partition now")
+    token = tenure.current_fencing_token()
+    if token is not None and shard_key(resource) != token.partition:
+        raise NotActive(f"{resource.key} was deleted and applied anew, and lies in another partition now")

@@ -18,23 +18,23 @@ from freehold.kinds.account.providerconfig import (
     PROVIDER_CONFIG,
     ProviderConfigSpec,
     ProviderConfigStatus,
-    interval,
+    parse_duration,
 )
-from freehold.kube.conditions import conditions_of
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.decision import Stop
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
 from freehold.login_policy import LoginPolicy
-from freehold.resolve import describe
+from freehold.resolve import format_validation_error
 from freehold.snowflake.errors import ConfigurationError
-from freehold.snowflake.settings import ConnectionSettings, settings_from
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.secret import Secret, Secrets, secret_of
+from freehold.snowflake.settings import ConnectionSettings, build_connection_settings
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.secret import CachedSecret, SecretCache, credentials_secret_name
 
 
 @dataclass(frozen=True, slots=True)
-class Login:
+class VerifiedLogin:
     """A login that worked when it was last verified.
 
     Attributes:
@@ -47,13 +47,13 @@ class Login:
     account: Account
     user: str = ""
 
-    def acting_as(self, role: str | None) -> Login:
+    def acting_as(self, role: str | None) -> VerifiedLogin:
         """Return this login with another role. None keeps the current role."""
-        return self if role is None else replace(self, settings=self.settings.acting_as(role), role=role)
+        return self if role is None else replace(self, settings=self.settings.with_role(role), role=role)
 
 
 @dataclass(frozen=True, slots=True)
-class Intervals:
+class ResyncIntervals:
     """Resync intervals set by a ProviderConfig. None means the default.
 
     Attributes:
@@ -65,14 +65,14 @@ class Intervals:
     deep: timedelta | None = None
 
 
-class Providers:
+class Connector:
     """Provides logins and settings from the cached ProviderConfigs."""
 
     def __init__(
         self,
         configs: Mapping[tuple[str, str], Object],
-        secrets: Secrets,
-        following: Following,
+        secrets: SecretCache,
+        tracker: DependencyTracker,
         policy: LoginPolicy,
     ) -> None:
         """Initialize the connector.
@@ -83,11 +83,11 @@ class Providers:
         """
         self._configs = configs
         self._secrets = secrets
-        self._following = following
+        self._tracker = tracker
         self._policy = policy
-        self._used: dict[str, Login] = {}
+        self._logins: dict[str, VerifiedLogin] = {}
 
-    async def login(self, asker: Key, namespace: str, name: str, *, winding_up: bool = True) -> Login:
+    async def login(self, dependent: Key, namespace: str, name: str, *, deleting: bool = True) -> VerifiedLogin:
         """Return the verified login of a ProviderConfig, and enqueue `dependent` when it changes.
 
         Args:
@@ -96,42 +96,46 @@ class Providers:
         Raises:
             ReconcileError: The ProviderConfig is missing, being deleted, not ready or not yet verified.
         """
-        self._following.follow(asker, Key(PROVIDER_CONFIG.kind, namespace, name))
+        self._tracker.track(dependent, Key(PROVIDER_CONFIG.kind, namespace, name))
         config = self._configs.get((namespace, name))
         if config is None:
-            raise _wait(f"ProviderConfig {namespace}/{name} doesn't exist: apply it, or correct spec.providerRef")
-        if config.deleting and not winding_up:
-            raise _wait(f"ProviderConfig {namespace}/{name} is being deleted: use another one in spec.providerRef")
-        if config.deleting and config.uid in self._used:
+            raise _not_ready_error(
+                f"ProviderConfig {namespace}/{name} doesn't exist: apply it, or correct spec.providerRef"
+            )
+        if config.deleting and not deleting:
+            raise _not_ready_error(
+                f"ProviderConfig {namespace}/{name} is being deleted: use another one in spec.providerRef"
+            )
+        if config.deleting and config.uid in self._logins:
             # Use the cached login. In a namespace deletion, the Secret can disappear before the last resource.
-            return self._used[config.uid]
-        status = _verified(config, asker)
-        secret, settings = await self.settings(asker, config)
+            return self._logins[config.uid]
+        status = _ready_status(config, dependent)
+        secret, settings = await self.settings(dependent, config)
         if status.account is None:
-            raise _unverified(config)
+            raise _unverified_error(config)
         account = Account(key=status.account.key, name=status.account.name)
         role = settings.role or status.role or ""
         # Always activate the role by name, because the user's default role can change.
-        login = Login(settings.acting_as(role or None), role, account, status.user or "")
+        login = VerifiedLogin(settings.with_role(role or None), role, account, status.user or "")
         # A Secret that was rewritten with the same values needs no new verification.
-        if secret.version != status.secret_resource_version and self._used.get(config.uid) != login:
-            raise _unverified(config, " with its present Secret")
-        self._remember(config, login)
+        if secret.version != status.secret_resource_version and self._logins.get(config.uid) != login:
+            raise _unverified_error(config, " with its present Secret")
+        self._cache_login(config, login)
         return login
 
-    def intervals(self, namespace: str, name: str) -> Intervals:
+    def intervals(self, namespace: str, name: str) -> ResyncIntervals:
         """Return the resync intervals of a ProviderConfig. They are unset if it does not exist."""
         config = self._configs.get((namespace, name))
-        given = [config and config.spec.get(field) for field in ("resyncInterval", "deepResyncInterval")]
-        return Intervals(*(interval(each) if each else None for each in given))
+        values = [config and config.spec.get(field) for field in ("resyncInterval", "deepResyncInterval")]
+        return ResyncIntervals(*(parse_duration(each) if each else None for each in values))
 
-    def _remember(self, config: Object, login: Login) -> None:
-        if config.uid not in self._used:
-            for gone in self._used.keys() - {each.uid for each in self._configs.values()}:
-                del self._used[gone]
-        self._used[config.uid] = login
+    def _cache_login(self, config: Object, login: VerifiedLogin) -> None:
+        if config.uid not in self._logins:
+            for deleted_uid in self._logins.keys() - {each.uid for each in self._configs.values()}:
+                del self._logins[deleted_uid]
+        self._logins[config.uid] = login
 
-    async def settings(self, asker: Key, config: Object) -> tuple[Secret, ConnectionSettings]:
+    async def settings(self, dependent: Key, config: Object) -> tuple[CachedSecret, ConnectionSettings]:
         """Return the Secret and connection settings of a ProviderConfig, whether or not it is verified.
 
         Raises:
@@ -141,48 +145,52 @@ class Providers:
         try:
             spec = config.parsed(ProviderConfigSpec)
         except ValidationError as error:
-            raise ConfigurationError(f"the manifest can't be used: {describe(error)}") from error
-        secret = Secret(None, None)
-        if name := secret_of(config):
-            secret = await self._secrets.read(asker, config.namespace, name)
+            raise ConfigurationError(f"the manifest can't be used: {format_validation_error(error)}") from error
+        secret = CachedSecret(None, None)
+        if name := credentials_secret_name(config):
+            secret = await self._secrets.read(dependent, config.namespace, name)
         account = config.status.get("account") or {}
-        settings = settings_from(
+        settings = build_connection_settings(
             spec,
             namespace=config.namespace,
             name=config.name,
             secret=secret.data,
             policy=self._policy,
             account_key=account.get("key"),
-            revision=revision(config, secret),
+            revision=config_revision(config, secret),
             as_of=time.monotonic(),
         )
         return secret, settings
 
 
-def revision(config: Object, secret: Secret) -> str:
+def config_revision(config: Object, secret: CachedSecret) -> str:
     """Return a string that changes whenever the ProviderConfig's spec or its Secret changes."""
-    uid = secret.head.uid if secret.head else ""
+    uid = secret.partial.uid if secret.partial else ""
     return f"{config.uid}/{config.generation}/{uid}/{secret.version or ''}"
 
 
-def _verified(config: Object, asker: Key) -> ProviderConfigStatus:
+def _ready_status(config: Object, dependent: Key) -> ProviderConfigStatus:
     """Return the status of a ProviderConfig. Raise unless it is Ready for its current generation."""
-    ready = next((each for each in conditions_of(config) if each.type == "Ready"), None)
+    ready = next((each for each in get_conditions(config) if each.type == "Ready"), None)
     # A deletion request increments the generation without changing the spec.
     current = ready is not None and (ready.observed_generation == config.generation or config.deleting)
     if ready is not None and current and ready.status == "True":
         return ProviderConfigStatus.model_validate(config.status)
     if ready is None or not current:
-        raise _unverified(config)
+        raise _unverified_error(config)
     # Do not reveal the details to other namespaces.
-    told = f"{ready.reason}: {ready.message}" if config.namespace == asker.namespace else ready.reason
-    raise _wait(f"ProviderConfig {config.namespace}/{config.name} isn't ready: {told}")
+    detail = f"{ready.reason}: {ready.message}" if config.namespace == dependent.namespace else ready.reason
+    raise _not_ready_error(f"ProviderConfig {config.namespace}/{config.name} isn't ready: {detail}")
 
 
-def _unverified(config: Object, what: str = "") -> Stopped:
+def _unverified_error(config: Object, suffix: str = "") -> ReconcileError:
     """Return the error for a ProviderConfig that the account controller has yet to verify."""
-    return _wait(f"ProviderConfig {config.namespace}/{config.name} isn't verified yet{what}", brief=True)
+    return _not_ready_error(
+        f"ProviderConfig {config.namespace}/{config.name} isn't verified yet{suffix}", suppress_event=True
+    )
 
 
-def _wait(message: str, *, brief: bool = False) -> Stopped:
-    return Stopped(Stop(Reason.DEPENDENCY_NOT_READY, message, passing=True, brief=brief))
+def _not_ready_error(message: str, *, suppress_event: bool = False) -> ReconcileError:
+    return ReconcileError(
+        Blocked(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True, suppress_event=suppress_event)
+    )

@@ -17,44 +17,54 @@ from freehold.identifiers import InvalidName
 from freehold.kinds.registry import KINDS
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.decision import Stop
-from freehold.lifecycle.reasons import AWAITED, OBSERVED, PASSING, Reason
+from freehold.lifecycle.decision import Blocked
+from freehold.lifecycle.reasons import POLLED, RETRYABLE, WAITING, Reason
 from freehold.observation import Depth
 from freehold.snowflake.errors import CircuitOpen, ConfigurationError, SnowflakeError
-from freehold_controllers.reconciler.basis import Basis, Outdated
-from freehold_controllers.reconciler.freshness import Freshness
-from freehold_controllers.reconciler.managed import asked_now, foreign_provider, provider_of, status_of
-from freehold_controllers.reconciler.outcome import Stopped, deletion_stop_for, stop_for, undeletable
-from freehold_controllers.reconciler.placing import require_placed
-from freehold_controllers.reconciler.provider import Intervals
-from freehold_controllers.reconciler.rehearsal import Plans
-from freehold_controllers.reconciler.run import Run
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.reconciler.status import well
+from freehold_controllers.reconciler.basis import CachedRead, StaleCache
+from freehold_controllers.reconciler.freshness import LastSuccessMetrics
+from freehold_controllers.reconciler.managed import (
+    cross_namespace_provider,
+    parse_status,
+    provider_ref,
+    reconcile_request,
+)
+from freehold_controllers.reconciler.outcome import (
+    ReconcileError,
+    blocked_by_error,
+    deletion_blocked,
+    deletion_blocked_by_error,
+)
+from freehold_controllers.reconciler.placing import check_shard
+from freehold_controllers.reconciler.provider import ResyncIntervals
+from freehold_controllers.reconciler.rehearsal import PlanMetrics
+from freehold_controllers.reconciler.run import ReconcileRun
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.reconciler.status import is_healthy
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.work import Done, Forget, Hold, Result, Unfinished
+from freehold_controllers.runtime.work import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
 
-SLOW = timedelta(minutes=30)
+STALLED_RESYNC_INTERVAL = timedelta(minutes=30)
 """Minimum resync interval for a resource whose failure needs user intervention."""
 
-DEEP = timedelta(hours=6)
+DEEP_RESYNC_INTERVAL = timedelta(hours=6)
 """Default interval between deep observations, which also read parameters and run detail queries."""
 
 
 _log = logging.getLogger(__name__)
 
 
-class Reconciler:
+class ManagedReconciler:
     """Reconciles the resources of Snowflake kinds."""
 
-    def __init__(self, services: Services) -> None:
-        self._services = services
-        self._deep_at: dict[Key, float] = {}
-        self._stuck: dict[Key, str] = {}
-        self._plans = Plans()
-        self._freshness = Freshness()
+    def __init__(self, deps: Dependencies) -> None:
+        self._deps = deps
+        self._last_deep_observation: dict[Key, float] = {}
+        self._non_converging: dict[Key, str] = {}
+        self._plan_metrics = PlanMetrics()
+        self._success_metrics = LastSuccessMetrics()
 
-    async def __call__(self, key: Key, not_before: float = math.inf) -> Result:
+    async def __call__(self, key: Key, not_before: float = math.inf) -> ReconcileOutcome:
         """Reconcile one resource.
 
         Args:
@@ -64,84 +74,106 @@ class Reconciler:
             RetryableError: A retry may succeed. The failure is already reported in the status.
             ApiError: A request to the API server failed.
         """
-        services, path = self._services, KINDS[key.kind].resource.path
-        if urgency.present().rank == Priority.RESYNC and not services.read_only:
-            basis = Basis(services)
-            copy = basis.copy(path, key.namespace, key.name)
-            if copy is not None and not copy.deleting and self._depth(copy) == "shallow":
-                with suppress(Outdated):
-                    return await self._pass(copy, basis, "shallow", not_before)
+        deps, path = self._deps, KINDS[key.kind].resource.path
+        if urgency.current_priority().rank == Priority.RESYNC and not deps.read_only:
+            cached = CachedRead(deps)
+            cached_resource = cached.get(path, key.namespace, key.name)
+            if (
+                cached_resource is not None
+                and not cached_resource.deleting
+                and self._choose_depth(cached_resource) == "shallow"
+            ):
+                with suppress(StaleCache):
+                    return await self._reconcile(cached_resource, cached, "shallow", not_before)
         try:
             # Read live, because the cache may not have the status from the previous reconcile yet.
-            found = await services.kube.get(path, key.name, key.namespace)
+            resource = await deps.kube.get(path, key.name, key.namespace)
         except NotFound:
             self.forget(key)
             return Forget()
-        return await self._pass(found, Basis(services), self._depth(found), not_before)
+        return await self._reconcile(resource, CachedRead(deps), self._choose_depth(resource), not_before)
 
-    async def _pass(self, found: Object, basis: Basis, depth: Depth, not_before: float) -> Result:
-        key = found.key
+    async def _reconcile(
+        self, resource: Object, cached: CachedRead, depth: Depth, not_before: float
+    ) -> ReconcileOutcome:
+        key = resource.key
         # The reconcile registers its dependencies again.
-        self._services.following.forget(key)
-        require_placed(found)
-        run = Run(self._services, found, basis, depth=depth, not_before=not_before, stuck=self._stuck.get(key))
-        intervals = self._intervals(found)
+        self._deps.tracker.forget(key)
+        check_shard(resource)
+        run = ReconcileRun(
+            self._deps,
+            resource,
+            cached,
+            depth=depth,
+            not_before=not_before,
+            non_converging_hash=self._non_converging.get(key),
+        )
+        intervals = self._intervals(resource)
         # A deep observation happens only on a resync, so the longer interval applies.
-        self._freshness.expect(key, max(intervals.deep or DEEP, intervals.resync or SLOW).total_seconds())
-        hold = None
+        self._success_metrics.track(
+            key,
+            max(intervals.deep or DEEP_RESYNC_INTERVAL, intervals.resync or STALLED_RESYNC_INTERVAL).total_seconds(),
+        )
+        pause = None
         try:
-            await run.delete() if found.deleting else await run.reconcile()
-        except Stopped as stopped:
-            stop = stopped.stop
+            await run.delete() if resource.deleting else await run.reconcile()
+        except ReconcileError as failure:
+            blocked = failure.blocked
         except InvalidName as error:
-            stop = Stop(Reason.VALIDATION_FAILED, f"the manifest can't be used: {error}")
+            blocked = Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {error}")
         except (SnowflakeError, ConfigurationError) as error:
-            _log.debug("%s: %s %s", run.report, error, error.trace if isinstance(error, SnowflakeError) else "")
-            stop = (deletion_stop_for if found.deleting else stop_for)(error, run.report, foreign_provider(found))
-            hold = Hold(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
+            _log.debug("%s: %s %s", run.status_writer, error, error.trace if isinstance(error, SnowflakeError) else "")
+            blocked = (deletion_blocked_by_error if resource.deleting else blocked_by_error)(
+                error, run.status_writer, cross_namespace_provider(resource)
+            )
+            pause = PauseGroup(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
         else:
-            self._succeeded(key, run)
-            return Done(every=self._intervals(found).resync)
-        await basis.confirm()
-        if found.deleting:
-            stop = undeletable(stop, read_only=self._services.read_only)
-        if stop.reason is Reason.NOT_CONVERGING:
-            self._stuck[key] = run.report.applied_hash
-        if stop.reason in AWAITED:
-            self._freshness.forget(key)
-        await run.report.stopped(stop)
-        self._plans.note(key, stop.plan)
-        if hold:
-            return hold
-        if stop.soon or stop.reason in PASSING:
-            raise Unfinished(stop.message, slowly=stop.slowly)
+            self._record_success(key, run)
+            return Result(interval=self._intervals(resource).resync)
+        await cached.confirm()
+        if resource.deleting:
+            blocked = deletion_blocked(blocked, read_only=self._deps.read_only)
+        if blocked.reason is Reason.NOT_CONVERGING:
+            self._non_converging[key] = run.status_writer.applied_hash
+        if blocked.reason in WAITING:
+            self._success_metrics.forget(key)
+        await run.status_writer.report_blocked(blocked)
+        self._plan_metrics.set_plan(key, blocked.plan)
+        if pause:
+            return pause
+        if blocked.retryable or blocked.reason in RETRYABLE:
+            raise RetryableError(blocked.message, delay_first_retry=blocked.delay_first_retry)
         # The state in Snowflake can change without an event, so such failures keep the normal resync interval.
-        return Done(every=self._intervals(found).resync) if stop.reason in OBSERVED else Done(resync=SLOW)
+        return (
+            Result(interval=self._intervals(resource).resync)
+            if blocked.reason in POLLED
+            else Result(requeue_after=STALLED_RESYNC_INTERVAL)
+        )
 
-    def _succeeded(self, key: Key, run: Run) -> None:
-        self._stuck.pop(key, None)
-        self._plans.note(key, ())
-        self._freshness.succeeded(key, deep=run.looked_deep)
-        if run.looked_deep:
-            self._deep_at[key] = time.monotonic()
+    def _record_success(self, key: Key, run: ReconcileRun) -> None:
+        self._non_converging.pop(key, None)
+        self._plan_metrics.set_plan(key, ())
+        self._success_metrics.record_success(key, deep=run.observed_deep)
+        if run.observed_deep:
+            self._last_deep_observation[key] = time.monotonic()
 
-    def _depth(self, found: Object) -> Depth:
+    def _choose_depth(self, resource: Object) -> Depth:
         """Choose the observation depth for an unchanged spec: deep if unhealthy, requested or due, otherwise shallow."""
-        place = hash(found.key) % 1000 / 1000
-        deep = (self._intervals(found).deep or DEEP).total_seconds()
+        offset = hash(resource.key) % 1000 / 1000
+        deep = (self._intervals(resource).deep or DEEP_RESYNC_INTERVAL).total_seconds()
         # Assume a past deep observation after a restart. The per-key offset and jitter spread the load.
-        looked = self._deep_at.setdefault(found.key, time.monotonic() - place * deep)
-        due = looked + deep * (0.9 + place / 5)
-        asked = asked_now(found) != status_of(found).last_handled_reconcile_now
-        return "shallow" if well(found) and not asked and time.monotonic() < due else "deep"
+        last_deep = self._last_deep_observation.setdefault(resource.key, time.monotonic() - offset * deep)
+        due = last_deep + deep * (0.9 + offset / 5)
+        requested = reconcile_request(resource) != parse_status(resource).last_handled_reconcile_now
+        return "shallow" if is_healthy(resource) and not requested and time.monotonic() < due else "deep"
 
-    def _intervals(self, found: Object) -> Intervals:
-        return self._services.providers.intervals(*provider_of(found))
+    def _intervals(self, resource: Object) -> ResyncIntervals:
+        return self._deps.connector.intervals(*provider_ref(resource))
 
     def forget(self, key: Key) -> None:
         """Discard the state of a key that was deleted or has moved to another replica."""
-        self._services.following.forget(key)
-        self._deep_at.pop(key, None)
-        self._stuck.pop(key, None)
-        self._plans.note(key, ())
-        self._freshness.forget(key)
+        self._deps.tracker.forget(key)
+        self._last_deep_observation.pop(key, None)
+        self._non_converging.pop(key, None)
+        self._plan_metrics.set_plan(key, ())
+        self._success_metrics.forget(key)

@@ -5,21 +5,21 @@ from dataclasses import replace
 from pydantic import ValidationError
 
 from freehold.kinds.common import Condition
-from freehold.kinds.names import Requested
-from freehold.kinds.references import references_of, secrets_of, with_names
+from freehold.kinds.names import ResourceRef
+from freehold.kinds.references import find_references, find_secret_references, with_resolved_names
 from freehold.kinds.registry import KINDS
-from freehold.kube.conditions import STALLED, conditions_of
+from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.decision import Stop, listed
-from freehold.lifecycle.reasons import LOST, Reason
-from freehold.resolve import Get, Unresolved, astray, resolve
-from freehold.validation import faults_of_referred
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.status import READY, REFERENCES_RESOLVED, Verdict, Verdicts
+from freehold.lifecycle.decision import Blocked, format_names
+from freehold.lifecycle.reasons import OBJECT_LOST, Reason
+from freehold.resolve import ResourceGetter, Unresolved, cross_schema_reference, resolve
+from freehold.validation import validate_resolved_references
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.status import READY, REFERENCES_RESOLVED, ConditionUpdate, ConditionUpdates
 
 
-async def resolved(managed: Managed, account: str, get: Get) -> Managed:
+async def resolve_references(managed: ManagedResource, account: str, get: ResourceGetter) -> ManagedResource:
     """Return the resource with the Snowflake name of each reference filled in. Self-references are allowed.
 
     Args:
@@ -29,119 +29,125 @@ async def resolved(managed: Managed, account: str, get: Get) -> Managed:
         ReconcileError: A referenced resource is missing, is not Ready for its current generation, is in another account
             or schema, or has a name that is invalid for the field.
     """
-    if stray := await astray(managed.kind, managed.object.namespace, managed.spec, get):
-        raise unresolved(stray)
+    if problem := await cross_schema_reference(managed.kind, managed.object.namespace, managed.spec, get):
+        raise unresolved_error(problem)
     names: dict[str, tuple[str, ...]] = {}
-    for requested in references_of(managed.spec, managed.object.namespace):
+    for ref in find_references(managed.spec, managed.object.namespace):
         # A self-reference needs only the name. Waiting for its own readiness would deadlock.
-        own = _key(requested) == managed.key
-        found = managed.object if own else await _usable(managed.key, requested, account, get)
-        names[requested.field] = await _parts(found, get)
+        is_self = _reference_key(ref) == managed.key
+        resource = managed.object if is_self else await _get_ready_dependency(managed.key, ref, account, get)
+        names[ref.field] = await _resolve_name_parts(resource, get)
     if not names:
         return managed
-    spec = with_names(managed.spec, names)
-    if faults := faults_of_referred(managed.kind, spec):
-        raise Stopped(Stop(Reason.VALIDATION_FAILED, "; ".join(faults)))
+    spec = with_resolved_names(managed.spec, names)
+    if errors := validate_resolved_references(managed.kind, spec):
+        raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
     return replace(managed, spec=spec)
 
 
-def verdicts(managed: Managed) -> Verdicts:
+def reference_conditions(managed: ManagedResource) -> ConditionUpdates:
     """Return the ReferencesResolved condition, or no update if the resource has no references."""
-    here = managed.object.namespace
-    referred = [f"{each.kind} {each.namespace}/{each.name}" for each in references_of(managed.spec, here)]
-    referred += [f"Secret {here}/{each.name}" for each in secrets_of(managed.spec)]
-    if not referred:
+    namespace = managed.object.namespace
+    dependencies = [f"{each.kind} {each.namespace}/{each.name}" for each in find_references(managed.spec, namespace)]
+    dependencies += [f"Secret {namespace}/{each.name}" for each in find_secret_references(managed.spec)]
+    if not dependencies:
         return {}
-    named = listed(tuple(dict.fromkeys(referred)))
-    return {REFERENCES_RESOLVED: Verdict("True", Reason.AVAILABLE, f"what it refers to is ready: {named}")}
+    names = format_names(tuple(dict.fromkeys(dependencies)))
+    return {REFERENCES_RESOLVED: ConditionUpdate("True", Reason.AVAILABLE, f"what it refers to is ready: {names}")}
 
 
-async def _parts(found: Object, get: Get) -> tuple[str, ...]:
+async def _resolve_name_parts(resource: Object, get: ResourceGetter) -> tuple[str, ...]:
     """Return the exact name parts of a resource's object."""
-    kind = KINDS[found.kind]
-    outcome = await resolve(kind, found.namespace, kind.spec.model_validate(found.spec), get)
+    kind = KINDS[resource.kind]
+    outcome = await resolve(kind, resource.namespace, kind.spec.model_validate(resource.spec), get)
     if isinstance(outcome, Unresolved):
-        raise unresolved(str(outcome))
+        raise unresolved_error(str(outcome))
     return outcome.parts
 
 
-async def _usable(asker: Key, requested: Requested, account: str, get: Get) -> Object:
-    found = await _get(requested, get)
-    if found is None:
-        raise unresolved(f"{requested} doesn't exist")
-    if requested.by_name and found.status.get("account") in (None, account):
-        return found
-    if found.deleting:
-        raise unresolved(f"{requested} is being deleted: delete this resource, too, or refer to another one")
-    ready = ready_now(found)
+async def _get_ready_dependency(dependent: Key, ref: ResourceRef, account: str, get: ResourceGetter) -> Object:
+    resource = await _get_referenced(ref, get)
+    if resource is None:
+        raise unresolved_error(f"{ref} doesn't exist")
+    if ref.weak and resource.status.get("account") in (None, account):
+        return resource
+    if resource.deleting:
+        raise unresolved_error(f"{ref} is being deleted: delete this resource, too, or refer to another one")
+    ready = current_ready_condition(resource)
     if ready is None or ready.status != "True":
-        if circle := await _circle(asker, found, get):
-            raise unresolved(
-                f"{requested} waits for this resource in turn ({' -> '.join(map(str, circle))}): leave one of these "
+        if cycle := await _find_cycle(dependent, resource, get):
+            raise unresolved_error(
+                f"{ref} waits for this resource in turn ({' -> '.join(map(str, cycle))}): leave one of these "
                 "references out of its manifest until all are ready"
             )
         if ready is None:
-            raise unresolved(f"{requested} isn't reconciled yet", passing=True, brief=True)
+            raise unresolved_error(f"{ref} isn't reconciled yet", keeps_ready=True, suppress_event=True)
         # In a chain of waiting resources, only the first records an Event.
-        waits = ready.reason == Reason.DEPENDENCY_NOT_READY
+        waiting = ready.reason == Reason.DEPENDENCY_NOT_READY
         # A stalled dependency blocks observation indefinitely, so this resource must not stay Ready.
-        stalled = any(each.type == STALLED and each.status == "True" for each in conditions_of(found))
-        passing = not (waits or stalled or ready.reason in LOST)
-        raise unresolved(f"{requested} isn't ready: {ready.reason}", passing=passing, brief=waits)
-    if found.status.get("account") != account:
+        stalled = any(each.type == STALLED and each.status == "True" for each in get_conditions(resource))
+        keeps_ready = not (waiting or stalled or ready.reason in OBJECT_LOST)
+        raise unresolved_error(f"{ref} isn't ready: {ready.reason}", keeps_ready=keeps_ready, suppress_event=waiting)
+    if resource.status.get("account") != account:
         # A name from another account would be mistaken for the object with that name in this account.
-        raise unresolved(f"{requested} lives in account {found.status.get('account')}, not in {account}")
-    return found
+        raise unresolved_error(f"{ref} lives in account {resource.status.get('account')}, not in {account}")
+    return resource
 
 
-async def _circle(asker: Key, first: Object, get: Get) -> tuple[Key, ...]:
+async def _find_cycle(dependent: Key, first: Object, get: ResourceGetter) -> tuple[Key, ...]:
     """Return the cycle of references from `dependent` through `first` and back, or an empty tuple."""
-    seen = {first.key}
-    ways: list[tuple[Object, tuple[Key, ...]]] = [(first, (asker, first.key))]
-    while ways:
-        found, way = ways.pop()
-        for requested in _references_in(found):
-            key = _key(requested)
-            if key == asker:
-                return (*way, key)
-            if key not in seen and (further := await _get(requested, get)) is not None:
-                seen.add(key)
-                ways.append((further, (*way, key)))
+    visited = {first.key}
+    stack: list[tuple[Object, tuple[Key, ...]]] = [(first, (dependent, first.key))]
+    while stack:
+        resource, path = stack.pop()
+        for ref in _blocking_references(resource):
+            key = _reference_key(ref)
+            if key == dependent:
+                return (*path, key)
+            if key not in visited and (referenced := await _get_referenced(ref, get)) is not None:
+                visited.add(key)
+                stack.append((referenced, (*path, key)))
     return ()
 
 
-def _references_in(found: Object) -> tuple[Requested, ...]:
+def _blocking_references(resource: Object) -> tuple[ResourceRef, ...]:
     """Return the references that a resource may be waiting for. A Ready resource has none."""
-    ready = ready_now(found)
+    ready = current_ready_condition(resource)
     if ready is not None and ready.status == "True":
         return ()
     try:
-        spec = KINDS[found.kind].spec.model_validate(found.spec)
-        return tuple(each for each in references_of(spec, found.namespace) if not each.by_name)
+        spec = KINDS[resource.kind].spec.model_validate(resource.spec)
+        return tuple(each for each in find_references(spec, resource.namespace) if not each.weak)
     except ValidationError:
         return ()
 
 
-def ready_now(found: Object) -> Condition | None:
+def current_ready_condition(resource: Object) -> Condition | None:
     """Return the Ready condition if it applies to the resource's current generation, otherwise None."""
-    told = (each for each in conditions_of(found) if each.type == READY)
-    return next((each for each in told if each.observed_generation == found.generation), None)
+    ready_conditions = (each for each in get_conditions(resource) if each.type == READY)
+    return next((each for each in ready_conditions if each.observed_generation == resource.generation), None)
 
 
-async def _get(requested: Requested, get: Get) -> Object | None:
-    return await get(KINDS[requested.kind].resource.path, requested.namespace, requested.name)
+async def _get_referenced(ref: ResourceRef, get: ResourceGetter) -> Object | None:
+    return await get(KINDS[ref.kind].resource.path, ref.namespace, ref.name)
 
 
-def _key(requested: Requested) -> Key:
-    return Key(requested.kind, requested.namespace, requested.name)
+def _reference_key(ref: ResourceRef) -> Key:
+    return Key(ref.kind, ref.namespace, ref.name)
 
 
-def unresolved(message: str, *, passing: bool = False, brief: bool = False) -> Stopped:
+def unresolved_error(message: str, *, keeps_ready: bool = False, suppress_event: bool = False) -> ReconcileError:
     """Return the error for an unresolved reference. The resource is enqueued when the dependency changes.
 
     Args:
         keeps_ready: The dependency still exists, so an object already created with it is unaffected.
         suppress_event: The dependency is still becoming ready, so no Event is needed.
     """
-    stop = Stop(Reason.DEPENDENCY_NOT_READY, message, passing=passing, brief=brief, condition=REFERENCES_RESOLVED)
-    return Stopped(stop)
+    stop = Blocked(
+        Reason.DEPENDENCY_NOT_READY,
+        message,
+        keeps_ready=keeps_ready,
+        suppress_event=suppress_event,
+        condition=REFERENCES_RESOLVED,
+    )
+    return ReconcileError(stop)

@@ -7,35 +7,35 @@ from collections.abc import Sequence
 
 from prometheus_client import Gauge
 
-from freehold.claims import Evidence
+from freehold.claims import OwnershipProof
 from freehold.kube.objects import Key
 from freehold.lifecycle.decision import (
     Absence,
+    Blocked,
     Create,
-    HandOver,
     InSync,
+    ReconcileInput,
     Recreate,
     Release,
-    Stop,
-    Subject,
-    Tell,
+    ReportDrift,
+    TransferClaim,
     Update,
 )
-from freehold.lifecycle.foresight import foreseen, planned
+from freehold.lifecycle.foresight import plan_statements, simulate
 from freehold.lifecycle.reasons import Reason
 from freehold.metrics import REGISTRY
 from freehold.observation import Observation
 from freehold.snowflake import transfer
-from freehold.snowflake.preflight import missing_parent
+from freehold.snowflake.preflight import check_parents
 from freehold.sql import Sql
 from freehold_controllers.reconciler import dropping
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped, require
-from freehold_controllers.reconciler.remote import Remote
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.reconciler.updating import lock_out_by
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError, raise_if_blocked
+from freehold_controllers.reconciler.remote import ExternalClient
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.reconciler.updating import update_lockout_blocker
 
-_PLANNED = Gauge(
+_PLANNED_STATEMENTS = Gauge(
     "freehold_planned_statements",
     "Statements that mode ReadOnly keeps from being sent.",
     ["kind", "verb"],
@@ -43,9 +43,13 @@ _PLANNED = Gauge(
 )
 
 
-async def rehearse(
-    services: Services, managed: Managed, remote: Remote, subject: Subject, view: Observation | Absence
-) -> tuple[InSync | Tell, Observation]:
+async def dry_run(
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    inputs: ReconcileInput,
+    state: Observation | Absence,
+) -> tuple[InSync | ReportDrift, Observation]:
     """Simulate a reconcile, and return its result if it would write nothing.
 
     Args:
@@ -57,69 +61,73 @@ async def rehearse(
             plan.
         SnowflakeError: A query for blockers failed.
     """
-    settled, decision = foreseen(subject, view)
-    dropped: Sequence[Sql] = ()
-    match decision, view:
-        case Stop() as stop, _:
-            raise Stopped(stop)
-        case (InSync() | Tell()) as end, Observation() if _evidence(settled) == _evidence(subject):
-            return end, view
-        case Recreate(), _ if settled.claim is not None:
-            await dropping.require_way(services, managed, settled.claim.identity.identity, remote, settled)
-            dropped = await dropping.planned(managed, remote, view) if isinstance(view, Observation) else ()
-        case Create(), _ if _evidence(settled) is None:
-            require(await missing_parent(remote, managed.spec))
+    simulated, decision = simulate(inputs, state)
+    drop_statements: Sequence[Sql] = ()
+    match decision, state:
+        case Blocked() as blocked, _:
+            raise ReconcileError(blocked)
+        case (InSync() | ReportDrift()) as result, Observation() if _ownership_proof(simulated) == _ownership_proof(
+            inputs
+        ):
+            return result, state
+        case Recreate(), _ if simulated.claim is not None:
+            await dropping.check_droppable(deps, managed, simulated.claim.identity.identity, client, simulated)
+            drop_statements = await dropping.plan_drop(managed, client, state) if isinstance(state, Observation) else ()
+        case Create(), _ if _ownership_proof(simulated) is None:
+            raise_if_blocked(await check_parents(client, managed.spec))
         case Update() as update, _:
-            require(lock_out_by(remote, update))
-    statements = planned(settled, decision, view, force=managed.force_destroy, dropped=dropped)
-    plan = await transfer.planned(remote, managed.spec, statements)
-    raise Stopped(plan if isinstance(plan, Stop) else withheld(plan))
+            raise_if_blocked(update_lockout_blocker(client, update))
+    statements = plan_statements(
+        simulated, decision, state, force=managed.force_destroy, drop_statements=drop_statements
+    )
+    plan = await transfer.with_suspension(client, managed.spec, statements)
+    raise ReconcileError(plan if isinstance(plan, Blocked) else read_only_result(plan))
 
 
-def _evidence(subject: Subject) -> Evidence | None:
-    return subject.claim.evidence if subject.claim else None
+def _ownership_proof(inputs: ReconcileInput) -> OwnershipProof | None:
+    return inputs.claim.evidence if inputs.claim else None
 
 
-def withheld(statements: Sequence[Sql], consequence: str = "") -> Stop:
+def read_only_result(statements: Sequence[Sql], side_effects: str = "") -> Blocked:
     """Return the result of a reconcile that would have sent statements or recorded ownership.
 
     Args:
         side_effects: Message suffix that describes effects which the statements do not show.
     """
-    what = "what status.plan says isn't sent" if statements else "it isn't written whose the object is"
-    message = f"the controllers run in mode ReadOnly: {what}{consequence}"
-    return Stop(Reason.READ_ONLY, message, passing=True, plan=tuple(each.shown for each in statements))
+    detail = "what status.plan says isn't sent" if statements else "it isn't written whose the object is"
+    message = f"the controllers run in mode ReadOnly: {detail}{side_effects}"
+    return Blocked(Reason.READ_ONLY, message, keeps_ready=True, plan=tuple(each.redacted for each in statements))
 
 
-def withheld_end(subject: Subject, decision: Release | HandOver) -> Stop | None:
+def read_only_claim_result(inputs: ReconcileInput, decision: Release | TransferClaim) -> Blocked | None:
     """Return the result of a deletion that would release or transfer a claim, or None if the claim owns no object."""
-    if subject.claim is None or not subject.claim.telling:
+    if inputs.claim is None or not inputs.claim.may_own_object:
         return None
-    if isinstance(decision, HandOver):
-        what = f"{subject} isn't handed over to {decision.to}"
+    if isinstance(decision, TransferClaim):
+        detail = f"{inputs} isn't handed over to {decision.to}"
     else:
-        what = f"the resource isn't let go ({decision.why})"
-    return Stop(Reason.READ_ONLY, f"the controllers run in mode ReadOnly: {what}")
+        detail = f"the resource isn't let go ({decision.message})"
+    return Blocked(Reason.READ_ONLY, f"the controllers run in mode ReadOnly: {detail}")
 
 
-def withheld_release() -> Stop:
+def read_only_finalizer_result() -> Blocked:
     """Return the result of a deletion that would only remove the finalizer."""
-    return Stop(
+    return Blocked(
         Reason.READ_ONLY, "the controllers run in mode ReadOnly: nothing is let go before they run in ReadWrite"
     )
 
 
-class Plans:
+class PlanMetrics:
     """Exports the number of planned statements by kind and verb."""
 
     def __init__(self) -> None:
         self._verbs: dict[Key, Counter[str]] = {}
 
-    def note(self, key: Key, plan: tuple[str, ...]) -> None:
+    def set_plan(self, key: Key, plan: tuple[str, ...]) -> None:
         """Replace the plan that is counted for a resource."""
         after = Counter(statement.split(maxsplit=1)[0] for statement in plan)
         before = self._verbs.pop(key, Counter())
         for verb in before | after:
-            _PLANNED.labels(key.kind, verb).inc(after[verb] - before[verb])
+            _PLANNED_STATEMENTS.labels(key.kind, verb).inc(after[verb] - before[verb])
         if after:
             self._verbs[key] = after

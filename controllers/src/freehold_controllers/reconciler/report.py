@@ -16,35 +16,35 @@ from freehold import planning
 from freehold.kinds.common import SnowflakeSpec, SnowflakeStatus
 from freehold.kinds.property import Target
 from freehold.kinds.registry import KINDS
-from freehold.kinds.steps import Difference
-from freehold.kube.conditions import says
+from freehold.kinds.steps import FieldDiff
+from freehold.kube.conditions import has_condition
 from freehold.kube.objects import Object
-from freehold.lifecycle.decision import InSync, Stop, Tell, Update, listed
+from freehold.lifecycle.decision import Blocked, InSync, ReportDrift, Update, format_names
 from freehold.lifecycle.reasons import Reason
 from freehold.metrics import REGISTRY
 from freehold.observation import Observation, Row
 from freehold_controllers.reconciler import status
-from freehold_controllers.reconciler.basis import Basis
-from freehold_controllers.reconciler.managed import asked_now, status_of
-from freehold_controllers.reconciler.provider import Login
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.basis import CachedRead
+from freehold_controllers.reconciler.managed import parse_status, reconcile_request
+from freehold_controllers.reconciler.provider import VerifiedLogin
+from freehold_controllers.reconciler.services import Dependencies
 from freehold_controllers.reconciler.status import (
     DRIFT_DETECTED,
     OVERRIDDEN,
     READY,
     REFERENCES_RESOLVED,
     SYNCED,
-    Verdict,
-    Verdicts,
+    ConditionUpdate,
+    ConditionUpdates,
 )
 
-_CORRECTIONS = Counter(
+_DRIFT_CORRECTIONS = Counter(
     "freehold_drift_corrections", "Changes from outside that were taken back, by kind.", ["kind"], registry=REGISTRY
 )
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class ObjectResult:
     """Final state of one object or binding after a reconcile.
 
     Attributes:
@@ -52,11 +52,11 @@ class Found:
     """
 
     target: Target
-    end: InSync | Tell
-    seen: Observation
+    decision: InSync | ReportDrift
+    observed: Observation
 
 
-class Report:
+class StatusWriter:
     """Writes the status and Events of one reconcile.
 
     Attributes:
@@ -68,19 +68,19 @@ class Report:
         applied_hash: Hash of `applied`. Empty until the references are resolved.
     """
 
-    def __init__(self, services: Services, found: Object, basis: Basis) -> None:
-        self._basis = basis
-        self._services = services
-        self._kind = KINDS[found.key.kind]
+    def __init__(self, deps: Dependencies, resource: Object, cached: CachedRead) -> None:
+        self._cached = cached
+        self._deps = deps
+        self._kind = KINDS[resource.key.kind]
         # Create the series at 0, because Prometheus sees no increase in a series that starts at 1.
-        self._corrections = _CORRECTIONS.labels(self._kind.name)
-        self.found = found
+        self._corrections = _DRIFT_CORRECTIONS.labels(self._kind.name)
+        self.resource = resource
         self.name = ""
-        self.references: Verdicts = {REFERENCES_RESOLVED: None}
-        self.drift: dict[Target, tuple[Difference, ...]] = {}
+        self.references: ConditionUpdates = {REFERENCES_RESOLVED: None}
+        self.drift: dict[Target, tuple[FieldDiff, ...]] = {}
         self.applied: Mapping[str, str] = {}
         self.applied_hash = ""
-        self._overridden: Verdicts = {OVERRIDDEN: None}
+        self._overridden: ConditionUpdates = {OVERRIDDEN: None}
 
     def __str__(self) -> str:
         return f"{self._kind.object_type.lower()} {self.name}".strip()
@@ -88,9 +88,9 @@ class Report:
     @property
     def tracked(self) -> Mapping[str, str] | None:
         """Value hashes of all fields that were ever sent, or None if unknown."""
-        return status_of(self.found).tracked_parameters
+        return parse_status(self.resource).tracked_parameters
 
-    async def track(self, changed: Collection[str]) -> None:
+    async def track_fields(self, changed: Collection[str]) -> None:
         """Record the names of the fields about to be sent.
 
         The hashes of changed fields are cleared, because after a crash it is unknown which value was applied.
@@ -98,45 +98,51 @@ class Report:
         before = self.tracked or {}
         tracked = {**dict.fromkeys(self.applied, ""), **before, **dict.fromkeys(changed, "")}
         if tracked != before:
-            await self._apply(status_of(self.found).model_copy(update={"tracked_parameters": tracked}))
+            await self._apply_status(parse_status(self.resource).model_copy(update={"tracked_parameters": tracked}))
 
-    async def stopped(self, stop: Stop) -> None:
+    async def report_blocked(self, blocked: Blocked) -> None:
         """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
-        verdicts = {**status.verdicts_of(stop, self.found), **self._drift_told()}
-        if not stop.brief and not says(self.found, stop.message, reason=stop.reason):
-            note = f"{stop.message} ({stop.trace})" if stop.trace else stop.message
-            self.tell(stop.reason, note, type_="Normal" if stop.reason is Reason.RECONCILE_PAUSED else "Warning")
-        await self._write(verdicts, {"plan": list(stop.plan) or None})
+        updates = {**status.blocked_conditions(blocked, self.resource), **self._report_drift()}
+        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
+            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
+            self.record_event(
+                blocked.reason, message, type_="Normal" if blocked.reason is Reason.RECONCILE_PAUSED else "Warning"
+            )
+        await self._write_conditions(updates, {"plan": list(blocked.plan) or None})
 
-    async def ended(self, spec: SnowflakeSpec, login: Login, found: Sequence[Found]) -> None:
+    async def report_success(self, spec: SnowflakeSpec, login: VerifiedLogin, results: Sequence[ObjectResult]) -> None:
         """Set Ready and Synced to True and write the observed state of all objects and bindings."""
         observe_only = spec.management_policies.observe_only
-        state = f"{self} exists" if observe_only else f"{self} is as declared"
-        left = {each.target: each.end.differences for each in found if isinstance(each.end, Tell)}
-        if left:
-            state = f"{self} is left as it is, though it differs from what is declared: see condition {DRIFT_DETECTED}"
-            self.drift |= left
-        verdicts: dict[str, Verdict | None] = {
-            READY: Verdict("True", Reason.AVAILABLE, state),
-            SYNCED: Verdict("True", Reason.RECONCILE_SUCCESS, state),
-            **self._drift_told(),
+        message = f"{self} exists" if observe_only else f"{self} is as declared"
+        uncorrected = {
+            result.target: result.decision.diffs for result in results if isinstance(result.decision, ReportDrift)
         }
-        facts: dict[str, object] = {
+        if uncorrected:
+            message = (
+                f"{self} is left as it is, though it differs from what is declared: see condition {DRIFT_DETECTED}"
+            )
+            self.drift |= uncorrected
+        updates: dict[str, ConditionUpdate | None] = {
+            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
+            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
+            **self._report_drift(),
+        }
+        fields: dict[str, object] = {
             "fully_qualified_name": self.name,
             "account": login.account.name,
-            "show_output": self._kind.stable(_common(each.seen.row for each in found)),
+            "show_output": self._kind.status_columns(_merge_rows(result.observed.row for result in results)),
             "plan": None,
-            "last_handled_reconcile_now": asked_now(self.found),
+            "last_handled_reconcile_now": reconcile_request(self.resource),
         }
-        for each in found:
-            if each.seen.parameters is not None:
-                facts["parameters"] = planning.left_alone(self._kind, spec, each.seen) or None
-                facts["outputs"] = planning.outputs(self._kind, each.seen) or None
+        for result in results:
+            if result.observed.parameters is not None:
+                fields["parameters"] = planning.unmanaged_values(self._kind, spec, result.observed) or None
+                fields["outputs"] = planning.read_outputs(self._kind, result.observed) or None
         if not observe_only:
-            facts |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": self.applied}
-        await self._write(verdicts, facts)
+            fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": self.applied}
+        await self._write_conditions(updates, fields)
 
-    def uncovered(self, schemas: Sequence[str]) -> None:
+    def report_overriding_schemas(self, schemas: Sequence[str]) -> None:
         """Set the Overridden condition from the quoted names of the schemas where a future grant has no effect.
 
         If this is not called, the condition keeps its value.
@@ -144,54 +150,56 @@ class Report:
         self._overridden = {}
         if not schemas:
             return
-        note = (
-            f"it has no effect in {listed(schemas)}, whose own future grants on this type of object replace those of "
+        message = (
+            f"it has no effect in {format_names(schemas)}, whose own future grants on this type of object replace those of "
             "the database: grant it there, too"
         )
-        if not says(self.found, note, type=OVERRIDDEN):
-            self.tell(Reason.SCHEMAS_NOT_COVERED, note, type_="Warning")
-        self._overridden = {OVERRIDDEN: Verdict("True", Reason.SCHEMAS_NOT_COVERED, note)}
+        if not has_condition(self.resource, message, type=OVERRIDDEN):
+            self.record_event(Reason.SCHEMAS_NOT_COVERED, message, type_="Warning")
+        self._overridden = {OVERRIDDEN: ConditionUpdate("True", Reason.SCHEMAS_NOT_COVERED, message)}
 
-    def updated(self, update: Update) -> None:
+    def report_update(self, update: Update) -> None:
         """Record Events for corrected drift and for applied spec changes."""
-        wanted = [each for each in update.differences if each not in update.drift]
-        for reason, differences in ((Reason.DRIFT_CORRECTED, update.drift), (Reason.UPDATED, wanted)):
-            if differences:
-                self.tell(reason, "; ".join(each.mended for each in differences))
+        spec_changes = [each for each in update.diffs if each not in update.drift]
+        for reason, diffs in ((Reason.DRIFT_CORRECTED, update.drift), (Reason.UPDATED, spec_changes)):
+            if diffs:
+                self.record_event(reason, "; ".join(each.corrected_message for each in diffs))
 
-    def tell(self, reason: Reason, note: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
+    def record_event(self, reason: Reason, message: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
         """Record an Event on the resource, and count drift corrections."""
         if reason is Reason.DRIFT_CORRECTED:
             self._corrections.inc()
-        self._services.tell(self.found, reason, note, type_=type_)
+        self._deps.record_event(self.resource, reason, message, type_=type_)
 
-    def _drift_told(self) -> dict[str, Verdict | None]:
+    def _report_drift(self) -> dict[str, ConditionUpdate | None]:
         """Return the DriftDetected condition if there is drift, and record an Event if the drift is new."""
-        drifted = [(target, each) for target, differences in self.drift.items() for each in differences]
+        drifted = [(target, each) for target, diffs in self.drift.items() for each in diffs]
         if not drifted:
             return {}
         several = len(self.drift) > 1
-        note = "; ".join(f"{target}: {each.advised}" if several else each.advised for target, each in drifted)
-        if not says(self.found, note, type=DRIFT_DETECTED):
-            self.tell(Reason.DRIFT_DETECTED, note, type_="Warning")
-        return {DRIFT_DETECTED: Verdict("True", Reason.DRIFT_DETECTED, note)}
-
-    async def _write(self, verdicts: Verdicts, facts: Mapping[str, object]) -> None:
-        conditions = status.conditions(
-            self.found, {**self.references, **self._overridden, **verdicts}, self._services.now
+        message = "; ".join(
+            f"{target}: {each.message_with_remedy}" if several else each.message_with_remedy for target, each in drifted
         )
-        update = {"observed_generation": self.found.generation, "conditions": conditions, **facts}
-        await self._apply(status_of(self.found).model_copy(update=update))
+        if not has_condition(self.resource, message, type=DRIFT_DETECTED):
+            self.record_event(Reason.DRIFT_DETECTED, message, type_="Warning")
+        return {DRIFT_DETECTED: ConditionUpdate("True", Reason.DRIFT_DETECTED, message)}
 
-    async def _apply(self, new: SnowflakeStatus) -> None:
-        if not self._basis.confirmed and status.has(self.found, new):
+    async def _write_conditions(self, updates: ConditionUpdates, fields: Mapping[str, object]) -> None:
+        conditions = status.merge_conditions(
+            self.resource, {**self.references, **self._overridden, **updates}, self._deps.now
+        )
+        update = {"observed_generation": self.resource.generation, "conditions": conditions, **fields}
+        await self._apply_status(parse_status(self.resource).model_copy(update=update))
+
+    async def _apply_status(self, new: SnowflakeStatus) -> None:
+        if not self._cached.confirmed and status.is_unchanged(self.resource, new):
             return
-        await self._basis.confirm()
+        await self._cached.confirm()
         path = self._kind.resource.path
-        self.found = await status.write(self._services.kube, path, self.found, new, self._services.manager)
+        self.resource = await status.write(self._deps.kube, path, self.resource, new, self._deps.manager)
 
 
-def _common(rows: Iterable[Row]) -> Row:
+def _merge_rows(rows: Iterable[Row]) -> Row:
     """Merge rows into one. A column whose values differ becomes a sorted, comma-separated list."""
     columns: dict[str, dict[object, None]] = {}
     for row in rows:

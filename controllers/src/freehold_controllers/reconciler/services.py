@@ -8,34 +8,34 @@ from datetime import datetime
 from typing import Literal
 
 from freehold.claim_store import ClaimStore
-from freehold.conflicts import Detail
+from freehold.conflicts import OwnerDetail
 from freehold.kinds import switches
 from freehold.kinds.property import Target
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
-from freehold.kube.events import Recorder
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
+from freehold.kube.events import EventRecorder
 from freehold.kube.objects import Key, Object
 from freehold.kube.reflector import Reflector
-from freehold.lifecycle.decision import Stop
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
-from freehold.resolve import Get, live
-from freehold.script import Policy
-from freehold.snowflake.client import Snowflake
-from freehold.turns import LocalTurns
-from freehold_controllers.reconciler.attempts import Attempts
-from freehold_controllers.reconciler.following import Following
-from freehold_controllers.reconciler.inventory import Inventory
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.provider import Login, Providers
-from freehold_controllers.reconciler.remote import Remote
-from freehold_controllers.reconciler.secret import Secrets
+from freehold.resolve import ResourceGetter, live_getter
+from freehold.script import ScriptPolicy
+from freehold.snowflake.client import SnowflakeClient
+from freehold.turns import LocalLocks
+from freehold_controllers.reconciler.attempts import InFlightStatements
+from freehold_controllers.reconciler.following import DependencyTracker
+from freehold_controllers.reconciler.inventory import ClaimIndex
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.provider import Connector, VerifiedLogin
+from freehold_controllers.reconciler.remote import ExternalClient
+from freehold_controllers.reconciler.secret import SecretCache
 from freehold_controllers.reconciler.status import REFERENCES_RESOLVED
-from freehold_controllers.reconciler.taken import Taken
+from freehold_controllers.reconciler.taken import NameTakenCache
 
 
 @dataclass(frozen=True, slots=True)
-class Services:
+class Dependencies:
     """Clients, caches and settings shared by all reconcilers of a controller.
 
     Attributes:
@@ -55,59 +55,61 @@ class Services:
         graph_locks: Locks for task graphs. They are local, because one process reconciles all tasks.
     """
 
-    kube: Kube
+    kube: KubeClient
     namespace: str
     manager: str
     store: ClaimStore
-    snowflake: Snowflake
-    providers: Providers
-    secrets: Secrets
-    recorder: Recorder
-    following: Following
-    inventory: Inventory
+    snowflake: SnowflakeClient
+    connector: Connector
+    secrets: SecretCache
+    recorder: EventRecorder
+    tracker: DependencyTracker
+    claim_index: ClaimIndex
     reflectors: Mapping[str, Reflector]
-    attempts: Attempts
+    in_flight: InFlightStatements
     allowed_privileged_roles: frozenset[str]
-    conflict_detail: Detail
+    conflict_detail: OwnerDetail
     require_active: Callable[[], None]
     read_only: bool = False
     disabled: frozenset[str] = frozenset()
     protect_secrets: bool = True
     field_exports: bool = False
-    statements: Policy = field(default_factory=Policy)
-    lacking: set[tuple[str, str]] = field(default_factory=set)
-    taken: Taken = field(default_factory=Taken)
-    graphs: LocalTurns = field(default_factory=LocalTurns)
+    sql_policy: ScriptPolicy = field(default_factory=ScriptPolicy)
+    create_or_alter_unsupported: set[tuple[str, str]] = field(default_factory=set)
+    taken_names: NameTakenCache = field(default_factory=NameTakenCache)
+    graph_locks: LocalLocks = field(default_factory=LocalLocks)
 
     @property
     def now(self) -> datetime:
         """The API server's current time."""
         return self.kube.server_time
 
-    def get_for(self, asker: Key) -> Get:
+    def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
 
         The getter falls back to a live read on a cache miss. It raises `ReconcileError` for a disabled kind.
         """
-        fallback = live(self.kube)
+        fallback = live_getter(self.kube)
 
-        async def get(path: GroupResource, namespace: str, name: str) -> Object | None:
+        async def get(path: ResourceType, namespace: str, name: str) -> Object | None:
             if path.kind in self.disabled:
-                why = switches.unreachable(path.kind, namespace, name)
-                raise Stopped(Stop(Reason.NOT_SUPPORTED, why, condition=REFERENCES_RESOLVED))
-            self.following.follow(asker, Key(path.kind, namespace, name))
-            found = self.reflectors[path.kind].store.get((namespace, name))
-            return found or await fallback(path, namespace, name)
+                message = switches.disabled_reference_message(path.kind, namespace, name)
+                raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message, condition=REFERENCES_RESOLVED))
+            self.tracker.track(dependent, Key(path.kind, namespace, name))
+            cached = self.reflectors[path.kind].store.get((namespace, name))
+            return cached or await fallback(path, namespace, name)
 
         return get
 
-    def remote(self, managed: Managed, login: Login, target: Target, details: frozenset[str] = frozenset()) -> Remote:
+    def external_client(
+        self, managed: ManagedResource, login: VerifiedLogin, target: Target, details: frozenset[str] = frozenset()
+    ) -> ExternalClient:
         """Return a client for the resource's object, using its role. `details` names the detail queries to run."""
-        acting = login.acting_as(managed.spec.use_role)
-        return Remote(
+        role_login = login.acting_as(managed.spec.use_role)
+        return ExternalClient(
             self.snowflake,
-            acting.settings,
-            acting.role,
+            role_login.settings,
+            role_login.role,
             managed.kind,
             target,
             managed.tag,
@@ -115,9 +117,11 @@ class Services:
             # The spec is used to redact errors from detail queries. It is complete whenever those are requested.
             managed.spec if details else None,
             require_active=self.require_active,
-            user=acting.user,
+            user=role_login.user,
         )
 
-    def tell(self, about: Object, reason: Reason, note: str, *, type_: Literal["Normal", "Warning"] = "Normal") -> None:
+    def record_event(
+        self, resource: Object, reason: Reason, message: str, *, type_: Literal["Normal", "Warning"] = "Normal"
+    ) -> None:
         """Record an Event."""
-        self.recorder.record(about, type_, reason, note)
+        self.recorder.record(resource, type_, reason, message)

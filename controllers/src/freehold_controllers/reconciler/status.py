@@ -8,12 +8,12 @@ from datetime import datetime
 from typing import Literal
 
 from freehold.kinds.common import Condition, Status
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
-from freehold.kube.conditions import STALLED, condition, conditions_of
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import STALLED, build_condition, get_conditions
 from freehold.kube.objects import Object
-from freehold.lifecycle.decision import Stop
-from freehold.lifecycle.reasons import AWAITED, PASSING, Reason
+from freehold.lifecycle.decision import Blocked
+from freehold.lifecycle.reasons import RETRYABLE, WAITING, Reason
 
 READY = "Ready"
 SYNCED = "Synced"
@@ -29,12 +29,12 @@ CREDENTIALS_HELD = "CredentialsHeld"
 CIRCUIT_OPEN = "CircuitOpen"
 """True on a ProviderConfig whose circuit breaker is open, at least in the controller that reconciles it."""
 
-_ABNORMAL = frozenset({DRIFT_DETECTED, DELETE_BLOCKED, STALLED, IN_USE, CIRCUIT_OPEN})
+_ABNORMAL_TRUE = frozenset({DRIFT_DETECTED, DELETE_BLOCKED, STALLED, IN_USE, CIRCUIT_OPEN})
 """Condition types for which True indicates a problem."""
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class ConditionUpdate:
     """The new status, reason and message of a condition."""
 
     status: Literal["True", "False"]
@@ -42,76 +42,76 @@ class Verdict:
     message: str
 
 
-Verdicts = Mapping[str, Verdict | None]
+ConditionUpdates = Mapping[str, ConditionUpdate | None]
 """Updates by condition type. None keeps the existing condition. Types that are not listed are removed."""
 
 
-def verdicts_of(stop: Stop, found: Object) -> Verdicts:
+def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
     """Return the condition updates for a blocked reconcile."""
-    no, yes = (Verdict(status, stop.reason, stop.message) for status in ("False", "True"))
-    verdicts: dict[str, Verdict | None] = {
-        READY: None if stays_ready(stop, found) else no,
-        SYNCED: yes if stop.reason is Reason.OBSERVE_ONLY else no,
+    as_false, as_true = (ConditionUpdate(status, blocked.reason, blocked.message) for status in ("False", "True"))
+    updates: dict[str, ConditionUpdate | None] = {
+        READY: None if stays_ready(blocked, resource) else as_false,
+        SYNCED: as_true if blocked.reason is Reason.OBSERVE_ONLY else as_false,
     }
-    if stop.passing:
-        verdicts |= {DRIFT_DETECTED: None, CONVERGING: None}
-    if stop.condition:
-        verdicts[stop.condition] = yes if stop.condition in _ABNORMAL else no
-    if stalls(stop):
-        verdicts[STALLED] = yes
-    return verdicts
+    if blocked.keeps_ready:
+        updates |= {DRIFT_DETECTED: None, CONVERGING: None}
+    if blocked.condition:
+        updates[blocked.condition] = as_true if blocked.condition in _ABNORMAL_TRUE else as_false
+    if is_stalled(blocked):
+        updates[STALLED] = as_true
+    return updates
 
 
-def stays_ready(stop: Stop, found: Object) -> bool:
+def stays_ready(blocked: Blocked, resource: Object) -> bool:
     """Return True if a Ready resource remains Ready, because the failure reveals nothing about its object."""
-    ready = next((each for each in conditions_of(found) if each.type == READY), None)
+    ready = next((each for each in get_conditions(resource) if each.type == READY), None)
     if ready is None or ready.status != "True":
         return False
     # After an outage, Ready is valid only for the same generation. Pausing changes the generation but requests no
     # change to the object.
-    current = ready.observed_generation == found.generation
-    return (stop.passing and current) or stop.reason is Reason.RECONCILE_PAUSED
+    current = ready.observed_generation == resource.generation
+    return (blocked.keeps_ready and current) or blocked.reason is Reason.RECONCILE_PAUSED
 
 
-def stalls(stop: Stop) -> bool:
+def is_stalled(blocked: Blocked) -> bool:
     """Return True if the failure needs intervention. Tools that use kstatus treat Stalled as failed."""
-    return not (stop.passing or stop.soon or stop.reason in PASSING or stop.reason in AWAITED)
+    return not (blocked.keeps_ready or blocked.retryable or blocked.reason in RETRYABLE or blocked.reason in WAITING)
 
 
-def well(found: Object) -> bool:
+def is_healthy(resource: Object) -> bool:
     """Return True if the resource is Ready and Synced and no condition other than Overridden reports a problem."""
-    told = [each for each in conditions_of(found) if each.type != OVERRIDDEN]
-    fine = all(each.status == ("False" if each.type in _ABNORMAL else "True") for each in told)
-    return fine and {READY, SYNCED} <= {each.type for each in told}
+    checked = [each for each in get_conditions(resource) if each.type != OVERRIDDEN]
+    healthy = all(each.status == ("False" if each.type in _ABNORMAL_TRUE else "True") for each in checked)
+    return healthy and {READY, SYNCED} <= {each.type for each in checked}
 
 
-def conditions(found: Object, verdicts: Verdicts, now: datetime) -> list[Condition]:
+def merge_conditions(resource: Object, updates: ConditionUpdates, now: datetime) -> list[Condition]:
     """Apply updates to the resource's current conditions and return the result. `now` is the API server's time."""
-    previous = conditions_of(found)
-    kept = [each for each in previous if each.type in verdicts and verdicts[each.type] is None]
+    previous = get_conditions(resource)
+    kept = [each for each in previous if each.type in updates and updates[each.type] is None]
     new = [
-        condition(
+        build_condition(
             type_,
-            verdict.status,
-            verdict.reason,
-            verdict.message,
-            generation=found.generation,
+            update.status,
+            update.reason,
+            update.message,
+            generation=resource.generation,
             previous=previous,
             now=now,
         )
-        for type_, verdict in verdicts.items()
-        if verdict is not None
+        for type_, update in updates.items()
+        if update is not None
     ]
     return sorted((*kept, *new), key=lambda each: (each.type not in (READY, SYNCED), each.type))
 
 
-def has(found: Object, status: Status) -> bool:
+def is_unchanged(resource: Object, status: Status) -> bool:
     """Return True if the resource already has this status."""
-    present = _present(found, type(status))
-    return present is not None and _body(present) == _body(status)
+    current = _parse_status(resource, type(status))
+    return current is not None and _serialize(current) == _serialize(status)
 
 
-async def write(kube: Kube, path: GroupResource, found: Object, status: Status, manager: str) -> Object:
+async def write(kube: KubeClient, path: ResourceType, resource: Object, status: Status, manager: str) -> Object:
     """Apply the complete status if it has changed, and return the updated resource.
 
     The write is conditional on the resourceVersion. Otherwise a deleted and recreated resource could receive a status
@@ -122,23 +122,29 @@ async def write(kube: Kube, path: GroupResource, found: Object, status: Status, 
         Conflict: The resource has changed since it was read.
         NotFound: The resource no longer exists.
     """
-    if has(found, status):
-        return found
+    if is_unchanged(resource, status):
+        return resource
     manifest = {
         "apiVersion": path.api_version,
         "kind": path.kind,
-        "metadata": {"name": found.name, "namespace": found.namespace, "resourceVersion": found.resource_version},
-        "status": _body(status),
+        "metadata": {
+            "name": resource.name,
+            "namespace": resource.namespace,
+            "resourceVersion": resource.resource_version,
+        },
+        "status": _serialize(status),
     }
-    return await kube.apply(path, found.name, found.namespace, manifest, field_manager=manager, subresource="status")
+    return await kube.apply(
+        path, resource.name, resource.namespace, manifest, field_manager=manager, subresource="status"
+    )
 
 
-def _body(status: Status) -> dict[str, object]:
+def _serialize(status: Status) -> dict[str, object]:
     return status.model_dump(mode="json", by_alias=True, exclude_none=True)
 
 
-def _present(found: Object, model: type[Status]) -> Status | None:
+def _parse_status(resource: Object, model: type[Status]) -> Status | None:
     try:
-        return model.model_validate(found.status)
+        return model.model_validate(resource.status)
     except ValueError:
         return None

@@ -14,43 +14,43 @@ from datetime import timedelta
 
 from prometheus_client import Gauge
 
-from freehold.claim_liveness import sweep
+from freehold.claim_liveness import garbage_collect
 from freehold.claims import CLAIM
 from freehold.kinds.kind import Kind
-from freehold.kinds.resources import DECLARED
+from freehold.kinds.resources import DECLARED_KINDS
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import Object
 from freehold.metrics import REGISTRY
-from freehold_controllers.reconciler.inventory import Inventory
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.inventory import ClaimIndex
+from freehold_controllers.reconciler.services import Dependencies
 
-PACE = timedelta(seconds=0.2)
+MIN_CHECK_INTERVAL = timedelta(seconds=0.2)
 """Minimum time between two claim checks. Each check costs a few live reads."""
 
-_UNCLAIMED = Gauge(
+_UNCLAIMED_RESOURCES = Gauge(
     "freehold_unclaimed_resources",
     "Resources that hold no claim, although they ask for an object, by kind.",
     ["kind"],
     registry=REGISTRY,
 )
-_WITHOUT_HOLDER = Gauge(
+_ORPHANED_CLAIMS = Gauge(
     "freehold_claims_without_holder",
     "Claims that stay without their resource, since they tell whose an object is, by kind.",
     ["kind"],
     registry=REGISTRY,
 )
 
-_CLAIMING = tuple(name for name, each in DECLARED.items() if isinstance(each, Kind) or each.identities)
+_KINDS_WITH_CLAIMS = tuple(name for name, each in DECLARED_KINDS.items() if isinstance(each, Kind) or each.identities)
 
 _log = logging.getLogger(__name__)
 
 
-def _everywhere(_namespace: str) -> bool:
+def _all_namespaces(_namespace: str) -> bool:
     return True
 
 
 @dataclass(frozen=True, slots=True)
-class Census:
+class ClaimStats:
     """Claim statistics computed from the informer cache.
 
     Attributes:
@@ -60,44 +60,49 @@ class Census:
     """
 
     unclaimed: Mapping[str, int]
-    without_holder: Mapping[str, int]
-    suspects: Sequence[str]
+    orphaned: Mapping[str, int]
+    candidates: Sequence[str]
 
 
-def census(
-    inventory: Inventory, resources: Mapping[str, Collection[Object]], covers: Callable[[str], bool] = _everywhere
-) -> Census:
+def compute_claim_stats(
+    claim_index: ClaimIndex,
+    resources: Mapping[str, Collection[Object]],
+    covers: Callable[[str], bool] = _all_namespaces,
+) -> ClaimStats:
     """Count.
 
     Args:
-        inventory: the claims.
+        claim_index: the claims.
         resources: all resources by kind; kinds of which not all are known yet aren't counted.
         covers: whether a namespace is ours to work in; what is in others, and whose claims, doesn't count.
     """
-    unclaimed, without_holder = Counter(dict.fromkeys(resources, 0)), Counter(dict.fromkeys(resources, 0))
-    holders = {holder: claims for holder, claims in inventory.holders.items() if covers(holder[2])}
-    there = set()
-    for kind, of_kind in resources.items():
-        group = DECLARED[kind].resource.path.group
-        for each in filter(lambda resource: covers(resource.namespace), of_kind):
-            key = (group, kind, each.namespace, each.name)
-            there.add(key)
-            unclaimed[kind] += key not in holders and _asks(each)
+    unclaimed, orphaned = Counter(dict.fromkeys(resources, 0)), Counter(dict.fromkeys(resources, 0))
+    holders = {holder: claims for holder, claims in claim_index.holders.items() if covers(holder[2])}
+    existing = set()
+    for kind, kind_resources in resources.items():
+        group = DECLARED_KINDS[kind].resource.path.group
+        for resource in filter(lambda resource: covers(resource.namespace), kind_resources):
+            key = (group, kind, resource.namespace, resource.name)
+            existing.add(key)
+            unclaimed[kind] += key not in holders and _needs_claim(resource)
     for holder, claims in holders.items():
-        if holder[1] in resources and holder not in there:
-            without_holder[holder[1]] += sum(claims.values())
-    suspects = [name for claims in holders.values() for name, telling in claims.items() if not telling]
-    return Census(unclaimed, without_holder, suspects)
+        if holder[1] in resources and holder not in existing:
+            orphaned[holder[1]] += sum(claims.values())
+    candidates = [name for claims in holders.values() for name, may_own_object in claims.items() if not may_own_object]
+    return ClaimStats(unclaimed, orphaned, candidates)
 
 
-def _asks(resource: Object) -> bool:
+def _needs_claim(resource: Object) -> bool:
     """Return True if the resource is expected to hold a claim."""
     policies: Mapping[str, object] = resource.spec.get("managementPolicies") or {}
     return not resource.deleting and not policies.get("observeOnly")
 
 
-async def sweeping(
-    services: Services, interval: timedelta, covers: Callable[[str], bool] = _everywhere, pace: timedelta = PACE
+async def run_claim_gc(
+    deps: Dependencies,
+    interval: timedelta,
+    covers: Callable[[str], bool] = _all_namespaces,
+    min_check_interval: timedelta = MIN_CHECK_INTERVAL,
 ) -> None:
     """Garbage-collect claims until canceled.
 
@@ -108,37 +113,40 @@ async def sweeping(
     """
     try:
         while True:
-            await go_round(services, interval, covers, pace)
+            await collect_once(deps, interval, covers, min_check_interval)
     finally:
         # A process that no longer collects must not keep exporting stale values.
-        _UNCLAIMED.clear()
-        _WITHOUT_HOLDER.clear()
+        _UNCLAIMED_RESOURCES.clear()
+        _ORPHANED_CLAIMS.clear()
 
 
-async def go_round(
-    services: Services, interval: timedelta, covers: Callable[[str], bool] = _everywhere, pace: timedelta = PACE
+async def collect_once(
+    deps: Dependencies,
+    interval: timedelta,
+    covers: Callable[[str], bool] = _all_namespaces,
+    min_check_interval: timedelta = MIN_CHECK_INTERVAL,
 ) -> None:
     """Update the metrics, then check each candidate. Takes the same arguments as `run_claim_gc`."""
-    reflectors = services.reflectors
-    suspects: Sequence[str] = ()
+    reflectors = deps.reflectors
+    candidates: Sequence[str] = ()
     if reflectors[CLAIM.kind].synced.is_set():
-        watched = (kind for kind in _CLAIMING if kind not in services.disabled)
-        listed = {kind: reflectors[kind].store.values() for kind in watched if reflectors[kind].synced.is_set()}
-        found = census(services.inventory, listed, covers)
-        for kind in listed:
-            _UNCLAIMED.labels(kind).set(found.unclaimed[kind])
-            _WITHOUT_HOLDER.labels(kind).set(found.without_holder[kind])
-        suspects = found.suspects
-    pause = max(pace, interval / (len(suspects) + 1)).total_seconds()
-    for name in suspects:
+        watched = (kind for kind in _KINDS_WITH_CLAIMS if kind not in deps.disabled)
+        resources = {kind: reflectors[kind].store.values() for kind in watched if reflectors[kind].synced.is_set()}
+        stats = compute_claim_stats(deps.claim_index, resources, covers)
+        for kind in resources:
+            _UNCLAIMED_RESOURCES.labels(kind).set(stats.unclaimed[kind])
+            _ORPHANED_CLAIMS.labels(kind).set(stats.orphaned[kind])
+        candidates = stats.candidates
+    pause = max(min_check_interval, interval / (len(candidates) + 1)).total_seconds()
+    for name in candidates:
         await asyncio.sleep(pause)
-        await _sweep(services, name)
+        await _collect_claim(deps, name)
     await asyncio.sleep(pause)
 
 
-async def _sweep(services: Services, name: str) -> None:
+async def _collect_claim(deps: Dependencies, name: str) -> None:
     try:
-        if await sweep(services.store, name):
+        if await garbage_collect(deps.store, name):
             _log.info("claim %s bound nobody, and told of no object: it was removed", name)
     except (ApiError, ValueError) as error:
         _log.info("claim %s can't be looked at now: %s", name, error)

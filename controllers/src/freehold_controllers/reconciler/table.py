@@ -14,26 +14,26 @@ from typing import Annotated, Any
 
 import typer
 
-from freehold.claims import Account, ClaimedIdentity, ClaimSpec, Evidence, Holder, Intent, Mark
+from freehold.claims import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, Intent, OwnershipProof
 from freehold.kinds.registry import KINDS
 from freehold.lifecycle.decision import (
     Absence,
+    Blocked,
+    ClearIntent,
     Create,
     Drop,
-    HandOver,
-    Heir,
-    Hidden,
     InSync,
-    Look,
-    Record,
+    NameTaken,
+    Observe,
+    ObservedState,
+    ReconcileInput,
+    RecordOwnership,
     Recreate,
     Release,
-    Stop,
-    Subject,
-    Tell,
+    ReportDrift,
+    TransferClaim,
+    TransferTarget,
     Update,
-    View,
-    Withdraw,
 )
 from freehold.lifecycle.removal import decide_deletion
 from freehold.lifecycle.upkeep import decide
@@ -41,120 +41,122 @@ from freehold.observation import Observation
 
 PAGE = Path("docs/reference/decisions.md")
 
-BORN = datetime(2026, 1, 1, tzinfo=UTC)
-_EARLIER = BORN - timedelta(hours=1)
+CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
+_EARLIER = CREATED_ON - timedelta(hours=1)
 
 
-def _evidence(how: str = "created", created_on: datetime = BORN) -> Evidence:
-    return Evidence.model_validate({"how": how, "created_on": created_on, "role": "R", "time": created_on})
+def _evidence(how: str = "created", created_on: datetime = CREATED_ON) -> OwnershipProof:
+    return OwnershipProof.model_validate({"how": how, "created_on": created_on, "role": "R", "time": created_on})
 
 
-CLAIMS: Mapping[str, Mapping[str, Any]] = {
+CLAIM_STATES: Mapping[str, Mapping[str, Any]] = {
     "nothing was tried": {},
-    "a CREATE was refused": {"mark": Mark(attempt=1, outcome="refused")},
-    "a CREATE may have succeeded": {"mark": Mark(attempt=1, since=BORN, outcome="sent")},
+    "a CREATE was refused": {"mark": CreateAttempt(attempt=1, outcome="refused")},
+    "a CREATE may have succeeded": {"mark": CreateAttempt(attempt=1, since=CREATED_ON, outcome="sent")},
     "created": {"evidence": _evidence()},
     "adopted": {"evidence": _evidence("adopted")},
     "another incarnation was created": {"evidence": _evidence(created_on=_EARLIER)},
     "another incarnation was, and a CREATE may have succeeded since": {
         "evidence": _evidence(created_on=_EARLIER),
-        "mark": Mark(attempt=2, since=BORN, outcome="sent"),
+        "mark": CreateAttempt(attempt=2, since=CREATED_ON, outcome="sent"),
     },
-    "a DROP was under way": {"evidence": _evidence(), "intent": Intent(statement="DROP", created_on=BORN)},
+    "a DROP was under way": {"evidence": _evidence(), "intent": Intent(statement="DROP", created_on=CREATED_ON)},
 }
 """Claim states, by row label."""
 
 
-def seen(owner: str = "R", **columns: str) -> Observation:
+def example_observation(owner: str = "R", **columns: str) -> Observation:
     """Return an observation of the example object."""
-    return Observation({"name": "X", "created_on": BORN, "owner": owner, "comment": "c", **columns}, {}, {})
+    return Observation({"name": "X", "created_on": CREATED_ON, "owner": owner, "comment": "c", **columns}, {}, {})
 
 
-VIEWS: Mapping[str, View | None] = {
+OBSERVED_STATES: Mapping[str, ObservedState | None] = {
     "not looked at": None,
-    "as declared": seen(),
-    "differs in what ALTER mends": seen(comment="other"),
-    "differs in what no ALTER mends": seen(options="TRANSIENT", size="X-Small", type="INTERACTIVE"),
-    "another role owns it": seen("S"),
-    "shown by RESOLVE ALL alone": replace(seen("S"), parameters=None, details=None, unreadable="002003 (02000)"),
+    "as declared": example_observation(),
+    "differs in what ALTER mends": example_observation(comment="other"),
+    "differs in what no ALTER mends": example_observation(options="TRANSIENT", size="X-Small", type="INTERACTIVE"),
+    "another role owns it": example_observation("S"),
+    "shown by RESOLVE ALL alone": replace(
+        example_observation("S"), parameters=None, details=None, unreadable="002003 (02000)"
+    ),
     "absence proved": Absence.PROVED,
     "not seen": Absence.UNPROVED,
-    "the name is taken, and not seen": Hidden(),
+    "the name is taken, and not seen": NameTaken(),
 }
 """Observed states, by row label."""
 
-_Wish = Mapping[str, Any]
+_Overrides = Mapping[str, Any]
 """Overrides for the attributes of a reconcile input. The `spec` key extends the spec."""
 
-ORDER = "hash"
+SPEC_HASH = "hash"
 _POLICIES = "management_policies"
-_CHANGED = {"changed": frozenset({"comment", "transient", "warehouseType"}), "spec_hash": ORDER}
+_CHANGED = {"changed": frozenset({"comment", "transient", "warehouseType"}), "spec_hash": SPEC_HASH}
 _HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="n", name="y", uid="u")
 
-UPKEEP: Mapping[str, _Wish] = {
+RECONCILE_CASES: Mapping[str, _Overrides] = {
     "nothing else said": {},
     "the spec changed": _CHANGED,
-    "the spec changed, `force-new`": {**_CHANGED, "order": ORDER},
+    "the spec changed, `force-new`": {**_CHANGED, "force_new_hash": SPEC_HASH},
     "`adoptionPolicy: adopt`": {"spec": {_POLICIES: {"adoption_policy": "adopt"}}},
     "`driftPolicy: detect-only`": {"spec": {_POLICIES: {"drift_policy": "detect-only"}}},
     "`vanishedPolicy: Recreate`": {"spec": {"vanished_policy": "Recreate"}},
 }
 """User inputs for a resource that is not being deleted, by column label."""
 
-DELETION: Mapping[str, _Wish] = {
+DELETION_CASES: Mapping[str, _Overrides] = {
     "nothing else said": {},
     "`deletionPolicy: Delete`": {"spec": {"deletion_policy": "Delete"}},
     "`deletionPolicy: Orphan`": {"spec": {"deletion_policy": "Orphan"}},
     "`paused: true`": {"spec": {"paused": True}},
     "`abandon-on-delete`": {"abandoned": True},
-    "`abandon-on-delete`, misspelt": {"unclear": "the annotation"},
-    "`hand-over-to`, the heir is there": {"heir": Heir(_HOLDER, ready=True)},
-    "`hand-over-to`, it isn't": {"heir": Heir(_HOLDER, ready=False)},
+    "`abandon-on-delete`, misspelt": {"invalid_annotation": "the annotation"},
+    "`hand-over-to`, the heir is there": {"transfer_target": TransferTarget(_HOLDER, ready=True)},
+    "`hand-over-to`, it isn't": {"transfer_target": TransferTarget(_HOLDER, ready=False)},
 }
 """User inputs for a resource that is being deleted, by column label."""
 
 
-def subject(kind: str, claim: Mapping[str, Any], wish: _Wish) -> Subject:
+def build_input(kind: str, claim: Mapping[str, Any], overrides: _Overrides) -> ReconcileInput:
     """Build the reconcile input for one combination of kind, claim state and user input."""
-    declared = KINDS[kind]
+    declaration = KINDS[kind]
     immutable = {"transient": False} if kind == "Database" else {"warehouse_type": "STANDARD"}
-    spec = declared.spec.model_validate({"name": "X", "comment": "c", **immutable, **wish.get("spec", {})})
+    spec = declaration.spec.model_validate({"name": "X", "comment": "c", **immutable, **overrides.get("spec", {})})
     account = Account(key="R.A", name="O.A")
-    identity = ClaimedIdentity(account=account, namespace_class=declared.object_class, fqn='"X"')
-    return Subject(
-        kind=declared,
+    identity = ClaimedIdentity(account=account, namespace_class=declaration.object_class, fqn='"X"')
+    return ReconcileInput(
+        kind=declaration,
         spec=spec,
-        target=declared.target(("X",)),
+        target=declaration.target(("X",)),
         claim=ClaimSpec(identity=identity, holder=_HOLDER, **claim),
         role="R",
-        **{key: value for key, value in wish.items() if key != "spec"},
+        **{key: value for key, value in overrides.items() if key != "spec"},
     )
 
 
-def told(decision: object) -> str:
+def format_decision(decision: object) -> str:
     """Format a decision as a table cell."""
     match decision:
-        case Stop(reason=reason):
+        case Blocked(reason=reason):
             return f"`{reason}`"
-        case Record(how=how):
+        case RecordOwnership(origin=how):
             return f"record: {how}"
         case Update(drift=drift):
             return "ALTER back" if drift else "ALTER"
-        case Release(left=left):
+        case Release(retained=left):
             return "let go, it stays" if left else "let go"
         case _:
-            return _WORDS[type(decision)]
+            return _DECISION_LABELS[type(decision)]
 
 
-_WORDS: Mapping[type, str] = {
-    Look: "look",
+_DECISION_LABELS: Mapping[type, str] = {
+    Observe: "look",
     Create: "CREATE",
     Recreate: "DROP, CREATE",
-    Withdraw: "withdraw the intent",
-    Tell: "tell the drift",
+    ClearIntent: "withdraw the intent",
+    ReportDrift: "tell the drift",
     InSync: "in order",
     Drop: "DROP",
-    HandOver: "hand over",
+    TransferClaim: "hand over",
 }
 
 
@@ -168,21 +170,26 @@ def page() -> str:
             "again, until it is in order or stops with a reason (see [conditions](conditions.md)).",
             "What is seen stands in one row where the answers are the same. While a DROP whose answer was lost may",
             "still be under way, every pass ends with `Deleting` instead.",
-            *_section("Resources that stay", UPKEEP, decide),
-            *_section("Resources that are deleted", DELETION, decide_deletion),
+            *_section("Resources that stay", RECONCILE_CASES, decide),
+            *_section("Resources that are deleted", DELETION_CASES, decide_deletion),
             "",
         )
     )
 
 
-def _section(title: str, wishes: Mapping[str, _Wish], asked: Callable[[Subject, View | None], object]) -> Iterator[str]:
+def _section(
+    title: str, cases: Mapping[str, _Overrides], decide_fn: Callable[[ReconcileInput, ObservedState | None], object]
+) -> Iterator[str]:
     for kind, holds in (("Database", "holds data"), ("Warehouse", "holds no data")):
-        yield from ("", f"## {title}: a kind that {holds}", "", _row(("The claim says", "The object is", *wishes)))
-        yield _row(["---"] * (len(wishes) + 2))
-        for claim_name, claim in CLAIMS.items():
+        yield from ("", f"## {title}: a kind that {holds}", "", _row(("The claim says", "The object is", *cases)))
+        yield _row(["---"] * (len(cases) + 2))
+        for claim_name, claim in CLAIM_STATES.items():
             rows: dict[tuple[str, ...], list[str]] = {}
-            for view_name, view in VIEWS.items():
-                cells = tuple(told(asked(subject(kind, claim, wish), view)) for wish in wishes.values())
+            for view_name, view in OBSERVED_STATES.items():
+                cells = tuple(
+                    format_decision(decide_fn(build_input(kind, claim, overrides), view))
+                    for overrides in cases.values()
+                )
                 rows.setdefault(cells, []).append(view_name)
             for cells, views in rows.items():
                 yield _row((claim_name, "; ".join(views), *cells))

@@ -4,11 +4,11 @@ import time
 from collections.abc import Callable, Hashable
 from datetime import timedelta
 
-VALIDITY = timedelta(hours=6)
+NAME_TAKEN_TTL = timedelta(hours=6)
 """Lifetime of a cache entry. Entries must expire, because no event signals that a name is free."""
 
 
-class Taken:
+class NameTakenCache:
     """Cache of "already exists" errors for objects that our role cannot see.
 
     Only a CREATE can detect such an object, and each attempt costs two claim writes.
@@ -16,19 +16,19 @@ class Taken:
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
-        self._answers: dict[str, tuple[Hashable, float]] = {}
+        self._entries: dict[str, tuple[Hashable, float]] = {}
 
-    def note(self, claim: str, asked: Hashable) -> None:
+    def add(self, claim_uid: str, request_key: Hashable) -> None:
         """Record that CREATE reported the name as taken although SHOW returns no row.
 
         Args:
             request_key: Circumstances of the CREATE. The entry is valid only for an equal key.
         """
         now = self._clock()
-        self._answers = {each: answer for each, answer in self._answers.items() if now < answer[1]}
-        self._answers[claim] = asked, now + VALIDITY.total_seconds()
+        self._entries = {each: entry for each, entry in self._entries.items() if now < entry[1]}
+        self._entries[claim_uid] = request_key, now + NAME_TAKEN_TTL.total_seconds()
 
-    def holds(self, claim: str, asked: Hashable) -> bool:
+    def contains(self, claim_uid: str, request_key: Hashable) -> bool:
         """Return True if an unexpired entry exists for this claim and request key."""
-        before, until = self._answers.get(claim, (None, 0.0))
-        return before == asked and self._clock() < until
+        cached_key, expires_at = self._entries.get(claim_uid, (None, 0.0))
+        return cached_key == request_key and self._clock() < expires_at

@@ -11,45 +11,50 @@ import re
 from freehold import altering, create_or_alter
 from freehold.kinds.steps import Step
 from freehold.lifecycle import lock_out
-from freehold.lifecycle.decision import Stop, Update
-from freehold.lifecycle.foresight import as_a_whole
+from freehold.lifecycle.decision import Blocked, Update
+from freehold.lifecycle.foresight import create_or_alter_statement
 from freehold.lifecycle.reasons import Reason
 from freehold.observation import Observation
 from freehold.snowflake.credentials import KeyPair
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
 from freehold_controllers.reconciler import standstill
-from freehold_controllers.reconciler.holding import Holding
-from freehold_controllers.reconciler.managed import Managed
-from freehold_controllers.reconciler.outcome import Stopped, require
-from freehold_controllers.reconciler.remote import Remote
-from freehold_controllers.reconciler.services import Services
+from freehold_controllers.reconciler.holding import ClaimHandle
+from freehold_controllers.reconciler.managed import ManagedResource
+from freehold_controllers.reconciler.outcome import ReconcileError, raise_if_blocked
+from freehold_controllers.reconciler.remote import ExternalClient
+from freehold_controllers.reconciler.services import Dependencies
 
-_LACKS = frozenset({ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
+_UNSUPPORTED_ERROR_CLASSES = frozenset({ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
 
 
-def _tells_of_lack(error: SnowflakeError, object_type: str, decided: Update) -> bool:
+def _is_create_or_alter_unsupported(error: SnowflakeError, object_type: str, decision: Update) -> bool:
     """Return True if the error shows that the account does not support CREATE OR ALTER for the object type.
 
     A redefinition can also fail because of one clause. The message then names that clause after the object type, and
     the error does not apply to other objects.
     """
-    itself = rf"CREATE OR ALTER(?! {object_type} \w)|unexpected '(?:OR|ALTER)'"
-    return error.error_class in _LACKS and (
-        not create_or_alter.redefines(decided.differences)
-        or re.search(itself, error.message, re.IGNORECASE) is not None
+    pattern = rf"CREATE OR ALTER(?! {object_type} \w)|unexpected '(?:OR|ALTER)'"
+    return error.error_class in _UNSUPPORTED_ERROR_CLASSES and (
+        not create_or_alter.requires_create_or_alter(decision.diffs)
+        or re.search(pattern, error.message, re.IGNORECASE) is not None
     )
 
 
-def lock_out_by(remote: Remote, decided: Update) -> Stop | None:
+def update_lockout_blocker(client: ExternalClient, decision: Update) -> Blocked | None:
     """Return a blocker if the update would lock Freehold out of the account, otherwise None."""
-    credential = remote.settings.credential
+    credential = client.settings.credential
     fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
-    return lock_out.by_update(remote.kind, remote.target, decided.differences, remote.user, fingerprint)
+    return lock_out.check_update_lockout(client.kind, client.target, decision.diffs, client.user, fingerprint)
 
 
 async def update(
-    services: Services, managed: Managed, remote: Remote, holding: Holding, seen: Observation, decided: Update
+    deps: Dependencies,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    observed: Observation,
+    decision: Update,
 ) -> None:
     """Send the statements that bring an object in line with its spec.
 
@@ -64,34 +69,36 @@ async def update(
         SnowflakeError: A statement failed or its outcome is unknown.
     """
     kind, spec = managed.kind, managed.spec
-    require(lock_out_by(remote, decided))
-    account = holding.spec.identity.account.key
-    steps = altering.alter(kind, remote.target, spec, seen, decided.differences)
-    whole = as_a_whole(kind, remote.target, spec, seen, decided)
-    if whole is not None and (account, kind.object_type) not in services.lacking:
+    raise_if_blocked(update_lockout_blocker(client, decision))
+    account = handle.spec.identity.account.key
+    steps = altering.build_alter(kind, client.target, spec, observed, decision.diffs)
+    statement = create_or_alter_statement(kind, client.target, spec, observed, decision)
+    if statement is not None and (account, kind.object_type) not in deps.create_or_alter_unsupported:
         # If the response is lost, the in-flight period starts no earlier than now.
-        services.attempts.begin(holding.uid, "CREATE OR ALTER")
+        deps.in_flight.begin(handle.uid, "CREATE OR ALTER")
         try:
-            with remote.as_owner(seen):
-                await remote.take_all((Step(whole),), seen)
-        except (Stopped, SnowflakeError) as error:
-            known = isinstance(error, Stopped) or error.outcome_known
-            if known:
-                services.attempts.over(holding.uid, "CREATE OR ALTER")
-            if isinstance(error, Stopped) or not _tells_of_lack(error, kind.object_type, decided):
+            with client.explain_owner_errors(observed):
+                await client.run_steps((Step(statement),), observed)
+        except (ReconcileError, SnowflakeError) as error:
+            outcome_known = isinstance(error, ReconcileError) or error.outcome_known
+            if outcome_known:
+                deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
+            if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(
+                error, kind.object_type, decision
+            ):
                 raise
-            services.lacking.add((account, kind.object_type))
-            if create_or_alter.redefines([each for each in decided.differences if each.reset]):
+            deps.create_or_alter_unsupported.add((account, kind.object_type))
+            if create_or_alter.requires_create_or_alter([each for each in decision.diffs if each.reset]):
                 # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
                 # reports what is needed.
-                told = f"{remote.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
-                raise Stopped(Stop(Reason.RECONCILE_ERROR, told, soon=True)) from error
+                message = f"{client.target} can't be redefined: the account has no CREATE OR ALTER {kind.object_type}"
+                raise ReconcileError(Blocked(Reason.RECONCILE_ERROR, message, retryable=True)) from error
         else:
-            services.attempts.over(holding.uid, "CREATE OR ALTER")
+            deps.in_flight.finish(handle.uid, "CREATE OR ALTER")
             return
-    by_caller = holding.spec.suspended or ()
-    await holding.suspend((*by_caller, *standstill.of(steps)))
-    with remote.as_owner(seen):
-        await remote.take_all(steps, seen)
+    already_suspended = handle.spec.suspended or ()
+    await handle.record_suspended((*already_suspended, *standstill.suspended_names(steps)))
+    with client.explain_owner_errors(observed):
+        await client.run_steps(steps, observed)
     # If a step fails, the names stay in the claim and the next reconcile resumes the objects.
-    await holding.suspend(by_caller)
+    await handle.record_suspended(already_suspended)

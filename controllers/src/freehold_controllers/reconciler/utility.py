@@ -14,150 +14,159 @@ from freehold.claims import Holder
 from freehold.identity import Identity
 from freehold.kinds.common import Status
 from freehold.kinds.model import Model
-from freehold.kinds.utility.declaration import Utility
-from freehold.kube.conditions import says
+from freehold.kinds.utility.declaration import CustomKind
+from freehold.kube.conditions import has_condition
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.decision import Stop
-from freehold.lifecycle.reasons import PASSING, Reason
-from freehold.lifecycle.wishes import abandoned
-from freehold.resolve import describe
+from freehold.lifecycle.decision import Blocked
+from freehold.lifecycle.reasons import RETRYABLE, Reason
+from freehold.lifecycle.wishes import is_abandoned
+from freehold.resolve import format_validation_error
 from freehold.snowflake.errors import CircuitOpen, ConfigurationError, SnowflakeError
 from freehold_controllers.reconciler import finalizer, status
-from freehold_controllers.reconciler.outcome import Stopped, deletion_stop_for, stop_for, undeletable
-from freehold_controllers.reconciler.ownership import Owned, hold
-from freehold_controllers.reconciler.reconcile import SLOW
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.reconciler.status import DRIFT_DETECTED, READY, SYNCED, Verdict
-from freehold_controllers.runtime.work import Done, Forget, Hold, Result, Unfinished
+from freehold_controllers.reconciler.outcome import (
+    ReconcileError,
+    blocked_by_error,
+    deletion_blocked,
+    deletion_blocked_by_error,
+)
+from freehold_controllers.reconciler.ownership import HeldClaims, acquire_claims
+from freehold_controllers.reconciler.reconcile import STALLED_RESYNC_INTERVAL
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.reconciler.status import DRIFT_DETECTED, READY, SYNCED, ConditionUpdate
+from freehold_controllers.runtime.work import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
 
 M = TypeVar("M", bound=Model)
 
 _log = logging.getLogger(__name__)
 
 
-class Pass:
+class ReconcileContext:
     """State of one reconcile of a custom kind.
 
     Attributes:
         resource: The resource as last read or written.
     """
 
-    fills_slots = False
+    has_bindings = False
 
-    def __init__(self, services: Services, utility: Utility, found: Object) -> None:
-        self.services = services
-        self.utility = utility
-        self.found = found
+    def __init__(self, deps: Dependencies, custom_kind: CustomKind, resource: Object) -> None:
+        self.deps = deps
+        self.custom_kind = custom_kind
+        self.resource = resource
 
     @property
     def key(self) -> Key:
-        return self.found.key
+        return self.resource.key
 
     @property
     def holder(self) -> Holder:
         """The resource as a claim holder."""
-        found = self.found
-        group = self.utility.resource.path.group
-        return Holder(group=group, kind=self.utility.name, namespace=found.namespace, name=found.name, uid=found.uid)
+        resource = self.resource
+        group = self.custom_kind.resource.path.group
+        return Holder(
+            group=group, kind=self.custom_kind.name, namespace=resource.namespace, name=resource.name, uid=resource.uid
+        )
 
     @property
     def abandoned(self) -> bool:
         """True if deleting the resource must leave everything it created in place."""
-        return abandoned(self.found.annotations)
+        return is_abandoned(self.resource.annotations)
 
-    def spec(self, model: type[M]) -> M:
+    def parse_spec(self, model: type[M]) -> M:
         """Parse and validate the spec. The kind's own validation is skipped while the resource is being deleted.
 
         Raises:
             ReconcileError: The spec is invalid.
         """
         try:
-            spec = model.model_validate(self.found.spec)
+            spec = model.model_validate(self.resource.spec)
         except ValidationError as error:
-            raise Stopped(Stop(Reason.VALIDATION_FAILED, f"the manifest can't be used: {describe(error)}")) from error
+            raise ReconcileError(
+                Blocked(Reason.VALIDATION_FAILED, f"the manifest can't be used: {format_validation_error(error)}")
+            ) from error
         # Repeat the webhook's validation, because the webhook may be disabled.
-        if not self.found.deleting and (faults := self.utility.faults(spec)):
-            raise Stopped(Stop(Reason.VALIDATION_FAILED, "; ".join(faults)))
+        if not self.resource.deleting and (errors := self.custom_kind.validate(spec)):
+            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
         return spec
 
-    async def own(self, identities: Sequence[Identity], account_name: str) -> Owned:
+    async def acquire_claims(self, identities: Sequence[Identity], account_name: str) -> HeldClaims:
         """Add the finalizer, then acquire the claims. In this order, a crash cannot leak a claim.
 
         Raises:
             ReconcileError: Another resource holds one of the claims.
         """
-        services, path = self.services, self.utility.resource.path
-        if not services.read_only:
-            self.found = await finalizer.add(services.kube, path, self.found, services.manager)
-        return await hold(services, self, identities, account_name)
+        deps, path = self.deps, self.custom_kind.resource.path
+        if not deps.read_only:
+            self.resource = await finalizer.add(deps.kube, path, self.resource, deps.manager)
+        return await acquire_claims(deps, self, identities, account_name)
 
     async def release(self) -> None:
         """Release all claims, then remove the finalizer. In this order, a crash leads to a retry."""
-        services = self.services
-        for claim in await services.store.of_holder(self.holder):
-            if claim.spec.holder.same(self.holder):
-                await services.store.delete(claim)
-        await finalizer.remove(services.kube, self.utility.resource.path, self.found, services.manager)
+        deps = self.deps
+        for claim in await deps.store.list_by_holder(self.holder):
+            if claim.spec.holder.is_same(self.holder):
+                await deps.store.delete(claim)
+        await finalizer.remove(deps.kube, self.custom_kind.resource.path, self.resource, deps.manager)
 
-    async def ended(self, message: str, facts: Mapping[str, object], drift: str = "") -> None:
+    async def report_success(self, message: str, fields: Mapping[str, object], drift: str = "") -> None:
         """Set Ready and Synced to True.
 
         Args:
             fields: Other status fields to set.
             drift: Description of uncorrected drift. Empty if there is none.
         """
-        verdicts: dict[str, Verdict | None] = {
-            READY: Verdict("True", Reason.AVAILABLE, message),
-            SYNCED: Verdict("True", Reason.RECONCILE_SUCCESS, message),
+        updates: dict[str, ConditionUpdate | None] = {
+            READY: ConditionUpdate("True", Reason.AVAILABLE, message),
+            SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
         }
         if drift:
-            verdicts[DRIFT_DETECTED] = Verdict("True", Reason.DRIFT_DETECTED, drift)
-            if not says(self.found, drift, type=DRIFT_DETECTED):
-                self.services.tell(self.found, Reason.DRIFT_DETECTED, drift, type_="Warning")
-        await self._write(verdicts, facts)
+            updates[DRIFT_DETECTED] = ConditionUpdate("True", Reason.DRIFT_DETECTED, drift)
+            if not has_condition(self.resource, drift, type=DRIFT_DETECTED):
+                self.deps.record_event(self.resource, Reason.DRIFT_DETECTED, drift, type_="Warning")
+        await self._write_conditions(updates, fields)
 
-    async def note(self, **facts: object) -> None:
+    async def update_status(self, **fields: object) -> None:
         """Write status fields ahead of the action they describe."""
-        await self._apply(facts)
+        await self._apply_status(fields)
 
-    async def stopped(self, stop: Stop) -> None:
+    async def report_blocked(self, blocked: Blocked) -> None:
         """Report the reason for a blocked reconcile in the status and, if it is new, in an Event."""
-        if not stop.brief and not says(self.found, stop.message, reason=stop.reason):
-            note = f"{stop.message} ({stop.trace})" if stop.trace else stop.message
-            self.services.tell(self.found, stop.reason, note, type_="Warning")
-        planned = {"plan": list(stop.plan)} if stop.plan else {}
-        await self._write(status.verdicts_of(stop, self.found), planned)
+        if not blocked.suppress_event and not has_condition(self.resource, blocked.message, reason=blocked.reason):
+            message = f"{blocked.message} ({blocked.trace})" if blocked.trace else blocked.message
+            self.deps.record_event(self.resource, blocked.reason, message, type_="Warning")
+        planned = {"plan": list(blocked.plan)} if blocked.plan else {}
+        await self._write_conditions(status.blocked_conditions(blocked, self.resource), planned)
 
-    async def _write(self, verdicts: status.Verdicts, facts: Mapping[str, object]) -> None:
-        conditions = status.conditions(self.found, verdicts, self.services.now)
-        await self._apply({"observed_generation": self.found.generation, "conditions": conditions, **facts})
+    async def _write_conditions(self, updates: status.ConditionUpdates, fields: Mapping[str, object]) -> None:
+        conditions = status.merge_conditions(self.resource, updates, self.deps.now)
+        await self._apply_status({"observed_generation": self.resource.generation, "conditions": conditions, **fields})
 
-    async def _apply(self, facts: Mapping[str, object]) -> None:
-        services, resource = self.services, self.utility.resource
-        new = self._status().model_copy(update=facts)
-        self.found = await status.write(services.kube, resource.path, self.found, new, services.manager)
+    async def _apply_status(self, fields: Mapping[str, object]) -> None:
+        deps, resource = self.deps, self.custom_kind.resource
+        new = self._current_status().model_copy(update=fields)
+        self.resource = await status.write(deps.kube, resource.path, self.resource, new, deps.manager)
 
-    def _status(self) -> Status:
-        model = self.utility.resource.status
+    def _current_status(self) -> Status:
+        model = self.custom_kind.resource.status
         if model is None or not issubclass(model, Status):
-            raise TypeError(f"{self.utility.name} has no status")
+            raise TypeError(f"{self.custom_kind.name} has no status")
         try:
-            return model.model_validate(self.found.status)
+            return model.model_validate(self.resource.status)
         except ValidationError:
             return model()
 
 
-class UtilityReconciler(ABC):
+class CustomReconciler(ABC):
     """Base class for the reconciler of one custom kind."""
 
-    utility: Utility
+    custom_kind: CustomKind
 
-    def __init__(self, services: Services) -> None:
-        self._services = services
+    def __init__(self, deps: Dependencies) -> None:
+        self._deps = deps
 
     @abstractmethod
-    async def bring_about(self, run: Pass) -> Done:
+    async def reconcile(self, ctx: ReconcileContext) -> Result:
         """Bring the external state in line with the spec.
 
         Raises:
@@ -168,39 +177,41 @@ class UtilityReconciler(ABC):
         """
 
     @abstractmethod
-    async def let_go(self, run: Pass) -> None:
+    async def finalize(self, ctx: ReconcileContext) -> None:
         """Clean up after a resource that is being deleted, and release it. Raises the same errors as `reconcile`."""
 
-    async def __call__(self, key: Key, _not_before: float) -> Result:
+    async def __call__(self, key: Key, _not_before: float) -> ReconcileOutcome:
         """Reconcile or finalize one resource.
 
         Raises:
             RetryableError: A retry may succeed. The failure is already reported in the status.
             ApiError: A request to the API server failed.
         """
-        services = self._services
-        services.following.forget(key)
+        deps = self._deps
+        deps.tracker.forget(key)
         try:
-            found = await services.kube.get(self.utility.resource.path, key.name, key.namespace)
+            resource = await deps.kube.get(self.custom_kind.resource.path, key.name, key.namespace)
         except NotFound:
             return Forget()
-        run, hold_ = Pass(services, self.utility, found), None
+        ctx, pause = ReconcileContext(deps, self.custom_kind, resource), None
         try:
-            if not found.deleting:
-                return await self.bring_about(run)
-            if finalizer.FINALIZER in found.finalizers:
-                await self.let_go(run)
-            return Done()
-        except Stopped as stopped:
-            stop = stopped.stop
+            if not resource.deleting:
+                return await self.reconcile(ctx)
+            if finalizer.FINALIZER in resource.finalizers:
+                await self.finalize(ctx)
+            return Result()
+        except ReconcileError as failure:
+            blocked = failure.blocked
         except (SnowflakeError, ConfigurationError) as error:
-            stop = (deletion_stop_for if found.deleting else stop_for)(error, self.utility.name)
-            hold_ = Hold(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
-        if found.deleting:
-            stop = undeletable(stop, read_only=services.read_only)
-        await run.stopped(stop)
-        if hold_:
-            return hold_
-        if stop.soon or stop.reason in PASSING:
-            raise Unfinished(stop.message, slowly=stop.slowly)
-        return Done(resync=SLOW)
+            blocked = (deletion_blocked_by_error if resource.deleting else blocked_by_error)(
+                error, self.custom_kind.name
+            )
+            pause = PauseGroup(timedelta(seconds=error.retry_in)) if isinstance(error, CircuitOpen) else None
+        if resource.deleting:
+            blocked = deletion_blocked(blocked, read_only=deps.read_only)
+        await ctx.report_blocked(blocked)
+        if pause:
+            return pause
+        if blocked.retryable or blocked.reason in RETRYABLE:
+            raise RetryableError(blocked.message, delay_first_retry=blocked.delay_first_retry)
+        return Result(requeue_after=STALLED_RESYNC_INTERVAL)

@@ -8,13 +8,13 @@ import termios
 from contextlib import suppress
 from pathlib import Path
 
-_NO_ADDRESS = bytes(16)
+_AF_UNSPEC_ADDRESS = bytes(16)
 """An AF_UNSPEC `sockaddr`. Connecting to it resets a connection and discards queued data (Linux connect(2)). Python's
 socket API does not accept this address.
 """
 
 
-def reset_unacknowledged() -> None:
+def reset_unacknowledged_connections() -> None:
     """Reset every TCP connection that has unacknowledged data. Users of these connections get an error.
 
     During a network partition the kernel keeps retransmitting a statement, even after its socket is closed. The
@@ -27,7 +27,7 @@ def reset_unacknowledged() -> None:
             descriptor = os.dup(int(file.name))
             try:
                 if _is_tcp(descriptor) and any(fcntl.ioctl(descriptor, termios.TIOCOUTQ, bytes(4))):
-                    ctypes.CDLL(None).connect(descriptor, _NO_ADDRESS, len(_NO_ADDRESS))
+                    ctypes.CDLL(None).connect(descriptor, _AF_UNSPEC_ADDRESS, len(_AF_UNSPEC_ADDRESS))
             finally:
                 os.close(descriptor)
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from freehold.kube.objects import Key
 
 
-class Held:
+class ParkedKeys:
     """Keys that wait for their group to recover. The first key of each group is the probe, which retries for all."""
 
     def __init__(self) -> None:
@@ -29,12 +29,12 @@ class Held:
         if group is None:
             return None
         keys = self._keys[group]
-        tried = next(iter(keys)) == key
+        was_probe = next(iter(keys)) == key
         del keys[key]
         if not keys:
             del self._keys[group]
             return None
-        return next(iter(keys)) if tried else None
+        return next(iter(keys)) if was_probe else None
 
     def release(self, group: str) -> Iterable[Key]:
         """Unpark and return all keys of a group."""

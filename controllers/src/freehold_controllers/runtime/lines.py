@@ -19,7 +19,7 @@ from typing import Self
 
 from freehold.kube.objects import Key
 
-PATIENCE = 8
+MAX_SKIPS = 8
 """Consecutive times that a priority may be skipped before it is served first. Prevents starvation."""
 
 
@@ -35,11 +35,11 @@ class Priority(IntEnum):
     RESYNC = 4
 
 
-_ASKED_FOR = (Priority.CHANGE, Priority.CREATION, Priority.DELETION)
+_USER_INITIATED = (Priority.CHANGE, Priority.CREATION, Priority.DELETION)
 
 
 @dataclass(frozen=True, slots=True)
-class Workers:
+class WorkerLimits:
     """Limits on concurrent reconciles.
 
     Attributes:
@@ -48,28 +48,28 @@ class Workers:
         max_per_group: Limit for one group, reserved and pooled workers combined.
     """
 
-    own: int = 4
+    reserved: int = 4
     pool: int = 96
-    most: int = 32
+    max_per_group: int = 32
 
     @classmethod
-    def of(cls, most: int) -> Self:
+    def from_max(cls, max_per_group: int) -> Self:
         """Return limits with the pool and the reservation scaled to a per-group maximum."""
-        return cls(own=min(most, cls().own), pool=3 * most, most=most)
+        return cls(reserved=min(max_per_group, cls().reserved), pool=3 * max_per_group, max_per_group=max_per_group)
 
     @property
     def spare(self) -> int:
         """Extra workers per group, beyond all other limits, for user-initiated keys."""
-        return self.most // 8
+        return self.max_per_group // 8
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class QueueEntry:
     """Priority and group of a ready key, and the time at which it became ready."""
 
     priority: Priority
     group: str
-    since: float
+    ready_since: float
 
 
 class _Group:
@@ -83,118 +83,118 @@ class _Group:
     """
 
     def __init__(self) -> None:
-        self.lines: defaultdict[Priority, dict[str, OrderedDict[Key, None]]] = defaultdict(dict)
-        self.working: Counter[tuple[Priority, str]] = Counter()
+        self.queues: defaultdict[Priority, dict[str, OrderedDict[Key, None]]] = defaultdict(dict)
+        self.running: Counter[tuple[Priority, str]] = Counter()
         self.regular = 0
-        self.spared: set[Key] = set()
-        self._passed: dict[Priority, int] = {}
+        self.on_spare: set[Key] = set()
+        self._skips: dict[Priority, int] = {}
 
-    def first(self) -> Key:
+    def next_key(self) -> Key:
         """Return the next key to serve. The group must have a ready key."""
-        overdue = [each for each in self.lines if self._passed.get(each, 0) >= PATIENCE]
-        return self._first_of(min(overdue or self.lines))
+        starved = [each for each in self.queues if self._skips.get(each, 0) >= MAX_SKIPS]
+        return self._next_key_at(min(starved or self.queues))
 
-    def unattended(self) -> Key | None:
+    def next_spare_key(self) -> Key | None:
         """Return a key that qualifies for a spare worker, or None."""
-        firsts = ((each, self._first_of(each)) for each in _ASKED_FOR if each in self.lines)
-        return next((key for priority, key in firsts if not self.working[priority, key.namespace]), None)
+        candidates = ((each, self._next_key_at(each)) for each in _USER_INITIATED if each in self.queues)
+        return next((key for priority, key in candidates if not self.running[priority, key.namespace]), None)
 
-    def served(self, priority: Priority, tenant: str) -> None:
+    def record_served(self, priority: Priority, tenant: str) -> None:
         """Count a worker against a queue and move the queue to the back of the rotation."""
-        self.working[priority, tenant] += 1
-        self.lines[priority][tenant] = self.lines[priority].pop(tenant)
-        self._passed = {each: self._passed.get(each, 0) + 1 for each in self.lines if each is not priority}
+        self.running[priority, tenant] += 1
+        self.queues[priority][tenant] = self.queues[priority].pop(tenant)
+        self._skips = {each: self._skips.get(each, 0) + 1 for each in self.queues if each is not priority}
 
-    def _first_of(self, priority: Priority) -> Key:
-        tenants = self.lines[priority]
+    def _next_key_at(self, priority: Priority) -> Key:
+        tenants = self.queues[priority]
         # At most len(running) namespaces have a worker, so one more is enough to find an idle one.
-        tenant = min(islice(tenants, len(self.working) + 1), key=lambda each: self.working[priority, each])
+        tenant = min(islice(tenants, len(self.running) + 1), key=lambda each: self.running[priority, each])
         return next(iter(tenants[tenant]))
 
 
-class Lines:
+class FairQueue:
     """Ready keys and the allocation of workers to them."""
 
-    def __init__(self, workers: Workers) -> None:
-        self._workers = workers
-        self._free = workers.pool
+    def __init__(self, workers: WorkerLimits) -> None:
+        self._limits = workers
+        self._pool_free = workers.pool
         self._groups: defaultdict[str, _Group] = defaultdict(_Group)
-        self._places: dict[Key, Place] = {}
-        self._taken: dict[Key, Place] = {}
+        self._entries: dict[Key, QueueEntry] = {}
+        self._running: dict[Key, QueueEntry] = {}
 
     def length(self, priority: Priority) -> int:
         """Return the number of ready keys with the given priority."""
-        return sum(each.priority is priority for each in self._places.values())
+        return sum(each.priority is priority for each in self._entries.values())
 
-    def age(self, now: float) -> float:
+    def oldest_age(self, now: float) -> float:
         """Return the seconds that the oldest ready key has waited, or 0 if no key is ready."""
-        return now - min((each.since for each in self._places.values()), default=now)
+        return now - min((each.ready_since for each in self._entries.values()), default=now)
 
-    def place(self, key: Key) -> Place | None:
+    def entry(self, key: Key) -> QueueEntry | None:
         """Return the entry of a key, or None if the key is not ready."""
-        return self._places.get(key)
+        return self._entries.get(key)
 
-    def add(self, key: Key, place: Place) -> None:
+    def add(self, key: Key, entry: QueueEntry) -> None:
         """Queue a key that is not running, replacing its previous entry."""
         self.remove(key)
-        self._places[key] = place
-        self._groups[place.group].lines[place.priority].setdefault(key.namespace, OrderedDict())[key] = None
+        self._entries[key] = entry
+        self._groups[entry.group].queues[entry.priority].setdefault(key.namespace, OrderedDict())[key] = None
 
     def remove(self, key: Key) -> None:
         """Remove a key if it is queued."""
-        if place := self._places.pop(key, None):
-            lines = self._groups[place.group].lines
-            tenants = lines[place.priority]
+        if entry := self._entries.pop(key, None):
+            queues = self._groups[entry.group].queues
+            tenants = queues[entry.priority]
             del tenants[key.namespace][key]
             if not tenants[key.namespace]:
                 del tenants[key.namespace]
             if not tenants:
-                del lines[place.priority]
-            self._tidy(place.group)
+                del queues[entry.priority]
+            self._prune_group(entry.group)
 
     def peek(self) -> Key | None:
         """Return the key that `take` would return, without allocating a worker."""
-        firsts = filter(None, (self._first(each) for each in self._groups.values() if each.lines))
-        return min(firsts, key=lambda key: self._places[key].priority, default=None)
+        candidates = filter(None, (self._next_key(each) for each in self._groups.values() if each.queues))
+        return min(candidates, key=lambda key: self._entries[key].priority, default=None)
 
-    def take(self) -> tuple[Key, Place] | None:
+    def take(self) -> tuple[Key, QueueEntry] | None:
         """Allocate a worker to the next key until `release`. Return None if no ready key can get one."""
         key = self.peek()
         if key is None:
             return None
-        place = self._taken[key] = self._places[key]
+        entry = self._running[key] = self._entries[key]
         # Round robin: move this group to the back.
-        group = self._groups[place.group] = self._groups.pop(place.group)
-        if self._has_room(group):
-            self._free -= group.regular >= self._workers.own
+        group = self._groups[entry.group] = self._groups.pop(entry.group)
+        if self._has_capacity(group):
+            self._pool_free -= group.regular >= self._limits.reserved
             group.regular += 1
         else:
-            group.spared.add(key)
-        group.served(place.priority, key.namespace)
+            group.on_spare.add(key)
+        group.record_served(entry.priority, key.namespace)
         self.remove(key)
-        return key, place
+        return key, entry
 
-    def back(self, key: Key) -> None:
+    def release(self, key: Key) -> None:
         """Free the worker allocated to a key."""
-        place = self._taken.pop(key)
-        group = self._groups[place.group]
-        group.working -= Counter([(place.priority, key.namespace)])
-        if key in group.spared:
-            group.spared.remove(key)
+        entry = self._running.pop(key)
+        group = self._groups[entry.group]
+        group.running -= Counter([(entry.priority, key.namespace)])
+        if key in group.on_spare:
+            group.on_spare.remove(key)
         else:
             group.regular -= 1
-            self._free += group.regular >= self._workers.own
-        self._tidy(place.group)
+            self._pool_free += group.regular >= self._limits.reserved
+        self._prune_group(entry.group)
 
-    def _first(self, group: _Group) -> Key | None:
-        if self._has_room(group):
-            return group.first()
-        return group.unattended() if len(group.spared) < self._workers.spare else None
+    def _next_key(self, group: _Group) -> Key | None:
+        if self._has_capacity(group):
+            return group.next_key()
+        return group.next_spare_key() if len(group.on_spare) < self._limits.spare else None
 
-    def _has_room(self, group: _Group) -> bool:
-        taken, workers = group.regular, self._workers
-        return taken < workers.own or (taken < workers.most and taken - workers.own < self._free)
+    def _has_capacity(self, group: _Group) -> bool:
+        busy, workers = group.regular, self._limits
+        return busy < workers.reserved or (busy < workers.max_per_group and busy - workers.reserved < self._pool_free)
 
-    def _tidy(self, name: str) -> None:
-        if not self._groups[name].lines and not self._groups[name].working:
+    def _prune_group(self, name: str) -> None:
+        if not self._groups[name].queues and not self._groups[name].running:
             del self._groups[name]

@@ -14,11 +14,13 @@ from prometheus_client import Gauge
 
 from freehold import tenure
 from freehold.metrics import REGISTRY
-from freehold.tenure import Tenure
+from freehold.tenure import FencingToken
 
-_HELD = Gauge("freehold_partitions", "Partitions that this process holds, of its domain's 64.", registry=REGISTRY)
+_SHARDS_OWNED = Gauge(
+    "freehold_partitions", "Partitions that this process holds, of its domain's 64.", registry=REGISTRY
+)
 
-Moved = Callable[[frozenset[int], frozenset[int]], None]
+ShardListener = Callable[[frozenset[int], frozenset[int]], None]
 """Callback that receives the opened shards and the closed shards."""
 
 
@@ -26,7 +28,7 @@ class NotActive(Exception):
     """Another process may be working on the same key, so no further request may be sent."""
 
 
-class Partitions:
+class OwnedShards:
     """Shards held by one replica.
 
     Attributes:
@@ -34,7 +36,7 @@ class Partitions:
         open: Held shards in which reconciles may start.
     """
 
-    def __init__(self, drained: Callable[[], None]) -> None:
+    def __init__(self, on_drained: Callable[[], None]) -> None:
         """Create an empty set.
 
         Args:
@@ -42,67 +44,67 @@ class Partitions:
         """
         self.held: Mapping[int, int] = {}
         self.open: frozenset[int] = frozenset()
-        self._listeners: list[Moved] = []
-        self._drained = drained
-        self._passes: dict[asyncio.Timeout, Tenure] = {}
+        self._listeners: list[ShardListener] = []
+        self._on_drained = on_drained
+        self._reconciles: dict[asyncio.Timeout, FencingToken] = {}
 
     @property
     def busy(self) -> frozenset[int]:
         """Shards with a running reconcile."""
-        return frozenset(each.partition for each in self._passes.values())
+        return frozenset(each.partition for each in self._reconciles.values())
 
     @property
-    def overdue(self) -> float:
+    def abort_overrun(self) -> float:
         """Longest time, in seconds, that a reconcile has kept running after it was aborted."""
         now = asyncio.get_running_loop().time()
-        return max((now - aborted for each in self._passes if (aborted := each.when()) is not None), default=0.0)
+        return max((now - aborted for each in self._reconciles if (aborted := each.when()) is not None), default=0.0)
 
-    def listen(self, moved: Moved) -> None:
+    def add_listener(self, listener: ShardListener) -> None:
         """Register a callback for shards being opened or closed."""
-        self._listeners.append(moved)
+        self._listeners.append(listener)
 
-    def holds(self, held: Tenure) -> bool:
+    def holds(self, token: FencingToken) -> bool:
         """Return True if the fencing token is still valid."""
-        return self.held.get(held.partition) == held.epoch
+        return self.held.get(token.partition) == token.epoch
 
-    def hold(self, held: Mapping[int, int], wanted: frozenset[int]) -> None:
+    def update(self, held: Mapping[int, int], desired: frozenset[int]) -> None:
         """Replace the held shards and their epochs. Held shards that are not desired drain."""
-        unbroken = {each for each in self.open if held.get(each) == self.held[each]}
-        before, self.held, self.open = self.open, held, frozenset(held.keys() & wanted)
-        _HELD.set(len(held))
-        for deadline, by in self._passes.items():
-            if not self.holds(by) and deadline.when() is None:
+        retained = {each for each in self.open if held.get(each) == self.held[each]}
+        before, self.held, self.open = self.open, held, frozenset(held.keys() & desired)
+        _SHARDS_OWNED.set(len(held))
+        for deadline, token in self._reconciles.items():
+            if not self.holds(token) and deadline.when() is None:
                 deadline.reschedule(asyncio.get_running_loop().time())
-        if not before == self.open == unbroken:
-            for moved in self._listeners:
-                moved(self.open - unbroken, before - self.open)
+        if not before == self.open == retained:
+            for listener in self._listeners:
+                listener(self.open - retained, before - self.open)
 
-    def drain(self, *, but: frozenset[int] = frozenset()) -> None:
+    def drain(self, *, keep: frozenset[int] = frozenset()) -> None:
         """Close all shards except those in `keep`."""
-        self.hold(self.held, self.open & but)
+        self.update(self.held, self.open & keep)
 
     def abort(self) -> None:
         """Drop all shards and abort their reconciles."""
-        self.hold({}, frozenset())
+        self.update({}, frozenset())
 
     @asynccontextmanager
-    async def passing(self, partition: int) -> AsyncIterator[None]:
+    async def reconciling(self, shard: int) -> AsyncIterator[None]:
         """Run a reconcile in an open shard, which is not released until the context exits.
 
         Raises:
             NotActive: The reconcile was canceled because the shard was lost.
         """
-        deadline, by = asyncio.timeout(None), Tenure(partition, self.held[partition])
-        self._passes[deadline] = by
+        deadline, token = asyncio.timeout(None), FencingToken(shard, self.held[shard])
+        self._reconciles[deadline] = token
         try:
-            with tenure.under(by):
+            with tenure.use_fencing_token(token):
                 async with deadline:
                     yield
         except TimeoutError:
             if not deadline.expired():
                 raise
-            raise NotActive(f"it was aborted, since this process holds partition {partition} no longer") from None
+            raise NotActive(f"it was aborted, since this process holds partition {shard} no longer") from None
         finally:
-            del self._passes[deadline]
-            if partition not in self.open and partition not in self.busy:
-                self._drained()
+            del self._reconciles[deadline]
+            if shard not in self.open and shard not in self.busy:
+                self._on_drained()

@@ -18,36 +18,36 @@ from datetime import timedelta
 from functools import partial
 
 from freehold.health import serve_health
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound, NotServed, Unavailable
-from freehold.kube.events import Recorder
-from freehold.kube.lease import Annotations
-from freehold.kube.objects import DEFINITIONS, LEASES, Key, Object
-from freehold.kube.reflector import Reflector, hanging
-from freehold.placement import CONTROLLER_LABEL, holder_of
+from freehold.kube.events import EventRecorder
+from freehold.kube.lease import LeaseAnnotations
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, LEASES, Key, Object
+from freehold.kube.reflector import Reflector, hanging_watches_error
+from freehold.placement import CONTROLLER_LABEL, lease_holder
 from freehold_controllers.runtime import kept
-from freehold_controllers.runtime.dispatch import Dispatch, Keys
-from freehold_controllers.runtime.lines import Lines, Priority
-from freehold_controllers.runtime.member import Member
-from freehold_controllers.runtime.queue import RETRIES, Queue
-from freehold_controllers.runtime.rivals import Rivals
-from freehold_controllers.runtime.settings import Settings
-from freehold_controllers.runtime.watches import Wake, Watch
-from freehold_controllers.runtime.work import Reconcile, work
+from freehold_controllers.runtime.dispatch import Dispatcher, KeyHooks
+from freehold_controllers.runtime.lines import FairQueue, Priority
+from freehold_controllers.runtime.member import Replica
+from freehold_controllers.runtime.queue import RETRY_BACKOFF, WorkQueue
+from freehold_controllers.runtime.rivals import OverlappingInstallations
+from freehold_controllers.runtime.settings import ManagerSettings
+from freehold_controllers.runtime.watches import ReconcileRequest, Watch
+from freehold_controllers.runtime.work import Reconcile, run_workers
 
-_FIRST_LISTS = 30.0
+_INITIAL_SYNC_TIMEOUT_SECONDS = 30.0
 """Time that a new replica waits for its initial lists. One hanging list must not block the rest."""
 
-_HEAD_START = 2.5
+_FIRST_PAGE_PAUSE_SECONDS = 2.5
 """Pause between the first two pages of a large initial list. The first page is enough work for this long, and a
 starting process needs the CPU to list other types, join its peers and log in.
 """
 
-Beside = Callable[[], Coroutine[None, None, None]]
+BackgroundTask = Callable[[], Coroutine[None, None, None]]
 """A background task that is not triggered by events."""
 
 
-class Process:
+class Manager:
     """Runs one controller process.
 
     Attributes:
@@ -57,15 +57,15 @@ class Process:
 
     def __init__(
         self,
-        kube: Kube,
-        settings: Settings,
+        kube: KubeClient,
+        settings: ManagerSettings,
         watches: Sequence[Watch],
         *,
-        keys: Keys | None = None,
-        tells: Annotations = lambda _: {},
-        lost: Callable[[], None] = lambda: None,
-        unready: Callable[[], str | None] = lambda: None,
-        dead: Callable[[], str | None] = lambda: None,
+        key_hooks: KeyHooks | None = None,
+        lease_annotations: LeaseAnnotations = lambda _: {},
+        on_lost: Callable[[], None] = lambda: None,
+        readiness_check: Callable[[], str | None] = lambda: None,
+        liveness_check: Callable[[], str | None] = lambda: None,
     ) -> None:
         """Create a manager.
 
@@ -77,41 +77,45 @@ class Process:
             readiness_check: Returns the reason an external component is not ready, or None.
             liveness_check: Returns the reason an external component cannot recover, or None.
         """
-        self._rivals = Rivals(kube, settings.namespace, settings.name, settings.works_in, found=self._tell_of_rival)
-        self.member = Member(kube, settings, self._rivals, tells=tells, lost=lost)
-        self.recorder = Recorder(kube, settings.name, settings.instance)
+        self._overlaps = OverlappingInstallations(
+            kube, settings.namespace, settings.name, settings.watch_namespaces, on_overlap=self._record_overlap_event
+        )
+        self.replica = Replica(kube, settings, self._overlaps, lease_annotations=lease_annotations, on_lost=on_lost)
+        self.recorder = EventRecorder(kube, settings.name, settings.instance)
         self._kube = kube
-        self._part_unready = unready
-        self._part_dead = dead
+        self._readiness_check = readiness_check
+        self._liveness_check = liveness_check
         self._settings = settings
         self._stop = asyncio.Event()
-        self._needs_whole_lists = asyncio.Event()
-        self._queue = Queue(RETRIES, Lines(settings.workers), group=self._group)
+        self._needs_full_lists = asyncio.Event()
+        self._queue = WorkQueue(RETRY_BACKOFF, FairQueue(settings.workers), group=self._group)
         self._running: dict[Reflector, asyncio.Task[None]] = {}
         self._tasks: asyncio.TaskGroup | None = None
-        self._watches = {watch: self._reflector(watch) for watch in watches}
-        self._missing: dict[Watch, Reflector] = {}
-        self._deleted_from: set[Watch] = set()
+        self._watches = {watch: self._build_reflector(watch) for watch in watches}
+        self._unserved: dict[Watch, Reflector] = {}
+        self._watches_with_deletions: set[Watch] = set()
         self._groups = {watch.path.kind: watch.group for watch in watches}
         self.reflectors = {watch.path.kind: reflector for watch, reflector in self._watches.items()}
-        self._dispatch = Dispatch(settings, keys or Keys(), self._queue, self.member.partitions, self.reflectors)
-        self.member.partitions.listen(self._resume_watches)
+        self._dispatcher = Dispatcher(
+            settings, key_hooks or KeyHooks(), self._queue, self.replica.shards, self.reflectors
+        )
+        self.replica.shards.add_listener(self._resume_watches)
 
     def stop(self) -> None:
         """Begin a graceful shutdown."""
         self._stop.set()
 
-    def wake(self, wakes: Iterable[Wake]) -> None:
+    def enqueue(self, requests: Iterable[ReconcileRequest]) -> None:
         """Enqueue the keys that belong to this replica's shards."""
-        self._dispatch.wake(wakes)
+        self._dispatcher.enqueue(requests)
 
-    def release(self, group: str) -> None:
+    def resume_group(self, group: str) -> None:
         """Resume the parked keys of a group whose external system has recovered."""
-        self._queue.release(group)
+        self._queue.resume_group(group)
 
     def watch(self, watch: Watch) -> Reflector:
         """Start an additional watch that lasts until `unwatch`. The manager must be running."""
-        reflector = self._reflector(watch)
+        reflector = self._build_reflector(watch)
         self._start(reflector)
         return reflector
 
@@ -119,100 +123,106 @@ class Process:
         """Stop a watch that was started by `watch`."""
         self._running.pop(reflector).cancel()
 
-    async def run(self, reconcile: Reconcile, *beside: Beside) -> None:
+    async def run(self, reconcile: Reconcile, *background: BackgroundTask) -> None:
         """Run until SIGTERM, SIGINT or `stop`.
 
         Args:
             background: Tasks that run on this replica until shutdown begins.
         """
         loop = asyncio.get_running_loop()
-        for number in (signal.SIGTERM, signal.SIGINT):
-            loop.add_signal_handler(number, self.stop)
-        health = serve_health(self._kube, self._settings.endpoints, alive=self._hanging, ready=self._unready)
+        for signum in (signal.SIGTERM, signal.SIGINT):
+            loop.add_signal_handler(signum, self.stop)
+        health = serve_health(
+            self._kube, self._settings.endpoints, alive=self._liveness_error, ready=self._readiness_error
+        )
         async with health, asyncio.TaskGroup() as self._tasks:
             for reflector in self._watches.values():
                 self._start(reflector)
             recording = self._tasks.create_task(self.recorder.run())
-            await self._first_lists(self._stop)
-            await self._work(partial(self._dispatch.reconcile, reconcile), beside)
+            await self._wait_for_initial_sync(self._stop)
+            await self._run_replica(partial(self._dispatcher.reconcile, reconcile), background)
             await self.recorder.flush(timedelta(seconds=2))
             for task in (recording, *self._running.values()):
                 task.cancel()
 
-    async def alone(self, chore: Beside) -> None:
+    async def run_singleton(self, task: BackgroundTask) -> None:
         """Run a task on only one replica, the owner of shard 0. Return only when canceled."""
-        partitions, moved = self.member.partitions, asyncio.Event()
-        partitions.listen(lambda opened, closed: moved.set() if 0 in opened | closed else None)
+        shards, changed = self.replica.shards, asyncio.Event()
+        shards.add_listener(lambda opened, closed: changed.set() if 0 in opened | closed else None)
         async with asyncio.TaskGroup() as tasks:
             while True:
-                moved.clear()
-                doing = tasks.create_task(chore()) if 0 in partitions.open else None
-                await moved.wait()
-                if doing is not None:
-                    doing.cancel()
+                changed.clear()
+                running = tasks.create_task(task()) if 0 in shards.open else None
+                await changed.wait()
+                if running is not None:
+                    running.cancel()
 
-    async def _work(self, reconcile: Reconcile, beside: Sequence[Beside]) -> None:
+    async def _run_replica(self, reconcile: Reconcile, background: Sequence[BackgroundTask]) -> None:
         """Join the peers and reconcile until shutdown is requested and all shards are released."""
         settings = self._settings
-        ours = f"{CONTROLLER_LABEL}={settings.name}"
-        self.watch(Watch(LEASES, namespace=settings.namespace, label_selector=ours, wakes=self.member.note))
+        selector = f"{CONTROLLER_LABEL}={settings.name}"
+        self.watch(
+            Watch(
+                LEASES, namespace=settings.namespace, label_selector=selector, map_change=self.replica.on_lease_change
+            )
+        )
         async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self.member.run())
-            tasks.create_task(work(self._queue, reconcile, settings.resync))
-            besides = [tasks.create_task(each()) for each in beside]
+            tasks.create_task(self.replica.run())
+            tasks.create_task(run_workers(self._queue, reconcile, settings.resync))
+            background_tasks = [tasks.create_task(each()) for each in background]
             await self._stop.wait()
             self._queue.close()
-            self.member.leave()
-            for task in besides:
+            self.replica.leave()
+            for task in background_tasks:
                 task.cancel()
 
-    async def _first_lists(self, stop: asyncio.Event) -> None:
-        tasks = {asyncio.create_task(self._listed()), asyncio.create_task(stop.wait())}
+    async def _wait_for_initial_sync(self, stop: asyncio.Event) -> None:
+        tasks = {asyncio.create_task(self._wait_for_lists()), asyncio.create_task(stop.wait())}
         try:
-            await asyncio.wait(tasks, timeout=_FIRST_LISTS, return_when=asyncio.FIRST_COMPLETED)
+            await asyncio.wait(tasks, timeout=_INITIAL_SYNC_TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED)
         finally:
             for task in tasks:
                 task.cancel()
 
-    async def _listed(self) -> None:
+    async def _wait_for_lists(self) -> None:
         for watch, reflector in self._watches.items():
-            await (reflector.begun if watch.many else reflector.attempted).wait()
-        rest = [each for each in self._watches.values() if not each.attempted.is_set()]
-        if rest and not await self._deserted():
-            self._needs_whole_lists.set()
-            for each in rest:
+            await (reflector.started if watch.large else reflector.attempted).wait()
+        pending = [each for each in self._watches.values() if not each.attempted.is_set()]
+        if pending and not await self._has_no_active_peers():
+            self._needs_full_lists.set()
+            for each in pending:
                 await each.attempted.wait()
 
-    async def _head_start(self) -> None:
+    async def _pause_after_first_page(self) -> None:
         """Pause a large list so that its first page can be reconciled, unless work waits for the full list."""
         with suppress(TimeoutError):
-            await asyncio.wait_for(self._needs_whole_lists.wait(), _HEAD_START)
+            await asyncio.wait_for(self._needs_full_lists.wait(), _FIRST_PAGE_PAUSE_SECONDS)
 
-    async def _deserted(self) -> bool:
+    async def _has_no_active_peers(self) -> bool:
         """Return True if no other replica is active."""
         try:
-            return not holder_of(await self._kube.get(LEASES, self._settings.name, self._settings.namespace))
+            return not lease_holder(await self._kube.get(LEASES, self._settings.name, self._settings.namespace))
         except ApiError as error:
             return isinstance(error, NotFound)
 
     def _group(self, key: Key) -> str:
         """Return the group of a key, or "" if the resource is gone or its kind is not cached."""
         reflector = self.reflectors.get(key.kind)
-        found = reflector.store.get((key.namespace, key.name)) if reflector else None
-        return self._groups[key.kind](found) if found else ""
+        resource = reflector.store.get((key.namespace, key.name)) if reflector else None
+        return self._groups[key.kind](resource) if resource else ""
 
-    def _reflector(self, watch: Watch) -> Reflector:
+    def _build_reflector(self, watch: Watch) -> Reflector:
         return Reflector(
             self._kube,
             watch.path,
             namespace=watch.namespace,
             label_selector=watch.label_selector,
             field_selector=watch.field_selector,
-            keep=watch.keep,
-            packed=watch.many,
-            head_start=self._head_start if watch.many else None,
-            on_change=partial(self._changed, watch),
-            on_failure=partial(self._failed, watch),
+            transform=watch.transform,
+            compressed=watch.large,
+            after_first_page=self._pause_after_first_page if watch.large else None,
+            on_change=partial(self._on_change, watch),
+            on_failure=partial(self._on_failure, watch),
         )
 
     def _start(self, reflector: Reflector) -> None:
@@ -221,20 +231,20 @@ class Process:
         # The watch outlives the reconcile that may have started it, so it must not inherit its priority or tenant.
         self._running[reflector] = self._tasks.create_task(reflector.run(), context=Context())
 
-    def _changed(self, watch: Watch, before: Object | None, after: Object | None) -> None:
+    def _on_change(self, watch: Watch, before: Object | None, after: Object | None) -> None:
         if watch.reconciled:
-            self._dispatch.changed(before, after)
-            if after is not None and after.deleting and watch not in self._deleted_from:
-                self._deleted_from.add(watch)
-                self.watch(self._definition_of(watch))
-        self.wake(watch.wakes(before, after))
+            self._dispatcher.on_change(before, after)
+            if after is not None and after.deleting and watch not in self._watches_with_deletions:
+                self._watches_with_deletions.add(watch)
+                self.watch(self._build_crd_watch(watch))
+        self.enqueue(watch.map_change(before, after))
 
-    def _failed(self, watch: Watch, failure: ApiError | None) -> None:
-        if watch in self._missing:
-            self.unwatch(self._missing.pop(watch))
+    def _on_failure(self, watch: Watch, failure: ApiError | None) -> None:
+        if watch in self._unserved:
+            self.unwatch(self._unserved.pop(watch))
         if isinstance(failure, NotServed) and watch in self._watches:
-            self._missing[watch] = self.watch(self._definition_of(watch))
-        self.wake(watch.fails(failure))
+            self._unserved[watch] = self.watch(self._build_crd_watch(watch))
+        self.enqueue(watch.map_failure(failure))
 
     def _resume_watches(self, opened: frozenset[int], _closed: frozenset[int]) -> None:
         """Retry unavailable watches at once when shards are acquired.
@@ -244,9 +254,9 @@ class Process:
         """
         for reflector in self._running:
             if opened and isinstance(reflector.failure, Unavailable) and not reflector.failure.retry_after:
-                reflector.hurry()
+                reflector.retry_now()
 
-    def _definition_of(self, watch: Watch) -> Watch:
+    def _build_crd_watch(self, watch: Watch) -> Watch:
         """Return a watch on the CRD of a watched type.
 
         It retries the type's watch as soon as the type is served again. When the CRD is being deleted, it enqueues all
@@ -254,29 +264,32 @@ class Process:
         """
         reflector = self._watches[watch]
 
-        def wakes(_before: Object | None, after: Object | None) -> Iterable[Wake]:
-            reflector.hurry()
-            going = watch.reconciled and after is not None and after.deleting
-            return [(Key(watch.path.kind, *name), Priority.DELETION) for name in reflector.store] if going else ()
+        def map_change(_before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
+            reflector.retry_now()
+            terminating = watch.reconciled and after is not None and after.deleting
+            return [(Key(watch.path.kind, *name), Priority.DELETION) for name in reflector.store] if terminating else ()
 
         return Watch(
-            DEFINITIONS, wakes=wakes, keep=kept.definition, field_selector=f"metadata.name={watch.path.definition}"
+            CUSTOM_RESOURCE_DEFINITIONS,
+            map_change=map_change,
+            transform=kept.trim_crd,
+            field_selector=f"metadata.name={watch.path.crd_name}",
         )
 
-    def _hanging(self) -> str | None:
-        return hanging(self._running) or self._queue.stalled() or self._part_dead()
+    def _liveness_error(self) -> str | None:
+        return hanging_watches_error(self._running) or self._queue.stall_reason() or self._liveness_check()
 
-    def _tell_of_rival(self, why: str) -> None:
-        place = {"name": self._settings.name, "namespace": self._settings.namespace}
-        lease = Object({"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": place})
-        self.recorder.record(lease, "Warning", "NamespacesTaken", why, action="Start")
+    def _record_overlap_event(self, reason: str) -> None:
+        metadata = {"name": self._settings.name, "namespace": self._settings.namespace}
+        lease = Object({"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": metadata})
+        self.recorder.record(lease, "Warning", "NamespacesTaken", reason, action="Start")
 
-    def _unready(self) -> str | None:
-        if why := self._part_unready():
-            return why
-        return self._unsynced() or self._rivals.hindrance
+    def _readiness_error(self) -> str | None:
+        if reason := self._readiness_check():
+            return reason
+        return self._sync_error() or self._overlaps.blocker
 
-    def _unsynced(self) -> str | None:
+    def _sync_error(self) -> str | None:
         missing = [
             f"{reflector.path.plural} ({reflector.failure or 'being listed'})"
             for reflector in self._watches.values()

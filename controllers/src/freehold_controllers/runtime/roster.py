@@ -11,13 +11,19 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 
 from freehold.identity import digest
-from freehold.kube.lease import NEVER, seconds_of
+from freehold.kube.lease import NEVER, lease_duration_seconds
 from freehold.kube.objects import Object
-from freehold.placement import FOLLOWS_ANNOTATION, LEAVING_ANNOTATION, MEMBERS, holder_of, is_member
+from freehold.placement import (
+    ASSIGNMENT_UID_ANNOTATION,
+    DRAINING_ANNOTATION,
+    SHARED_HOLDER,
+    is_replica_lease,
+    lease_holder,
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Roll:
+class PeerSnapshot:
     """State of all replicas at one moment.
 
     Attributes:
@@ -28,42 +34,42 @@ class Roll:
     """
 
     alive: dict[str, Object]
-    staying: frozenset[str]
+    accepting: frozenset[str]
     dead: Sequence[Object]
-    excluded: bool
+    unsharded_peer: bool
 
-    def follows(self, assignment: Object) -> bool:
+    def all_follow(self, assignment: Object) -> bool:
         """Return True if no replica can still be using an earlier, deleted assignment."""
-        return all(_followed(each) in ("", assignment.uid) for each in self.alive.values())
+        return all(_assignment_uid(each) in ("", assignment.uid) for each in self.alive.values())
 
 
 @dataclass(slots=True)
-class _Sighting:
+class _ObservedLease:
     lease: Object
     expires: float
 
 
-class Roster:
+class PeerTracker:
     """One replica's record of the Leases of all replicas."""
 
     def __init__(self, controller: str, clock: Callable[[], float]) -> None:
         """Track the replicas of the named controller. `clock` returns monotonic seconds."""
         self._controller = controller
         self._clock = clock
-        self._seen: dict[str, _Sighting] = {}
+        self._seen: dict[str, _ObservedLease] = {}
 
     def next_expiry(self, after: float) -> float:
         """Return the earliest time later than `after` at which a replica expires unless it renews."""
         return min((each.expires for each in self._seen.values() if each.expires > after), default=math.inf)
 
-    def note(self, lease: Object) -> None:
+    def observe(self, lease: Object) -> None:
         """Record a Lease from a watch. The watch may lag, so this can only extend a replica's lifetime."""
-        if is_member(lease, self._controller) and (member := holder_of(lease)):
-            known = self._seen.get(member)
-            if known is None or _followed(known.lease) == _followed(lease):
-                self._sight(member, lease)
+        if is_replica_lease(lease, self._controller) and (replica := lease_holder(lease)):
+            known = self._seen.get(replica)
+            if known is None or _assignment_uid(known.lease) == _assignment_uid(lease):
+                self._record(replica, lease)
 
-    def call(self, leases: Collection[Object], seated: Collection[str], as_of: float) -> Roll:
+    def snapshot(self, leases: Collection[Object], assigned: Collection[str], as_of: float) -> PeerSnapshot:
         """Record a list of Leases and return the resulting state of all replicas.
 
         Args:
@@ -71,52 +77,56 @@ class Roster:
             assigned: Replicas named in the assignment from that list.
             as_of: Time at which the list was requested.
         """
-        members = [each for each in leases if is_member(each, self._controller)]
-        shared = [each for each in leases if each.name == self._controller]
-        listed = {holder_of(each): each for each in (*members, *shared) if holder_of(each) not in ("", MEMBERS)}
-        for member, lease in listed.items():
-            self._sight(member, lease)
-        for assignment in shared:
-            for member in set(seated) - self._seen.keys():
-                self._sight(member, self._stand_in(member, assignment))
-        there = {each.uid for each in shared} | {each.name for each in members}
-        for member in self._seen.keys() - listed.keys():
-            last = self._seen[member].lease
-            self._miss(member, gave_up=last.uid in there or last.name in there)
-            if self._seen[member].expires <= as_of and member not in seated:
-                del self._seen[member]
-        alive = {member: each.lease for member, each in self._seen.items() if each.expires > as_of}
-        willing = {holder_of(each) for each in members if LEAVING_ANNOTATION not in each.annotations}
-        return Roll(
+        replica_leases = [each for each in leases if is_replica_lease(each, self._controller)]
+        assignment_leases = [each for each in leases if each.name == self._controller]
+        listed = {
+            lease_holder(each): each
+            for each in (*replica_leases, *assignment_leases)
+            if lease_holder(each) not in ("", SHARED_HOLDER)
+        }
+        for replica, lease in listed.items():
+            self._record(replica, lease)
+        for assignment in assignment_leases:
+            for replica in set(assigned) - self._seen.keys():
+                self._record(replica, self._build_placeholder_lease(replica, assignment))
+        existing = {each.uid for each in assignment_leases} | {each.name for each in replica_leases}
+        for replica in self._seen.keys() - listed.keys():
+            last = self._seen[replica].lease
+            self._record_missing(replica, released=last.uid in existing or last.name in existing)
+            if self._seen[replica].expires <= as_of and replica not in assigned:
+                del self._seen[replica]
+        alive = {replica: each.lease for replica, each in self._seen.items() if each.expires > as_of}
+        accepting = {lease_holder(each) for each in replica_leases if DRAINING_ANNOTATION not in each.annotations}
+        return PeerSnapshot(
             alive=alive,
-            staying=frozenset(alive.keys() & willing),
-            dead=[each for each in members if holder_of(each) not in alive],
-            excluded=any(each.name == self._controller for each in alive.values()),
+            accepting=frozenset(alive.keys() & accepting),
+            dead=[each for each in replica_leases if lease_holder(each) not in alive],
+            unsharded_peer=any(each.name == self._controller for each in alive.values()),
         )
 
-    def _sight(self, member: str, lease: Object) -> None:
-        known = self._seen.get(member)
+    def _record(self, replica: str, lease: Object) -> None:
+        known = self._seen.get(replica)
         if known is None or known.lease.resource_version != lease.resource_version:
-            self._seen[member] = _Sighting(lease, self._clock() + seconds_of(lease))
+            self._seen[replica] = _ObservedLease(lease, self._clock() + lease_duration_seconds(lease))
 
-    def _miss(self, member: str, *, gave_up: bool) -> None:
+    def _record_missing(self, replica: str, *, released: bool) -> None:
         """Record that no Lease names the replica anymore, because its Lease was released or deleted."""
-        last = self._seen[member].lease
-        self._sight(member, Object({**last.raw, "metadata": {**last.metadata, "resourceVersion": ""}}))
-        if gave_up:
-            self._seen[member].expires = NEVER
+        last = self._seen[replica].lease
+        self._record(replica, Object({**last.raw, "metadata": {**last.metadata, "resourceVersion": ""}}))
+        if released:
+            self._seen[replica].expires = NEVER
 
-    def _stand_in(self, member: str, assignment: Object) -> Object:
+    def _build_placeholder_lease(self, replica: str, assignment: Object) -> Object:
         """Build a Lease for a replica that was never seen. The assignment has the longest duration of all replicas."""
-        annotations = {**assignment.annotations, FOLLOWS_ANNOTATION: assignment.uid}
-        metadata = {"name": lease_name(self._controller, member), "annotations": annotations}
+        annotations = {**assignment.annotations, ASSIGNMENT_UID_ANNOTATION: assignment.uid}
+        metadata = {"name": replica_lease_name(self._controller, replica), "annotations": annotations}
         return Object({"metadata": metadata, "spec": assignment.spec})
 
 
-def lease_name(controller: str, member: str) -> str:
+def replica_lease_name(controller: str, replica: str) -> str:
     """Return the name of a replica's Lease."""
-    return f"{controller}-{digest(member)[:10]}"
+    return f"{controller}-{digest(replica)[:10]}"
 
 
-def _followed(lease: Object) -> str:
-    return lease.annotations.get(FOLLOWS_ANNOTATION, "")
+def _assignment_uid(lease: Object) -> str:
+    return lease.annotations.get(ASSIGNMENT_UID_ANNOTATION, "")

@@ -12,11 +12,11 @@ import typer
 
 from freehold.health import Endpoints
 from freehold.kinds.kind import Domain
-from freehold_controllers.runtime.lines import Workers
+from freehold_controllers.runtime.lines import WorkerLimits
 
 
 @dataclass(frozen=True, slots=True)
-class Settings:
+class ManagerSettings:
     """Settings of a controller process.
 
     Attributes:
@@ -36,17 +36,17 @@ class Settings:
     endpoints: Endpoints = field(default_factory=Endpoints)
     lease_duration: timedelta = timedelta(seconds=15)
     resync: timedelta = timedelta(minutes=5)
-    workers: Workers = field(default_factory=Workers)
+    workers: WorkerLimits = field(default_factory=WorkerLimits)
     grace: timedelta = timedelta(seconds=25)
-    works_in: frozenset[str] = frozenset()
+    watch_namespaces: frozenset[str] = frozenset()
 
     def covers(self, namespace: str) -> bool:
         """Return True if resources in the namespace are reconciled. Cluster-scoped resources always are."""
-        return not self.works_in or not namespace or namespace in self.works_in
+        return not self.watch_namespaces or not namespace or namespace in self.watch_namespaces
 
 
 @dataclass(frozen=True, slots=True)
-class Options:
+class ControllerOptions:
     """Command-line options shared by all controllers."""
 
     namespace: Annotated[str, typer.Option(help="Namespace of the installation, where its Leases live.")]
@@ -61,15 +61,15 @@ class Options:
         typer.Option(min=1, help="Resources of one provider that are reconciled at a time; an eighth more are spare."),
     ] = 32
 
-    def settings(self, domain: Domain, endpoints: Endpoints) -> Settings:
+    def settings(self, domain: Domain, endpoints: Endpoints) -> ManagerSettings:
         """Build the settings for the controller of a domain."""
-        return Settings(
+        return ManagerSettings(
             name=f"freehold-{domain.value}",
             namespace=self.namespace,
             instance=self.identity or f"{socket.gethostname()}-{os.getpid()}",
-            works_in=frozenset(filter(None, self.watch_namespaces.split(","))),
+            watch_namespaces=frozenset(filter(None, self.watch_namespaces.split(","))),
             endpoints=endpoints,
             lease_duration=timedelta(seconds=self.lease_duration),
             resync=timedelta(seconds=self.resync_interval),
-            workers=Workers.of(self.workers),
+            workers=WorkerLimits.from_max(self.workers),
         )

@@ -1,10 +1,10 @@
 from __future__ import annotations
 
-_PATIENCE = 3
+_MAX_FAILED_ROUNDS = 3
 """Failed rounds after which a replica yields its shards."""
 
 
-class Standing:
+class ReplicaHealth:
     """Tracks failed rounds since a replica last held a shard.
 
     A replica that renews its Lease but never completes a round would keep shards from its peers without doing any work.
@@ -14,25 +14,25 @@ class Standing:
     """
 
     def __init__(self) -> None:
-        self._futile = 0
+        self._failures = 0
 
     @property
-    def aside(self) -> bool:
+    def yielding(self) -> bool:
         """True if the replica accepts no shards."""
-        return self._futile >= _PATIENCE
+        return self._failures >= _MAX_FAILED_ROUNDS
 
     @property
-    def silent(self) -> bool:
+    def not_renewing(self) -> bool:
         """True if the replica has also stopped renewing its Lease."""
-        return self._futile > _PATIENCE
+        return self._failures > _MAX_FAILED_ROUNDS
 
-    def futile(self) -> None:
+    def record_failure(self) -> None:
         """Count a round that renewed the Lease and then failed while the replica held no shards."""
-        self._futile += 1
+        self._failures += 1
 
-    def finished(self, *, working: bool) -> None:
+    def record_success(self, *, holds_shards: bool) -> None:
         """Count a completed round."""
-        if self.silent:
-            self._futile = _PATIENCE
-        elif self.aside or working:
-            self._futile = 0
+        if self.not_renewing:
+            self._failures = _MAX_FAILED_ROUNDS
+        elif self.yielding or holds_shards:
+            self._failures = 0

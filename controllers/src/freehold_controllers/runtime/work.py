@@ -12,17 +12,17 @@ from datetime import timedelta
 from prometheus_client import Counter, Histogram
 
 from freehold import logs, tracing, urgency
-from freehold.kube.backoff import jittered, stretched
+from freehold.kube.backoff import jitter_up, jittered
 from freehold.kube.errors import ApiError, Conflict
 from freehold.kube.objects import Key
 from freehold.metrics import REGISTRY
 from freehold_controllers.runtime.partitions import NotActive
-from freehold_controllers.runtime.queue import Closed, Queue, Turn
+from freehold_controllers.runtime.queue import QueueClosed, WorkItem, WorkQueue
 
-LONGEST = timedelta(minutes=10)
+RECONCILE_TIMEOUT = timedelta(minutes=10)
 """A reconcile that takes longer is canceled and counts as failed, which frees its worker."""
 
-_HEAD_START = 6
+_DELAYED_RETRY_FAILURES = 6
 """Failure count assumed for a delayed first retry, so that its backoff starts at about 30 seconds."""
 
 _RECONCILES = Counter(
@@ -43,7 +43,7 @@ _log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
-class Done:
+class Result:
     """Result: nothing to do until the next change or resync.
 
     Attributes:
@@ -51,12 +51,12 @@ class Done:
         requeue_after: Minimum delay until the next resync, for rare resyncs. Jitter may double it.
     """
 
-    every: timedelta | None = None
-    resync: timedelta | None = None
+    interval: timedelta | None = None
+    requeue_after: timedelta | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Hold:
+class PauseGroup:
     """Result: the external system is unavailable, so the whole group is paused.
 
     Attributes:
@@ -71,16 +71,16 @@ class Forget:
     """Result: the resource is gone, so the key is not requeued."""
 
 
-class Unfinished(Exception):
+class RetryableError(Exception):
     """The reconcile did not finish for a reason that may be temporary. It is retried with backoff.
 
     Attributes:
         delay_first_retry: True to start with a long delay.
     """
 
-    def __init__(self, message: str, *, slowly: bool = False) -> None:
+    def __init__(self, message: str, *, delay_first_retry: bool = False) -> None:
         super().__init__(message)
-        self.slowly = slowly
+        self.delay_first_retry = delay_first_retry
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,20 +91,20 @@ class _Failed:
         prior_failures: Minimum number of earlier failures to assume for the backoff.
     """
 
-    earlier: int = 0
+    prior_failures: int = 0
 
 
-Result = Done | Hold | Forget
+ReconcileOutcome = Result | PauseGroup | Forget
 
-_RESULT_LABELS = {Done: "done", Hold: "hold", Forget: "forget", _Failed: "failed"}
+_RESULT_LABELS = {Result: "done", PauseGroup: "hold", Forget: "forget", _Failed: "failed"}
 
-Reconcile = Callable[[Key, float], Awaitable[Result]]
+Reconcile = Callable[[Key, float], Awaitable[ReconcileOutcome]]
 """Reconciles one key, using no observation older than the given monotonic time (`WorkItem.not_before`). An exception
 causes a retry with backoff.
 """
 
 
-async def work(queue: Queue, reconcile: Reconcile, resync: timedelta) -> None:
+async def run_workers(queue: WorkQueue, reconcile: Reconcile, resync: timedelta) -> None:
     """Reconcile each key in its own task until the queue is closed and all tasks have ended.
 
     Args:
@@ -112,50 +112,52 @@ async def work(queue: Queue, reconcile: Reconcile, resync: timedelta) -> None:
         resync: Default interval between reconciles of a key.
     """
     async with asyncio.TaskGroup() as workers:
-        with suppress(Closed):
+        with suppress(QueueClosed):
             while True:
-                workers.create_task(_take_turn(await queue.get(), queue, reconcile, resync))
+                workers.create_task(_process_item(await queue.get(), queue, reconcile, resync))
                 # Yield between starts. Resyncs may never block, so a burst of them would delay every step of urgent
                 # work.
                 await asyncio.sleep(0)
 
 
-async def _take_turn(turn: Turn, queue: Queue, reconcile: Reconcile, resync: timedelta) -> None:
-    key = turn.key
+async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, resync: timedelta) -> None:
+    key = item.key
     with (
-        logs.about(kind=key.kind, namespace=key.namespace, resource=key.name),
-        urgency.ranked(turn.priority, key.namespace),
-        tracing.span("reconcile", _about(key)) as span,
+        logs.with_fields(kind=key.kind, namespace=key.namespace, resource=key.name),
+        urgency.use_priority(item.priority, key.namespace),
+        tracing.span("reconcile", _span_attributes(key)) as span,
         _DURATION.labels(key.kind).time(),
     ):
-        result = await _attempt(turn, reconcile)
+        result = await _try_reconcile(item, reconcile)
         outcome = _RESULT_LABELS[type(result)]
         span.set_attribute("freehold.result", outcome)
     _RECONCILES.labels(key.kind, outcome).inc()
     match result:
-        case Done():
-            every = result.every or resync
-            queue.done(key, again=stretched(result.resync) if result.resync else jittered(every))
-        case Hold():
-            queue.hold(key, result.retry_in.total_seconds())
+        case Result():
+            interval = result.interval or resync
+            queue.done(
+                key, requeue_after=jitter_up(result.requeue_after) if result.requeue_after else jittered(interval)
+            )
+        case PauseGroup():
+            queue.park(key, result.retry_in.total_seconds())
         case Forget():
             queue.done(key)
         case _Failed():
-            queue.failed(key, earlier=result.earlier)
+            queue.failed(key, prior_failures=result.prior_failures)
 
 
-def _about(key: Key) -> Mapping[str, str]:
+def _span_attributes(key: Key) -> Mapping[str, str]:
     return {"freehold.kind": key.kind, "k8s.namespace.name": key.namespace, "freehold.name": key.name}
 
 
-async def _attempt(turn: Turn, reconcile: Reconcile) -> Result | _Failed:
+async def _try_reconcile(item: WorkItem, reconcile: Reconcile) -> ReconcileOutcome | _Failed:
     try:
-        async with asyncio.timeout(LONGEST.total_seconds()):
-            return await reconcile(turn.key, turn.not_before)
-    except Unfinished as error:
+        async with asyncio.timeout(RECONCILE_TIMEOUT.total_seconds()):
+            return await reconcile(item.key, item.not_before)
+    except RetryableError as error:
         # The condition and the Event report this once. A higher log level would repeat it on every retry.
         _log.debug("to be tried again: %s", error)
-        return _Failed(_HEAD_START if error.slowly else 0)
+        return _Failed(_DELAYED_RETRY_FAILURES if error.delay_first_retry else 0)
     except Conflict as error:
         _log.info("somebody else wrote at the same time, it begins anew: %s", error)
     except (ApiError, NotActive) as error:

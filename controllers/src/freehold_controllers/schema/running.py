@@ -5,39 +5,39 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from freehold import script
-from freehold.claims import Progress
-from freehold.kinds.utility.sqlstatement import Expectation, SQLStatementSpec, limit_of
-from freehold.lifecycle.decision import Stop
+from freehold.claims import ScriptProgress
+from freehold.kinds.utility.sqlstatement import Expectation, SQLStatementSpec, statement_timeout
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
 from freehold.observation import Row
-from freehold.script import Statement
-from freehold.snowflake.errors import INVISIBLE, LoginFailed, SnowflakeError, advice
+from freehold.script import ScriptStatement
+from freehold.snowflake.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
-from freehold_controllers.reconciler.holding import Holding
-from freehold_controllers.reconciler.outcome import Stopped, stop_for
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.schema.statement_decision import Effect, Purpose, done_of, text_of
+from freehold_controllers.reconciler.holding import ClaimHandle
+from freehold_controllers.reconciler.outcome import ReconcileError, blocked_by_error
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.schema.statement_decision import ObservedEffect, ScriptPurpose, completed_hashes, script_for
 
-MOST_ROWS = 10_000
+MAX_OBSERVE_ROWS = 10_000
 """Maximum number of rows read from `spec.observe`."""
 
 _log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
-class Runner:
+class ScriptRunner:
     """Runs the scripts of one SQLStatement.
 
     Attributes:
         settings: Connection settings with the resource's role and session context.
     """
 
-    services: Services
+    deps: Dependencies
     settings: ConnectionSettings
     tag: QueryTag
 
-    async def observe(self, spec: SQLStatementSpec) -> Effect | None:
+    async def observe(self, spec: SQLStatementSpec) -> ObservedEffect | None:
         """Run `spec.observe` and return its result, or None if the field is not set.
 
         Raises:
@@ -45,22 +45,26 @@ class Runner:
         """
         if spec.observe is None:
             return None
-        (query,) = script.statements(spec.observe)
+        (query,) = script.split_statements(spec.observe)
         try:
-            rows = await self.services.snowflake.query(self.settings, query.sql, self.tag)
+            rows = await self.deps.snowflake.query(self.settings, query.sql, self.tag)
         except LoginFailed:
             raise
         except SnowflakeError as error:
-            if error.number in INVISIBLE:
-                return Effect(0, False)
-            raise Stopped(_refused(error, f"spec.observe ({query.verb})")) from error
-        matched = any(_matches(row, spec.observe_expect or []) for row in rows)
-        if not matched and len(rows) >= MOST_ROWS:
-            message = f"spec.observe has {MOST_ROWS} rows or more, of which no more are looked at: have it find fewer"
-            raise Stopped(Stop(Reason.VALIDATION_FAILED, message))
-        return Effect(len(rows), matched)
+            if error.number in NOT_VISIBLE_NUMBERS:
+                return ObservedEffect(0, False)
+            raise ReconcileError(_statement_failed(error, f"spec.observe ({query.verb})")) from error
+        matched = any(_row_matches(row, spec.observe_expect or []) for row in rows)
+        if not matched and len(rows) >= MAX_OBSERVE_ROWS:
+            message = (
+                f"spec.observe has {MAX_OBSERVE_ROWS} rows or more, of which no more are looked at: have it find fewer"
+            )
+            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, message))
+        return ObservedEffect(len(rows), matched)
 
-    async def run(self, holding: Holding, spec: SQLStatementSpec, purpose: Purpose, effect: Effect | None) -> None:
+    async def run(
+        self, handle: ClaimHandle, spec: SQLStatementSpec, purpose: ScriptPurpose, effect: ObservedEffect | None
+    ) -> None:
         """Run the remaining statements of a script, recording progress in the claim before each one.
 
         On return, the claim lists all statements as completed. The caller must record the result and clear the
@@ -72,56 +76,66 @@ class Runner:
         Raises:
             ReconcileError: A statement failed or its response was lost.
         """
-        found, earlier = script.statements(text_of(spec, purpose)), holding.spec.progress
-        done = done_of(earlier, purpose, tuple(each.hash for each in found))
-        telling = effect is not None and effect.matched is (purpose == "revert")
-        for number, each in enumerate(found[len(done) :], len(done) + 1):
-            mark = Progress(purpose=purpose, done=done, sent=each.hash, since=self.services.now, telling=telling)
+        statements, previous = script.split_statements(script_for(spec, purpose)), handle.spec.progress
+        completed = completed_hashes(previous, purpose, tuple(statement.hash for statement in statements))
+        verifiable = effect is not None and effect.matched is (purpose == "revert")
+        for number, statement in enumerate(statements[len(completed) :], len(completed) + 1):
+            progress = ScriptProgress(
+                purpose=purpose, done=completed, sent=statement.hash, since=self.deps.now, telling=verifiable
+            )
             # Without this record, a statement that ran just before a crash would be sent again.
-            await holding.progress(mark)
-            self.services.attempts.begin(holding.uid, number)
-            what = f"statement {number} of {len(found)} of spec.{purpose} ({each.verb})"
+            await handle.record_progress(progress)
+            self.deps.in_flight.begin(handle.uid, number)
+            description = f"statement {number} of {len(statements)} of spec.{purpose} ({statement.verb})"
             # If the first statement fails, restore the progress of the earlier script, which is still accurate.
-            before = Progress(purpose=purpose, done=done) if done else earlier
-            await self._send(holding, each, before, what, limit_of(spec))
-            done, telling = (*done, each.hash), False
-        await holding.progress(Progress(purpose=purpose, done=done))
+            progress_on_failure = ScriptProgress(purpose=purpose, done=completed) if completed else previous
+            await self._send(handle, statement, progress_on_failure, description, statement_timeout(spec))
+            completed, verifiable = (*completed, statement.hash), False
+        await handle.record_progress(ScriptProgress(purpose=purpose, done=completed))
 
     async def _send(
-        self, holding: Holding, statement: Statement, before: Progress | None, what: str, limit: timedelta | None
+        self,
+        handle: ClaimHandle,
+        statement: ScriptStatement,
+        progress_on_failure: ScriptProgress | None,
+        description: str,
+        timeout: timedelta | None,
     ) -> None:
         try:
-            await self.services.snowflake.execute(
-                self.settings, statement.sql, self.tag, limit=limit, require=self.services.require_active
+            await self.deps.snowflake.execute(
+                self.settings, statement.sql, self.tag, timeout=timeout, precondition=self.deps.require_active
             )
         except SnowflakeError as error:
             if not error.outcome_known:
-                message = f"{what} was sent, and its answer was lost"
-                raise Stopped(Stop(Reason.RECONCILE_ERROR, message, soon=True, trace=error.trace)) from error
-            await holding.progress(before)
+                message = f"{description} was sent, and its answer was lost"
+                raise ReconcileError(
+                    Blocked(Reason.RECONCILE_ERROR, message, retryable=True, trace=error.trace)
+                ) from error
+            await handle.record_progress(progress_on_failure)
             if isinstance(error, LoginFailed):
                 raise
-            raise Stopped(_refused(error, what)) from error
-        _log.info("%s has run", what)
+            raise ReconcileError(_statement_failed(error, description)) from error
+        _log.info("%s has run", description)
 
 
-def _refused(error: SnowflakeError, what: str) -> Stop:
+def _statement_failed(error: SnowflakeError, description: str) -> Blocked:
     """Describe a failed statement without Snowflake's message, which may quote the SQL."""
     number = "" if error.number is None else f" with error {error.number:06d}"
     state = f" ({error.sqlstate})" if error.sqlstate else ""
-    hint = advice(error.number)
-    message = f"{what} was refused{number}{state}: the query history has its text{f'. {hint}' if hint else ''}"
-    return replace(stop_for(error, what), message=message)
+    hint = suggest_remedy(error.number)
+    message = f"{description} was refused{number}{state}: the query history has its text{f'. {hint}' if hint else ''}"
+    return replace(blocked_by_error(error, description), message=message)
 
 
-def _matches(row: Row, expected: list[Expectation]) -> bool:
+def _row_matches(row: Row, expected: list[Expectation]) -> bool:
     """Return True if the row meets all expectations."""
     cells = {name.upper(): value for name, value in row.items()}
     return all(
-        each.column.upper() in cells and _text(cells[each.column.upper()]) == each.value.casefold() for each in expected
+        each.column.upper() in cells and _normalize_cell(cells[each.column.upper()]) == each.value.casefold()
+        for each in expected
     )
 
 
-def _text(value: object) -> str:
+def _normalize_cell(value: object) -> str:
     """Return a value as a case-folded string for comparison. NULL becomes the empty string."""
     return "" if value is None else str(value).casefold()

@@ -8,138 +8,145 @@ from __future__ import annotations
 
 from typing import Literal
 
-from freehold.claims import Claim, Evidence, Progress
+from freehold.claims import Claim, OwnershipProof, ScriptProgress
 from freehold.kinds.account.providerconfig import ABANDON_DEPENDENTS, PROVIDER_CONFIG
 from freehold.kinds.utility.sqlstatement import (
-    OUTCOME,
+    OUTCOME_ANNOTATION,
     SQL_STATEMENT,
-    Context,
     ObserveResult,
+    ScriptContext,
     SQLStatementSpec,
+    context_objects,
+    execute_hash,
     identity,
-    limit_of,
-    objects,
-    text_hash,
+    statement_timeout,
 )
 from freehold.kube.objects import Key, Object
-from freehold.lifecycle.decision import Stop
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
-from freehold.permissions import Usage
+from freehold.permissions import AccessRequest
 from freehold.recreation import FORCE_NEW_ANNOTATION
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import SessionContext
-from freehold_controllers.reconciler.dropping import kind_goes
-from freehold_controllers.reconciler.holding import Holding
-from freehold_controllers.reconciler.naming import require_permission
-from freehold_controllers.reconciler.outcome import Stopped
-from freehold_controllers.reconciler.provider import Login
-from freehold_controllers.reconciler.services import Services
-from freehold_controllers.reconciler.utility import Pass, UtilityReconciler
-from freehold_controllers.runtime.work import Done
-from freehold_controllers.schema.running import MOST_ROWS, Runner
+from freehold_controllers.reconciler.dropping import crd_terminating
+from freehold_controllers.reconciler.holding import ClaimHandle
+from freehold_controllers.reconciler.naming import check_permission
+from freehold_controllers.reconciler.outcome import ReconcileError
+from freehold_controllers.reconciler.provider import VerifiedLogin
+from freehold_controllers.reconciler.services import Dependencies
+from freehold_controllers.reconciler.utility import CustomReconciler, ReconcileContext
+from freehold_controllers.runtime.work import Result
+from freehold_controllers.schema.running import MAX_OBSERVE_ROWS, ScriptRunner
 from freehold_controllers.schema.statement_decision import (
-    Adopt,
-    Anew,
-    Effect,
-    Finished,
-    Purpose,
-    Run,
-    Settle,
-    Subject,
+    AdoptEffect,
+    ObservedEffect,
+    RecordOutcome,
+    RevertAndRerun,
+    RunScript,
+    ScriptDone,
+    ScriptPurpose,
+    StatementInput,
     decide,
-    hashes_of,
-    settle,
-    text_of,
+    resolve_outcome,
+    script_for,
+    statement_hashes,
 )
 
-_ROUNDS = 8
+_MAX_DECISIONS = 8
 """Maximum number of decisions in one reconcile."""
 
 
-class SQLStatements(UtilityReconciler):
+class SQLStatementReconciler(CustomReconciler):
     """Reconciles SQLStatements."""
 
-    utility = SQL_STATEMENT
+    custom_kind = SQL_STATEMENT
 
-    def __init__(self, services: Services) -> None:
-        super().__init__(services)
-        self._tried: dict[Key, tuple[int, set[Purpose]]] = {}
+    def __init__(self, deps: Dependencies) -> None:
+        super().__init__(deps)
+        self._attempted: dict[Key, tuple[int, set[ScriptPurpose]]] = {}
 
-    async def bring_about(self, run: Pass) -> Done:
-        spec = self._spec(run)
+    async def reconcile(self, ctx: ReconcileContext) -> Result:
+        spec = self._validated_spec(ctx)
         if spec.paused:
-            raise Stopped(Stop(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent"))
-        login = await self._login(run, spec)
-        runner = self._runner(run, spec, login)
+            raise ReconcileError(Blocked(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent"))
+        login = await self._login(ctx, spec)
+        runner = self._build_runner(ctx, spec, login)
         if spec.management_policies.observe_only:
-            await self._watch(run, spec, runner, login)
+            await self._observe_only(ctx, spec, runner, login)
         else:
-            found = identity(login.account.key, run.found.namespace, run.found.name)
-            owned = await run.own([found], login.account.name)
-            (holding,) = owned.holdings
-            await self._converge(run, spec, runner, holding, login)
-        intervals = self._services.providers.intervals(*_provider(run, spec))
-        return Done(every=intervals.resync)
+            statement_identity = identity(login.account.key, ctx.resource.namespace, ctx.resource.name)
+            held = await ctx.acquire_claims([statement_identity], login.account.name)
+            (handle,) = held.handles
+            await self._converge(ctx, spec, runner, handle, login)
+        intervals = self._deps.connector.intervals(*_provider_ref(ctx, spec))
+        return Result(interval=intervals.resync)
 
-    async def let_go(self, run: Pass) -> None:
-        services = self._services
-        spec = run.spec(SQLStatementSpec) if not run.abandoned else None
-        if spec is not None and not await kind_goes(services, SQL_STATEMENT.resource.path):
-            for claim in await services.store.of_holder(run.holder):
-                if claim.spec.holder.same(run.holder):
-                    await self._undo(run, spec, claim)
-        if services.read_only:
-            raise Stopped(Stop(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays"))
-        await run.release()
+    async def finalize(self, ctx: ReconcileContext) -> None:
+        deps = self._deps
+        spec = ctx.parse_spec(SQLStatementSpec) if not ctx.abandoned else None
+        if spec is not None and not await crd_terminating(deps, SQL_STATEMENT.resource.path):
+            for claim in await deps.store.list_by_holder(ctx.holder):
+                if claim.spec.holder.is_same(ctx.holder):
+                    await self._revert(ctx, spec, claim)
+        if deps.read_only:
+            raise ReconcileError(Blocked(Reason.READ_ONLY, "the controllers run in mode ReadOnly: the resource stays"))
+        await ctx.release()
 
-    async def _undo(self, run: Pass, spec: SQLStatementSpec, claim: Claim) -> None:
+    async def _revert(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> None:
         """Run `spec.revert` if any statement has run or may have run, unless its effect must be retained."""
-        services, progress = self._services, claim.spec.progress
-        begun = progress is not None and (progress.done or progress.sent or progress.purpose == "revert")
-        if claim.spec.evidence is None and not begun:
+        deps, progress = self._deps, claim.spec.progress
+        started = progress is not None and (progress.done or progress.sent or progress.purpose == "revert")
+        if claim.spec.evidence is None and not started:
             return
-        if kept := await self._kept(run, spec, claim):
-            services.tell(run.found, Reason.RELEASED, f"nothing is undone: {kept}")
+        if reason := await self._retention_reason(ctx, spec, claim):
+            deps.record_event(ctx.resource, Reason.RELEASED, f"nothing is undone: {reason}")
             return
-        self._spec(run)
+        self._validated_spec(ctx)
         if spec.paused:
             message = "what has run isn't undone while spec.paused is true: set it to false"
-            raise Stopped(Stop(Reason.DELETE_BLOCKED, message))
-        if services.read_only:
-            raise Stopped(Stop(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",)))
+            raise ReconcileError(Blocked(Reason.DELETE_BLOCKED, message))
+        if deps.read_only:
+            raise ReconcileError(Blocked(Reason.READ_ONLY, "spec.revert would be run", plan=("run spec.revert",)))
         # Check permissions again. `spec.revert` is arbitrary SQL, and the webhook allows any change to a resource that
         # is being deleted.
-        login = await self._login(run, spec, winding_up=True)
-        self._require_account(claim, login)
-        runner, holding = self._runner(run, spec, login), Holding(services.store, claim)
+        login = await self._login(ctx, spec, deleting=True)
+        self._check_same_account(claim, login)
+        runner, handle = self._build_runner(ctx, spec, login), ClaimHandle(deps.store, claim)
         effect = await runner.observe(spec)
         if progress and progress.sent:
-            await self._settle_first(run, spec, holding, effect, progress)
-        await runner.run(holding, spec, "revert", effect)
-        services.tell(run.found, Reason.DROPPED, "spec.revert has run")
+            await self._resolve_in_flight(ctx, spec, handle, effect, progress)
+        await runner.run(handle, spec, "revert", effect)
+        deps.record_event(ctx.resource, Reason.DROPPED, "spec.revert has run")
 
-    async def _settle_first(
-        self, run: Pass, spec: SQLStatementSpec, holding: Holding, effect: Effect | None, progress: Progress
+    async def _resolve_in_flight(
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        handle: ClaimHandle,
+        effect: ObservedEffect | None,
+        progress: ScriptProgress,
     ) -> None:
         """Resolve the in-flight statement before reverting.
 
         The outcome of a revert statement must be known. Any other statement only has to have finished.
         """
-        subject = self._subject(run, spec, holding, effect)
+        state = self._build_input(ctx, spec, handle, effect)
         if progress.purpose == "revert":
-            decision = settle(subject, progress)
-            if isinstance(decision, Stop):
-                raise Stopped(decision)
-            await holding.progress(_settled(progress, ran=decision.ran))
-        elif subject.under_way:
-            raise Stopped(Stop(Reason.DELETING, "a statement whose answer was lost may still be running", soon=True))
+            decision = resolve_outcome(state, progress)
+            if isinstance(decision, Blocked):
+                raise ReconcileError(decision)
+            await handle.record_progress(_resolved_progress(progress, ran=decision.ran))
+        elif state.in_flight:
+            raise ReconcileError(
+                Blocked(Reason.DELETING, "a statement whose answer was lost may still be running", retryable=True)
+            )
 
-    async def _kept(self, run: Pass, spec: SQLStatementSpec, claim: Claim) -> str | None:
+    async def _retention_reason(self, ctx: ReconcileContext, spec: SQLStatementSpec, claim: Claim) -> str | None:
         """Return the reason not to run `spec.revert`, or None."""
-        self._services.following.follow(run.key, Key(PROVIDER_CONFIG.kind, *_provider(run, spec)))
-        config = await self._services.store.get(PROVIDER_CONFIG.path, *_provider(run, spec)) or Object({})
+        self._deps.tracker.track(ctx.key, Key(PROVIDER_CONFIG.kind, *_provider_ref(ctx, spec)))
+        config = await self._deps.store.get(PROVIDER_CONFIG.path, *_provider_ref(ctx, spec)) or Object({})
         default = (config.spec.get("deletion") or {}).get("default")
-        evidence = claim.spec.evidence
+        proof = claim.spec.evidence
         if config.annotations.get(ABANDON_DEPENDENTS) == "true":
             return f"the annotation {ABANDON_DEPENDENTS} of its ProviderConfig abandons it"
         if (spec.deletion_policy or default) == "Orphan":
@@ -148,177 +155,215 @@ class SQLStatements(UtilityReconciler):
             return "it is only observed"
         if spec.revert is None:
             return "spec.revert isn't set"
-        if evidence is not None and evidence.how == "adopted" and spec.deletion_policy is None:
+        if proof is not None and proof.how == "adopted" and spec.deletion_policy is None:
             return "its effect was adopted, and deletionPolicy: Delete isn't written out"
         return None
 
-    async def _watch(self, run: Pass, spec: SQLStatementSpec, runner: Runner, login: Login) -> None:
+    async def _observe_only(
+        self, ctx: ReconcileContext, spec: SQLStatementSpec, runner: ScriptRunner, login: VerifiedLogin
+    ) -> None:
         effect = await runner.observe(spec)
         if effect is None or not effect.matched:
-            raise Stopped(Stop(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed"))
-        await run.ended("spec.observe shows the effect", _facts(login, effect))
+            raise ReconcileError(
+                Blocked(Reason.OBSERVE_ONLY, "spec.observe doesn't show the effect, and it is only observed")
+            )
+        await ctx.report_success("spec.observe shows the effect", _status_fields(login, effect))
 
     async def _converge(
-        self, run: Pass, spec: SQLStatementSpec, runner: Runner, holding: Holding, login: Login
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        runner: ScriptRunner,
+        handle: ClaimHandle,
+        login: VerifiedLogin,
     ) -> None:
         """Decide, act and observe until the resource is in sync."""
         effect = await runner.observe(spec)
-        for _ in range(_ROUNDS):
-            decision = decide(self._subject(run, spec, holding, effect))
-            if isinstance(decision, Stop):
-                raise Stopped(decision)
-            if isinstance(decision, Finished):
-                await self._finish(run, spec, holding, login, effect, decision.drift)
+        for _ in range(_MAX_DECISIONS):
+            decision = decide(self._build_input(ctx, spec, handle, effect))
+            if isinstance(decision, Blocked):
+                raise ReconcileError(decision)
+            if isinstance(decision, ScriptDone):
+                await self._finish(ctx, spec, handle, login, effect, decision.drift)
                 return
-            if self._services.read_only:
-                raise Stopped(_withheld(decision))
+            if self._deps.read_only:
+                raise ReconcileError(_read_only_result(decision))
             match decision:
-                case Settle(ran=ran):
-                    await holding.progress(_settled(holding.spec.progress, ran=ran))
+                case RecordOutcome(ran=ran):
+                    await handle.record_progress(_resolved_progress(handle.spec.progress, ran=ran))
                     continue
-                case Adopt():
-                    await holding.record_run(self._evidence(run, login, "adopted", None))
-                    self._services.tell(run.found, Reason.ADOPTED, "spec.observe shows the effect: it is adopted")
+                case AdoptEffect():
+                    await handle.record_run(self._build_proof(ctx, login, "adopted", None))
+                    self._deps.record_event(
+                        ctx.resource, Reason.ADOPTED, "spec.observe shows the effect: it is adopted"
+                    )
                     continue
-                case Anew():
-                    await self._undo_first(spec, runner, holding, effect)
-                case Run(purpose=purpose):
-                    await runner.run(holding, spec, purpose, effect)
-                    await self._ran(run, spec, holding, purpose, login)
+                case RevertAndRerun():
+                    await self._revert_for_rerun(spec, runner, handle, effect)
+                case RunScript(purpose=purpose):
+                    await runner.run(handle, spec, purpose, effect)
+                    await self._record_completion(ctx, spec, handle, purpose, login)
             effect = await runner.observe(spec)
-        raise Stopped(Stop(Reason.RECONCILE_ERROR, "what is observed keeps changing while the statements are run"))
+        raise ReconcileError(
+            Blocked(Reason.RECONCILE_ERROR, "what is observed keeps changing while the statements are run")
+        )
 
-    async def _undo_first(
-        self, spec: SQLStatementSpec, runner: Runner, holding: Holding, effect: Effect | None
+    async def _revert_for_rerun(
+        self, spec: SQLStatementSpec, runner: ScriptRunner, handle: ClaimHandle, effect: ObservedEffect | None
     ) -> None:
         """Revert the previous script before a changed one runs. The intent resumes this step after a crash."""
-        if holding.spec.intent is None:
-            await holding.intend("RECREATE", self._services.now)
-        if text_of(spec, "revert"):
-            await runner.run(holding, spec, "revert", effect)
-        await holding.begin_anew()
+        if handle.spec.intent is None:
+            await handle.record_intent("RECREATE", self._deps.now)
+        if script_for(spec, "revert"):
+            await runner.run(handle, spec, "revert", effect)
+        await handle.reset()
 
     async def _finish(
         self,
-        run: Pass,
+        ctx: ReconcileContext,
         spec: SQLStatementSpec,
-        holding: Holding,
-        login: Login,
-        effect: Effect | None,
+        handle: ClaimHandle,
+        login: VerifiedLogin,
+        effect: ObservedEffect | None,
         drift: str,
     ) -> None:
-        if holding.spec.progress is not None and not self._services.read_only:
-            await holding.progress(None)
+        if handle.spec.progress is not None and not self._deps.read_only:
+            await handle.record_progress(None)
         if not drift:
-            self._tried.pop(run.key, None)
-        await run.ended(_state(holding), _facts(login, effect, spec, holding), drift)
+            self._attempted.pop(ctx.key, None)
+        await ctx.report_success(_ready_message(handle), _status_fields(login, effect, spec, handle), drift)
 
-    async def _ran(self, run: Pass, spec: SQLStatementSpec, holding: Holding, purpose: Purpose, login: Login) -> None:
+    async def _record_completion(
+        self,
+        ctx: ReconcileContext,
+        spec: SQLStatementSpec,
+        handle: ClaimHandle,
+        purpose: ScriptPurpose,
+        login: VerifiedLogin,
+    ) -> None:
         """Record that all statements of a script have run."""
         if purpose == "execute":
-            hashes = hashes_of(spec.execute)
-            await holding.record_run(self._evidence(run, login, "created", hashes))
-            self._services.tell(run.found, Reason.CREATED, f"spec.execute has run ({_statements(len(hashes))})")
+            hashes = statement_hashes(spec.execute)
+            await handle.record_run(self._build_proof(ctx, login, "created", hashes))
+            self._deps.record_event(
+                ctx.resource, Reason.CREATED, f"spec.execute has run ({_format_statement_count(len(hashes))})"
+            )
         else:
-            await holding.progress(None)
-            self._services.tell(run.found, Reason.DRIFT_CORRECTED, f"spec.{purpose} has run")
-        generation, tried = self._tried.setdefault(run.key, (run.found.generation, set()))
-        if generation != run.found.generation:
-            tried = set()
-        self._tried[run.key] = run.found.generation, {*tried, purpose}
+            await handle.record_progress(None)
+            self._deps.record_event(ctx.resource, Reason.DRIFT_CORRECTED, f"spec.{purpose} has run")
+        generation, attempted = self._attempted.setdefault(ctx.key, (ctx.resource.generation, set()))
+        if generation != ctx.resource.generation:
+            attempted = set()
+        self._attempted[ctx.key] = ctx.resource.generation, {*attempted, purpose}
 
-    def _evidence(
-        self, run: Pass, login: Login, how: Literal["created", "adopted"], hashes: tuple[str, ...] | None
-    ) -> Evidence:
-        now = self._services.now
-        order = run.found.annotations.get(FORCE_NEW_ANNOTATION)
-        return Evidence(how=how, created_on=now, role=login.role, time=now, force_new=order, statements=hashes)
-
-    def _subject(self, run: Pass, spec: SQLStatementSpec, holding: Holding, effect: Effect | None) -> Subject:
-        progress, annotations = holding.spec.progress, run.found.annotations
-        number = len(progress.done) + 1 if progress and progress.sent else None
-        generation, tried = self._tried.get(run.key, (run.found.generation, set()))
-        return Subject(
-            spec=spec,
-            claim=holding.spec,
-            effect=effect,
-            order=annotations.get(FORCE_NEW_ANNOTATION),
-            answer=annotations.get(OUTCOME),
-            under_way=number is not None and self._services.attempts.under_way(holding.uid, number, limit_of(spec)),
-            tried=tried if generation == run.found.generation else (),
+    def _build_proof(
+        self,
+        ctx: ReconcileContext,
+        login: VerifiedLogin,
+        origin: Literal["created", "adopted"],
+        hashes: tuple[str, ...] | None,
+    ) -> OwnershipProof:
+        now = self._deps.now
+        force_new_hash = ctx.resource.annotations.get(FORCE_NEW_ANNOTATION)
+        return OwnershipProof(
+            how=origin, created_on=now, role=login.role, time=now, force_new=force_new_hash, statements=hashes
         )
 
-    def _spec(self, run: Pass) -> SQLStatementSpec:
+    def _build_input(
+        self, ctx: ReconcileContext, spec: SQLStatementSpec, handle: ClaimHandle, effect: ObservedEffect | None
+    ) -> StatementInput:
+        progress, annotations = handle.spec.progress, ctx.resource.annotations
+        number = len(progress.done) + 1 if progress and progress.sent else None
+        generation, attempted = self._attempted.get(ctx.key, (ctx.resource.generation, set()))
+        return StatementInput(
+            spec=spec,
+            claim=handle.spec,
+            effect=effect,
+            force_new_hash=annotations.get(FORCE_NEW_ANNOTATION),
+            declared_outcome=annotations.get(OUTCOME_ANNOTATION),
+            in_flight=number is not None
+            and self._deps.in_flight.is_in_flight(handle.uid, number, statement_timeout(spec)),
+            attempted=attempted if generation == ctx.resource.generation else (),
+        )
+
+    def _validated_spec(self, ctx: ReconcileContext) -> SQLStatementSpec:
         """Parse the spec and check it against the SQL policy, even if the resource is being deleted."""
-        policy = self._services.statements
+        policy = self._deps.sql_policy
         if not policy.enabled:
             message = (
                 "this installation runs no SQLStatements: have sqlStatements.enabled set in the values of its chart"
             )
-            raise Stopped(Stop(Reason.NOT_SUPPORTED, message))
-        spec = run.spec(SQLStatementSpec)
-        if faults := SQL_STATEMENT.faults(spec) or SQL_STATEMENT.refusals(spec, policy):
-            raise Stopped(Stop(Reason.VALIDATION_FAILED, "; ".join(faults)))
+            raise ReconcileError(Blocked(Reason.NOT_SUPPORTED, message))
+        spec = ctx.parse_spec(SQLStatementSpec)
+        if errors := SQL_STATEMENT.validate(spec) or SQL_STATEMENT.denials(spec, policy):
+            raise ReconcileError(Blocked(Reason.VALIDATION_FAILED, "; ".join(errors)))
         return spec
 
-    async def _login(self, run: Pass, spec: SQLStatementSpec, *, winding_up: bool = False) -> Login:
+    async def _login(self, ctx: ReconcileContext, spec: SQLStatementSpec, *, deleting: bool = False) -> VerifiedLogin:
         """Return the ProviderConfig's login after checking its allowlists."""
-        services, namespace = self._services, run.found.namespace
-        login = await services.providers.login(run.key, *_provider(run, spec), winding_up=winding_up)
-        usage = Usage(SQL_STATEMENT, namespace, {}, objects(spec), spec.use_role)
-        await require_permission(services, run.key, spec, usage)
+        deps, namespace = self._deps, ctx.resource.namespace
+        login = await deps.connector.login(ctx.key, *_provider_ref(ctx, spec), deleting=deleting)
+        usage = AccessRequest(SQL_STATEMENT, namespace, {}, context_objects(spec), spec.use_role)
+        await check_permission(deps, ctx.key, spec, usage)
         return login
 
-    def _runner(self, run: Pass, spec: SQLStatementSpec, login: Login) -> Runner:
-        acting, found, context = login.acting_as(spec.use_role), run.found, spec.context or Context()
+    def _build_runner(self, ctx: ReconcileContext, spec: SQLStatementSpec, login: VerifiedLogin) -> ScriptRunner:
+        role_login, resource, context = login.acting_as(spec.use_role), ctx.resource, spec.context or ScriptContext()
         names = tuple(filter(None, (context.database, context.schema_)))
-        session = SessionContext(context.warehouse, names, limit_of(spec), MOST_ROWS)
-        tag = QueryTag(SQL_STATEMENT.name, found.namespace, found.name, found.uid)
-        return Runner(self._services, acting.settings.within(session), tag)
+        session = SessionContext(context.warehouse, names, statement_timeout(spec), MAX_OBSERVE_ROWS)
+        tag = QueryTag(SQL_STATEMENT.name, resource.namespace, resource.name, resource.uid)
+        return ScriptRunner(self._deps, role_login.settings.with_context(session), tag)
 
-    def _require_account(self, claim: Claim, login: Login) -> None:
+    def _check_same_account(self, claim: Claim, login: VerifiedLogin) -> None:
         account = claim.spec.identity.account
         if account.key != login.account.key:
             message = f"the statements have run in account {account.name}, and the ProviderConfig leads to another one"
-            raise Stopped(Stop(Reason.ACCOUNT_CHANGED, message))
+            raise ReconcileError(Blocked(Reason.ACCOUNT_CHANGED, message))
 
 
-def _provider(run: Pass, spec: SQLStatementSpec) -> tuple[str, str]:
-    return spec.provider_ref.namespace or run.found.namespace, spec.provider_ref.name
+def _provider_ref(ctx: ReconcileContext, spec: SQLStatementSpec) -> tuple[str, str]:
+    return spec.provider_ref.namespace or ctx.resource.namespace, spec.provider_ref.name
 
 
-def _settled(progress: Progress | None, *, ran: bool) -> Progress | None:
+def _resolved_progress(progress: ScriptProgress | None, *, ran: bool) -> ScriptProgress | None:
     if progress is None:
         return None
-    done = (*progress.done, progress.sent) if ran and progress.sent else progress.done
-    return Progress(purpose=progress.purpose, done=done)
+    completed = (*progress.done, progress.sent) if ran and progress.sent else progress.done
+    return ScriptProgress(purpose=progress.purpose, done=completed)
 
 
-def _withheld(decision: Run | Settle | Anew | Adopt) -> Stop:
-    plans = {Run: "run its statements", Settle: "go on with its statements", Anew: "undo and run its statements"}
+def _read_only_result(decision: RunScript | RecordOutcome | RevertAndRerun | AdoptEffect) -> Blocked:
+    plans = {
+        RunScript: "run its statements",
+        RecordOutcome: "go on with its statements",
+        RevertAndRerun: "undo and run its statements",
+    }
     plan = plans.get(type(decision), "adopt what is there")
-    return Stop(Reason.READ_ONLY, f"in mode ReadOnly nothing is sent; it would {plan}", plan=(plan,))
+    return Blocked(Reason.READ_ONLY, f"in mode ReadOnly nothing is sent; it would {plan}", plan=(plan,))
 
 
-def _statements(count: int) -> str:
+def _format_statement_count(count: int) -> str:
     return f"{count} statement{'s' if count > 1 else ''}"
 
 
-def _state(holding: Holding) -> str:
-    evidence = holding.spec.evidence
-    adopted = evidence is not None and evidence.how == "adopted"
+def _ready_message(handle: ClaimHandle) -> str:
+    proof = handle.spec.evidence
+    adopted = proof is not None and proof.how == "adopted"
     return "the effect was there, and is adopted" if adopted else "spec.execute has run"
 
 
-def _facts(
-    login: Login, effect: Effect | None, spec: SQLStatementSpec | None = None, holding: Holding | None = None
+def _status_fields(
+    login: VerifiedLogin,
+    effect: ObservedEffect | None,
+    spec: SQLStatementSpec | None = None,
+    handle: ClaimHandle | None = None,
 ) -> dict[str, object]:
-    evidence = holding.spec.evidence if holding else None
-    ran = len(evidence.statements or ()) if evidence else 0
+    proof = handle.spec.evidence if handle else None
+    ran = len(proof.statements or ()) if proof else 0
     return {
         "account": login.account.name,
-        "observe_result": ObserveResult(row_count=effect.rows, matched=effect.matched) if effect else None,
-        "execute_hash": text_hash(spec) if spec and ran else None,
+        "observe_result": ObserveResult(row_count=effect.row_count, matched=effect.matched) if effect else None,
+        "execute_hash": execute_hash(spec) if spec and ran else None,
         "statements_run": f"{ran} of {ran}" if ran else None,
         "plan": None,
     }

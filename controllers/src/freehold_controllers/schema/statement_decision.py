@@ -7,28 +7,33 @@ from dataclasses import dataclass
 from typing import Literal
 
 from freehold import script
-from freehold.claims import ClaimSpec, Progress
-from freehold.kinds.utility.sqlstatement import OUTCOME, SQLStatementSpec, changed_text, text_hash
-from freehold.lifecycle.decision import Stop
+from freehold.claims import ClaimSpec, ScriptProgress
+from freehold.kinds.utility.sqlstatement import (
+    OUTCOME_ANNOTATION,
+    SQLStatementSpec,
+    execute_changed_message,
+    execute_hash,
+)
+from freehold.lifecycle.decision import Blocked
 from freehold.lifecycle.reasons import Reason
 
-Purpose = Literal["execute", "update", "revert"]
+ScriptPurpose = Literal["execute", "update", "revert"]
 
 
 @dataclass(frozen=True, slots=True)
-class Effect:
+class ObservedEffect:
     """Result of `spec.observe`.
 
     Attributes:
         matched: True if a row shows the script's effect.
     """
 
-    rows: int
+    row_count: int
     matched: bool
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class StatementInput:
     """Input to the decision for one SQLStatement.
 
     Attributes:
@@ -41,39 +46,39 @@ class Subject:
 
     spec: SQLStatementSpec
     claim: ClaimSpec
-    effect: Effect | None = None
-    order: str | None = None
-    answer: str | None = None
-    under_way: bool = False
-    tried: Collection[Purpose] = ()
+    effect: ObservedEffect | None = None
+    force_new_hash: str | None = None
+    declared_outcome: str | None = None
+    in_flight: bool = False
+    attempted: Collection[ScriptPurpose] = ()
 
 
 @dataclass(frozen=True, slots=True)
-class Run:
+class RunScript:
     """Run the remaining statements of a script."""
 
-    purpose: Purpose
+    purpose: ScriptPurpose
 
 
 @dataclass(frozen=True, slots=True)
-class Settle:
+class RecordOutcome:
     """Record the outcome of the statement whose response was lost."""
 
     ran: bool
 
 
 @dataclass(frozen=True, slots=True)
-class Anew:
+class RevertAndRerun:
     """Revert the statements that have run, then start from the first statement."""
 
 
 @dataclass(frozen=True, slots=True)
-class Adopt:
+class AdoptEffect:
     """Record that the effect already existed."""
 
 
 @dataclass(frozen=True, slots=True)
-class Finished:
+class ScriptDone:
     """No action is needed.
 
     Attributes:
@@ -83,105 +88,109 @@ class Finished:
     drift: str = ""
 
 
-Decision = Run | Settle | Anew | Adopt | Finished | Stop
+StatementDecision = RunScript | RecordOutcome | RevertAndRerun | AdoptEffect | ScriptDone | Blocked
 
 
-def text_of(spec: SQLStatementSpec, purpose: Purpose) -> str:
+def script_for(spec: SQLStatementSpec, purpose: ScriptPurpose) -> str:
     """Return the script for a purpose, or an empty string if it is not set."""
     return {"execute": spec.execute, "update": spec.update, "revert": spec.revert}[purpose] or ""
 
 
-def hashes_of(text: str) -> tuple[str, ...]:
+def statement_hashes(text: str) -> tuple[str, ...]:
     """Return the hash of each statement in a valid script."""
-    return tuple(each.hash for each in script.statements(text)) if text else ()
+    return tuple(each.hash for each in script.split_statements(text)) if text else ()
 
 
-def done_of(progress: Progress | None, purpose: Purpose, hashes: tuple[str, ...]) -> tuple[str, ...]:
+def completed_hashes(
+    progress: ScriptProgress | None, purpose: ScriptPurpose, hashes: tuple[str, ...]
+) -> tuple[str, ...]:
     """Return the hashes of the completed statements, or nothing if the script no longer starts with them."""
-    done = progress.done if progress and progress.purpose == purpose else ()
-    return done if hashes[: len(done)] == done else ()
+    completed = progress.done if progress and progress.purpose == purpose else ()
+    return completed if hashes[: len(completed)] == completed else ()
 
 
-def decide(subject: Subject) -> Decision:
+def decide(state: StatementInput) -> StatementDecision:
     """Return the next action for a resource that is not being deleted."""
-    spec, claim, progress = subject.spec, subject.claim, subject.claim.progress
+    spec, claim, progress = state.spec, state.claim, state.claim.progress
     if progress and progress.sent:
-        return settle(subject, progress)
+        return resolve_outcome(state, progress)
     if claim.intent:
-        return Anew()
-    hashes = hashes_of(spec.execute)
+        return RevertAndRerun()
+    hashes = statement_hashes(spec.execute)
     if claim.evidence is None:
-        return _first(subject, hashes)
+        return _decide_first_run(state, hashes)
     if claim.evidence.statements not in (None, hashes):
-        return _changed(subject)
-    if subject.effect is None or subject.effect.matched:
-        return Finished()
-    return _without_effect(subject, subject.effect)
+        return _decide_changed_script(state)
+    if state.effect is None or state.effect.matched:
+        return ScriptDone()
+    return _decide_missing_effect(state, state.effect)
 
 
-def settle(subject: Subject, progress: Progress) -> Settle | Stop:
+def resolve_outcome(state: StatementInput, progress: ScriptProgress) -> RecordOutcome | Blocked:
     """Determine the outcome of a statement whose response was lost. Block if it cannot be determined."""
-    total = len(hashes_of(text_of(subject.spec, progress.purpose)))
+    total = len(statement_hashes(script_for(state.spec, progress.purpose)))
     number = len(progress.done) + 1
-    told = progress.telling and subject.effect is not None
-    there = subject.effect is not None and subject.effect.matched is (progress.purpose != "revert")
+    verifiable = progress.telling and state.effect is not None
+    took_effect = state.effect is not None and state.effect.matched is (progress.purpose != "revert")
     name = f"statement {number} of spec.{progress.purpose}"
     since = progress.since.isoformat(timespec="seconds") if progress.since else ""
-    if (told and there) or subject.answer == f"{since}/ran":
-        return Settle(True)
-    if subject.under_way:
-        return Stop(Reason.RECONCILE_ERROR, f"{name} may still be running, since its answer was lost", soon=True)
+    if (verifiable and took_effect) or state.declared_outcome == f"{since}/ran":
+        return RecordOutcome(True)
+    if state.in_flight:
+        return Blocked(
+            Reason.RECONCILE_ERROR, f"{name} may still be running, since its answer was lost", retryable=True
+        )
     # With several statements, a missing effect proves nothing, because it may depend on the later ones.
-    if (told and total == 1) or subject.spec.idempotent or subject.answer == f"{since}/lost":
-        return Settle(False)
-    return Stop(
+    if (verifiable and total == 1) or state.spec.idempotent or state.declared_outcome == f"{since}/lost":
+        return RecordOutcome(False)
+    return Blocked(
         Reason.OUTCOME_UNKNOWN,
         f"{name} was sent at {since}, and whether it has run isn't known: it isn't sent again. Look for it in the "
-        f"query history by its query tag, and set the annotation {OUTCOME} to {since}/ran or {since}/lost",
+        f"query history by its query tag, and set the annotation {OUTCOME_ANNOTATION} to {since}/ran or {since}/lost",
     )
 
 
-def _first(subject: Subject, hashes: tuple[str, ...]) -> Decision:
-    progress = subject.claim.progress
-    if progress is None and subject.effect and subject.effect.matched:
-        if subject.spec.management_policies.adoption_policy == "adopt":
-            return Adopt()
+def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> StatementDecision:
+    progress = state.claim.progress
+    if progress is None and state.effect and state.effect.matched:
+        if state.spec.management_policies.adoption_policy == "adopt":
+            return AdoptEffect()
         message = (
             "spec.observe shows the effect already, though nothing was run: it is left alone. Set "
             "managementPolicies.adoptionPolicy to adopt to take it over without running spec.execute"
         )
-        return Stop(Reason.RESOURCE_ALREADY_EXISTS, message)
-    if progress and progress.purpose == "execute" and done_of(progress, "execute", hashes) != progress.done:
-        return _changed(subject)
-    return Run("execute")
+        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, message)
+    if progress and progress.purpose == "execute" and completed_hashes(progress, "execute", hashes) != progress.done:
+        return _decide_changed_script(state)
+    return RunScript("execute")
 
 
-def _changed(subject: Subject) -> Anew | Stop:
+def _decide_changed_script(state: StatementInput) -> RevertAndRerun | Blocked:
     """Decide for a script that has changed since it ran."""
-    wanted, evidence = text_hash(subject.spec), subject.claim.evidence
-    if subject.order == wanted and (evidence is None or evidence.force_new != wanted):
-        return Anew()
-    return Stop(Reason.IMMUTABLE_FIELD, changed_text(subject.spec))
+    script_hash, proof = execute_hash(state.spec), state.claim.evidence
+    if state.force_new_hash == script_hash and (proof is None or proof.force_new != script_hash):
+        return RevertAndRerun()
+    return Blocked(Reason.IMMUTABLE_FIELD, execute_changed_message(state.spec))
 
 
-def _without_effect(subject: Subject, effect: Effect) -> Decision:
-    spec = subject.spec
-    kept = spec.management_policies.drift_policy == "detect-only"
-    if effect.rows and spec.observe_expect:
-        drift = f"spec.observe has {effect.rows} rows, and none is as spec.observeExpect wants it"
-        if kept or not spec.update:
-            return Finished(drift)
-        return _in_vain("update", drift) if "update" in subject.tried else Run("update")
-    if "execute" in subject.tried:
-        return _in_vain("execute", "spec.observe doesn't show the effect")
-    again = (spec.vanished_policy or ("Recreate" if spec.idempotent else "Stop")) == "Recreate"
-    if again and not kept:
-        return Run("execute")
+def _decide_missing_effect(state: StatementInput, effect: ObservedEffect) -> StatementDecision:
+    spec = state.spec
+    detect_only = spec.management_policies.drift_policy == "detect-only"
+    if effect.row_count and spec.observe_expect:
+        drift = f"spec.observe has {effect.row_count} rows, and none is as spec.observeExpect wants it"
+        if detect_only or not spec.update:
+            return ScriptDone(drift)
+        return _not_converging("update", drift) if "update" in state.attempted else RunScript("update")
+    if "execute" in state.attempted:
+        return _not_converging("execute", "spec.observe doesn't show the effect")
+    recreate = (spec.vanished_policy or ("Recreate" if spec.idempotent else "Stop")) == "Recreate"
+    if recreate and not detect_only:
+        return RunScript("execute")
     message = (
         "spec.observe doesn't show the effect any more: set vanishedPolicy to Recreate to have spec.execute run again"
     )
-    return Stop(Reason.VANISHED, message)
+    return Blocked(Reason.VANISHED, message)
 
 
-def _in_vain(purpose: Purpose, why: str) -> Stop:
-    return Stop(Reason.NOT_CONVERGING, f"{why}, though spec.{purpose} has run: correct one of the two")
+def _not_converging(purpose: ScriptPurpose, problem: str) -> Blocked:
+    return Blocked(Reason.NOT_CONVERGING, f"{problem}, though spec.{purpose} has run: correct one of the two")

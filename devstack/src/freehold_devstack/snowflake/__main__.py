@@ -12,16 +12,16 @@ from typing import Annotated
 
 import typer
 
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.seed import Seed
 from freehold_devstack.snowflake.tls import Certificate, issue
 
 app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 
 
-def _file(text: str) -> typer.models.OptionInfo:
+def _file_option(help_text: str) -> typer.models.OptionInfo:
     """Return an option that takes the path of an existing file."""
-    option: typer.models.OptionInfo = typer.Option(help=text, exists=True, dir_okay=False)
+    option: typer.models.OptionInfo = typer.Option(help=help_text, exists=True, dir_okay=False)
     return option
 
 
@@ -29,7 +29,7 @@ def _file(text: str) -> typer.models.OptionInfo:
 def serve(
     seed: Annotated[
         Path | None,
-        _file(
+        _file_option(
             "YAML or JSON file with accounts, users, roles and statements to start with; "
             "by default the account FREEHOLD-DEVSTACK without users."
         ),
@@ -49,12 +49,12 @@ def serve(
     san: Annotated[
         list[str] | None, typer.Option(help="Further host name or address of the certificate; repeatable.")
     ] = None,
-    cert: Annotated[Path | None, _file("Certificate to use instead, with --key and --ca.")] = None,
-    key: Annotated[Path | None, _file("Its private key.")] = None,
-    ca: Annotated[Path | None, _file("The CA that clients have to trust for it.")] = None,
+    cert: Annotated[Path | None, _file_option("Certificate to use instead, with --key and --ca.")] = None,
+    key: Annotated[Path | None, _file_option("Its private key.")] = None,
+    ca: Annotated[Path | None, _file_option("The CA that clients have to trust for it.")] = None,
     control_token_file: Annotated[
         Path | None,
-        _file("File with the token that guards the admin side; by default a random one, told by --ready-file."),
+        _file_option("File with the token that guards the admin side; by default a random one, told by --ready-file."),
     ] = None,
     ready_file: Annotated[
         Path | None,
@@ -62,31 +62,31 @@ def serve(
     ] = None,
 ) -> None:
     """Run only the Snowflake emulator, until interrupted."""
-    given = [path for path in (cert, key, ca) if path is not None]
-    if given and len(given) < 3:
+    tls_files = [path for path in (cert, key, ca) if path is not None]
+    if tls_files and len(tls_files) < 3:
         raise typer.BadParameter("--cert, --key and --ca go together")
-    with _blamed_on("--seed"):
-        seeded = Seed() if seed is None else Seed.load(seed)
+    with _as_usage_error("--seed"):
+        loaded_seed = Seed() if seed is None else Seed.load(seed)
     if cert and key and ca:
         certificate = Certificate(ca, cert, key)
     else:
         certificate = issue(tls_dir, dict.fromkeys([*(san or []), host, "localhost", "127.0.0.1"]))
-    with _blamed_on("--seed or --state"):
-        endpoint = SnowflakeEndpoint(
-            seeded,
+    with _as_usage_error("--seed or --state"):
+        emulator = SnowflakeEmulator(
+            loaded_seed,
             certificate,
             host=host,
             port=port,
             state=state,
             control_token=control_token_file.read_text().strip() if control_token_file else None,
         )
-    accounts = ", ".join(f"{each.organization}-{each.name}" for each in seeded.accounts)
-    with _blamed_on("--host, --port, --cert, --key or --ready-file"):
-        asyncio.run(_serve(endpoint, accounts, ready_file))
+    accounts = ", ".join(f"{each.organization}-{each.name}" for each in loaded_seed.accounts)
+    with _as_usage_error("--host, --port, --cert, --key or --ready-file"):
+        asyncio.run(_serve(emulator, accounts, ready_file))
 
 
 @contextmanager
-def _blamed_on(options: str) -> Iterator[None]:
+def _as_usage_error(options: str) -> Iterator[None]:
     """Report an OSError or ValueError as a usage error of the given options."""
     try:
         yield
@@ -94,32 +94,32 @@ def _blamed_on(options: str) -> Iterator[None]:
         raise typer.BadParameter(str(error), param_hint=options) from error
 
 
-async def _serve(endpoint: SnowflakeEndpoint, accounts: str, ready_file: Path | None) -> None:
+async def _serve(emulator: SnowflakeEmulator, accounts: str, ready_file: Path | None) -> None:
     stopped = asyncio.Event()
     loop = asyncio.get_running_loop()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        loop.add_signal_handler(number, stopped.set)
-    async with endpoint:
+    for signum in (signal.SIGINT, signal.SIGTERM):
+        loop.add_signal_handler(signum, stopped.set)
+    async with emulator:
         if ready_file is not None:
-            _announce(endpoint, ready_file)
-        where = f"{endpoint.host}:{endpoint.port}"
-        typer.echo(f"Snowflake endpoint ready on {where} for {accounts}, CA {endpoint.certificate.ca}")
+            _write_ready_file(emulator, ready_file)
+        address = f"{emulator.host}:{emulator.port}"
+        typer.echo(f"Snowflake endpoint ready on {address} for {accounts}, CA {emulator.certificate.ca}")
         await stopped.wait()
 
 
-def _announce(endpoint: SnowflakeEndpoint, path: Path) -> None:
+def _write_ready_file(emulator: SnowflakeEmulator, path: Path) -> None:
     """Write the ready file atomically, because a waiting process may read it immediately."""
     ready = {
-        "host": endpoint.host,
-        "port": endpoint.port,
-        "ca": str(endpoint.certificate.ca.resolve()),
-        "control_token": endpoint.control_token,
+        "host": emulator.host,
+        "port": emulator.port,
+        "ca": str(emulator.certificate.ca.resolve()),
+        "control_token": emulator.control_token,
         "pid": os.getpid(),
     }
-    partial = path.with_name(f".{path.name}.partial")
-    partial.touch(mode=0o600)
-    partial.write_text(json.dumps(ready))
-    partial.replace(path)
+    temporary = path.with_name(f".{path.name}.partial")
+    temporary.touch(mode=0o600)
+    temporary.write_text(json.dumps(ready))
+    temporary.replace(path)
 
 
 if __name__ == "__main__":

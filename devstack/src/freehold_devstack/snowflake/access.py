@@ -11,7 +11,7 @@ INHERITED = "INHERITED "
 """Prefix of the kind in `Grant.future` that marks an inherited grant."""
 OWNERSHIP = "OWNERSHIP"
 
-_RESOLVES_EVERYTHING = ("MANAGE GRANTS", "RESOLVE ALL")
+_SEE_ALL_PRIVILEGES = ("MANAGE GRANTS", "RESOLVE ALL")
 
 RESERVED_TO_ACCOUNTADMIN = frozenset(
     phrases("""
@@ -85,7 +85,7 @@ SYSTEM_ROLE_GRANTS = (
 
 
 @dataclass(frozen=True)
-class Authority:
+class Authorizer:
     """Privilege checks for one statement.
 
     Attributes:
@@ -113,57 +113,61 @@ class Authority:
         is_live = self.catalog.is_live(self.catalog[role])
         return self.catalog.inherited_roles(role) | {role} if is_live else frozenset()
 
-    def holds(self, privilege: str, obj: CatalogObject, *, primary_only: bool = False) -> bool:
+    def has_privilege(self, privilege: str, obj: CatalogObject, *, primary_only: bool = False) -> bool:
         """Return whether an active role has the privilege or owns the object."""
         roles = self.primary_roles if primary_only else self.roles
         return obj.owner in roles or any(
-            grant.to in roles and grant.privilege == privilege for grant in self._reaching(obj)
+            grant.to in roles and grant.privilege == privilege for grant in self._effective_grants(obj)
         )
 
-    def _reaching(self, obj: CatalogObject) -> Iterator[Grant]:
+    def _effective_grants(self, obj: CatalogObject) -> Iterator[Grant]:
         """Yield the direct and inherited grants on an object."""
         yield from self.catalog.grants_on(obj)
         for container in self.catalog.lineage(obj):
-            yield from (it for it in self.catalog.future_grants(container) if it.future == INHERITED + obj.kind)
+            yield from (
+                grant for grant in self.catalog.future_grants(container) if grant.future == INHERITED + obj.kind
+            )
 
     def owns(self, obj: CatalogObject, *, primary_only: bool = False) -> bool:
         return obj.owner in (self.primary_roles if primary_only else self.roles)
 
-    def holds_on_account(self, *privileges: str, primary_only: bool = False) -> bool:
+    def has_account_privilege(self, *privileges: str, primary_only: bool = False) -> bool:
         """Return whether an active role has any of these account privileges."""
-        return not (self._primary_on_account if primary_only else self._on_account).isdisjoint(privileges)
-
-    @cached_property
-    def _on_account(self) -> frozenset[str]:
-        return frozenset[str]().union(*map(self.catalog.held_on_account, self.roles))
-
-    @cached_property
-    def _primary_on_account(self) -> frozenset[str]:
-        return frozenset[str]().union(*map(self.catalog.held_on_account, self.primary_roles))
-
-    def touches(self, obj: CatalogObject) -> bool:
-        """Return whether an active role has some privilege on the object and on each of its containers."""
-        return all(
-            step.owner in self.roles
-            or step.id in self.roles
-            or any(grant.to in self.roles for grant in self._reaching(step))
-            for step in self.catalog.lineage(obj)
-            if step.parent is not None
+        return not (self._primary_account_privileges if primary_only else self._account_privileges).isdisjoint(
+            privileges
         )
 
-    def sees(self, obj: CatalogObject, also: Collection[str] = ()) -> bool:
+    @cached_property
+    def _account_privileges(self) -> frozenset[str]:
+        return frozenset[str]().union(*map(self.catalog.account_privileges, self.roles))
+
+    @cached_property
+    def _primary_account_privileges(self) -> frozenset[str]:
+        return frozenset[str]().union(*map(self.catalog.account_privileges, self.primary_roles))
+
+    def has_any_privilege(self, obj: CatalogObject) -> bool:
+        """Return whether an active role has some privilege on the object and on each of its containers."""
+        return all(
+            ancestor.owner in self.roles
+            or ancestor.id in self.roles
+            or any(grant.to in self.roles for grant in self._effective_grants(ancestor))
+            for ancestor in self.catalog.lineage(obj)
+            if ancestor.parent is not None
+        )
+
+    def can_see(self, obj: CatalogObject, visible_with: Collection[str] = ()) -> bool:
         """Return whether SHOW lists the object and its name resolves.
 
         Args:
             visible_with: Account privileges that make all objects of this kind visible.
         """
-        return self.resolves(obj, also) or self.touches(obj)
+        return self.is_always_visible(obj, visible_with) or self.has_any_privilege(obj)
 
-    def resolves(self, obj: CatalogObject, also: Collection[str] = ()) -> bool:
+    def is_always_visible(self, obj: CatalogObject, visible_with: Collection[str] = ()) -> bool:
         """Return whether the object is visible without any privilege on the object itself."""
-        return self.holds_on_account(*_RESOLVES_EVERYTHING, *also) or self._manages(obj)
+        return self.has_account_privilege(*_SEE_ALL_PRIVILEGES, *visible_with) or self._owns_managed_schema(obj)
 
-    def _manages(self, obj: CatalogObject) -> bool:
+    def _owns_managed_schema(self, obj: CatalogObject) -> bool:
         """Return whether an active role owns the object's managed access schema, and so controls its grants."""
         schema = None if obj.parent is None else self.catalog[obj.parent]
         return schema is not None and bool(schema.properties.get("MANAGED ACCESS")) and self.owns(schema)

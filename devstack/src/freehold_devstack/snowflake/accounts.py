@@ -1,7 +1,7 @@
 """An emulated account: its identity, catalog and authenticator."""
 
 from freehold_devstack.snowflake.auth.authenticator import Authenticator
-from freehold_devstack.snowflake.auth.issuers import Issuers
+from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.seed import SeedAccount
 
@@ -10,7 +10,7 @@ class UnknownNameError(KeyError):
     """No account, user, role or warehouse has this name."""
 
 
-class Account:
+class EmulatedAccount:
     """An emulated account. Its catalog starts empty.
 
     Args:
@@ -18,7 +18,7 @@ class Account:
         issuers: Token issuers whose signatures can be verified.
     """
 
-    def __init__(self, seed: SeedAccount, issuers: Issuers) -> None:
+    def __init__(self, seed: SeedAccount, issuers: TrustedIssuers) -> None:
         self.identity = seed.identity()
         self.catalog = Catalog()
         self.authenticator = Authenticator(
@@ -29,11 +29,11 @@ class Account:
             policy=seed.policy,
         )
 
-    def is_called(self, name: str) -> bool:
+    def has_name(self, name: str) -> bool:
         """Return whether a client's account identifier refers to this account, ignoring case."""
         return name.upper() in self.identity.names
 
-    def clashes(self, other: "Account") -> bool:
+    def conflicts_with(self, other: "EmulatedAccount") -> bool:
         """Return whether the two accounts share a name or locator."""
         return self.identity.name == other.identity.name or not self.identity.names.isdisjoint(other.identity.names)
 
@@ -58,7 +58,7 @@ class Account:
         return self._find("USER", name)
 
     def _find(self, kind: str, name: str) -> CatalogObject:
-        found = self.catalog.find(kind, name)
-        if found is None:
+        obj = self.catalog.find(kind, name)
+        if obj is None:
             raise UnknownNameError(f"{kind.lower()} {name}")
-        return found
+        return obj

@@ -7,11 +7,11 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import ACCOUNT_ID, CatalogObject, Value
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.create import check_taken
+from freehold_devstack.snowflake.create import check_name_conflict
 from freehold_devstack.snowflake.ddl import (
-    Target,
+    ObjectTarget,
     check_feature,
-    check_rights,
+    check_setting_privileges,
     check_settings,
     parse_assignments,
     parse_name,
@@ -19,22 +19,22 @@ from freehold_devstack.snowflake.ddl import (
     parse_target,
     parse_type,
     parse_unset,
-    read,
     read_literals,
+    read_settings,
     with_values,
 )
-from freehold_devstack.snowflake.grammar import Act, Given, Property, Refused
-from freehold_devstack.snowflake.object_type import Form, ObjectType, Statement
-from freehold_devstack.snowflake.object_types import Types
-from freehold_devstack.snowflake.parameters import Parameter
-from freehold_devstack.snowflake.parser import Literal, Name, Parser, print_name
+from freehold_devstack.snowflake.grammar import AlterHandler, ObjectProperty, PropertyValues, UnsetForbidden
+from freehold_devstack.snowflake.object_type import ObjectType, Statement, StatementForm
+from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.parameters import ParameterDefinition
+from freehold_devstack.snowflake.parser import Literal, Name, Parser, format_name
 from freehold_devstack.snowflake.relations.comments import parse_comment_on_column
-from freehold_devstack.snowflake.results import DONE, Result
+from freehold_devstack.snowflake.results import DONE, ResultSet
 from freehold_devstack.snowflake.tags import TagValues, parse_tags, set_tags, unset_tags
 
 
 @dataclass(frozen=True)
-class Change:
+class AlterChange:
     """The change that an ALTER statement makes.
 
     Attributes:
@@ -45,24 +45,24 @@ class Change:
     """
 
     words: str
-    act: Act
+    handler: AlterHandler
     privileges: Collection[str] = (OWNERSHIP,)
     settings: Mapping[str, Literal | None] | None = None
 
 
 @dataclass(frozen=True)
-class Alter:
+class AlterStatement:
     """ALTER <kind> [IF EXISTS] <name> <change>."""
 
-    target: Target
+    target: ObjectTarget
     if_exists: bool
-    change: Change
+    change: AlterChange
 
     @property
-    def form(self) -> Form:
-        return Form("ALTER", self.target.object_type.kind, self.target.name, self.change.words)
+    def form(self) -> StatementForm:
+        return StatementForm("ALTER", self.target.object_type.kind, self.target.name, self.change.words)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         object_type, settings = self.target.object_type, self.change.settings or {}
         check_settings(object_type, settings, "ALTER")
         obj = self.target.lookup(context, "ALTER")
@@ -73,70 +73,76 @@ class Alter:
                 return DONE
             obj = self.target.resolve(context, "ALTER")
         context.require_writable(context.catalog[obj.parent or ACCOUNT_ID])
-        if not (context.is_self(obj) and settings and settings.keys() <= object_type.rights.own_settings):
+        if not (context.is_self(obj) and settings and settings.keys() <= object_type.access.self_settings):
             for privilege in self.change.privileges:
                 context.require(privilege, obj)
-        return self.change.act(context, obj) or DONE
+        return self.change.handler(context, obj) or DONE
 
 
 # --- Parsing ---
 
 
-def parse_alter(parser: Parser, types: Types) -> Statement:
+def parse_alter(parser: Parser, types: TypeRegistry) -> Statement:
     object_type = parse_type(parser, types)
     if_exists = parser.accept("IF", "EXISTS")
     target = parse_target(parser, object_type, types)
-    return Alter(target, if_exists, _parse_change(parser, object_type, types))
+    return AlterStatement(target, if_exists, _parse_change(parser, object_type, types))
 
 
-def _parse_change(parser: Parser, object_type: ObjectType, types: Types) -> Change:
+def _parse_change(parser: Parser, object_type: ObjectType, types: TypeRegistry) -> AlterChange:
     if (action := parser.accept_any(object_type.action_words)) is not None:
-        return Change(action.words, action.parse(parser), () if action.privilege is None else (action.privilege,))
+        return AlterChange(action.words, action.parse(parser), () if action.privilege is None else (action.privilege,))
     if parser.at("SET", "TAG") or parser.at("UNSET", "TAG"):
         return _parse_tag_change(parser, object_type)
     if parser.accept("SET"):
         values = parse_assignments(parser, commas=True)
         if not values:
             raise parser.unexpected()
-        given = _parse_parts(parser, object_type)
-        words = f"SET {', '.join([*values, *given])}"
-        return Change(words, _set(object_type, values, given), _privileges(object_type, values), values)
-    if given := _parse_parts(parser, object_type):
-        return Change(f"SET {', '.join(given)}", _set(object_type, {}, given), (object_type.rights.alter,))
+        properties = _parse_parts(parser, object_type)
+        words = f"SET {', '.join([*values, *properties])}"
+        return AlterChange(
+            words, _set(object_type, values, properties), _required_privileges(object_type, values), values
+        )
+    if properties := _parse_parts(parser, object_type):
+        return AlterChange(
+            f"SET {', '.join(properties)}", _set(object_type, {}, properties), (object_type.access.alter,)
+        )
     if parser.accept("UNSET"):
         names = parse_unset(parser)
-        return Change(f"UNSET {', '.join(names)}", _unset(object_type, names), _privileges(object_type, names), names)
+        return AlterChange(
+            f"UNSET {', '.join(names)}", _unset(object_type, names), _required_privileges(object_type, names), names
+        )
     if object_type.renames and parser.accept("RENAME", "TO"):
         new_name = parse_name(parser, object_type, types)
-        return Change(f"RENAME TO {print_name(new_name)}", _rename(object_type, new_name))
+        return AlterChange(f"RENAME TO {format_name(new_name)}", _rename(object_type, new_name))
     if parser.at("RENAME", "TO"):
         raise errors.unsupported(f"renaming {object_type.securable}")
     if object_type.swaps and parser.accept("SWAP", "WITH"):
         other = parse_name(parser, object_type, types)
-        return Change(f"SWAP WITH {print_name(other)}", _swap(object_type, other))
+        return AlterChange(f"SWAP WITH {format_name(other)}", _swap(object_type, other))
     raise parser.unexpected()
 
 
 def _parse_parts(parser: Parser, object_type: ObjectType) -> dict[str, Value]:
-    given: dict[str, Value] = {}
+    properties: dict[str, Value] = {}
     for part in object_type.alter_parts:
         if parser.accept_phrase(part.words):
-            given |= part.parse(parser)
-    return given
+            properties |= part.parse(parser)
+    return properties
 
 
-def _parse_tag_change(parser: Parser, object_type: ObjectType) -> Change:
+def _parse_tag_change(parser: Parser, object_type: ObjectType) -> AlterChange:
     if not object_type.taggable:
         raise errors.tags_unsupported(object_type.kind)
-    setting = parser.choose("SET", "UNSET") == "SET"
+    is_set = parser.expect_one_of("SET", "UNSET") == "SET"
     parser.expect("TAG")
-    if setting:
+    if is_set:
         values = parse_tags(parser)
-        return Change("SET TAG", _set_tags(values), ())
-    return Change("UNSET TAG", _unset_tags(parse_names(parser)), ())
+        return AlterChange("SET TAG", _set_tags(values), ())
+    return AlterChange("UNSET TAG", _unset_tags(parse_names(parser)), ())
 
 
-def parse_comment(parser: Parser, types: Types) -> Statement:
+def parse_comment(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse `COMMENT [IF EXISTS] ON <kind> <name> IS '<text>'`."""
     if_exists = parser.accept("IF", "EXISTS")
     parser.expect("ON")
@@ -145,87 +151,93 @@ def parse_comment(parser: Parser, types: Types) -> Statement:
     object_type = parse_type(parser, types)
     target = parse_target(parser, object_type, types)
     parser.expect("IS")
-    text = parser.token
-    values = {"COMMENT": Literal(text.kind, text.text, parser.string())}
-    change = Change("SET COMMENT", _set(object_type, values), _privileges(object_type, values), values)
-    return Alter(target, if_exists, change)
+    token = parser.token
+    values = {"COMMENT": Literal(token.kind, token.text, parser.string())}
+    change = AlterChange("SET COMMENT", _set(object_type, values), _required_privileges(object_type, values), values)
+    return AlterStatement(target, if_exists, change)
 
 
-def _privileges(object_type: ObjectType, names: Iterable[str]) -> set[str]:
+def _required_privileges(object_type: ObjectType, names: Iterable[str]) -> set[str]:
     privileges = set()
     for name in names:
-        known = object_type.settings.get(name)
-        own = known.privilege if isinstance(known, Property) else None
-        privileges.add(own or object_type.rights.alter)
+        setting = object_type.settings.get(name)
+        privilege = setting.privilege if isinstance(setting, ObjectProperty) else None
+        privileges.add(privilege or object_type.access.alter)
     return privileges
 
 
 # --- Handlers ---
 
 
-def _set_tags(tags: TagValues) -> Act:
-    def act(context: Context, obj: CatalogObject) -> None:
+def _set_tags(tags: TagValues) -> AlterHandler:
+    def handler(context: Context, obj: CatalogObject) -> None:
         context.catalog.update(obj, set_tags(context, obj, tags))
 
-    return act
+    return handler
 
 
-def _unset_tags(tags: Iterable[Name]) -> Act:
-    def act(context: Context, obj: CatalogObject) -> None:
+def _unset_tags(tags: Iterable[Name]) -> AlterHandler:
+    def handler(context: Context, obj: CatalogObject) -> None:
         context.catalog.update(obj, unset_tags(context, obj, tags))
 
-    return act
+    return handler
 
 
-def _set(object_type: ObjectType, values: Mapping[str, Literal], given: Given | None = None) -> Act:
-    def act(context: Context, obj: CatalogObject) -> None:
-        new = with_values(obj, object_type, {**read(context, object_type.settings, values), **(given or {})})
-        context.catalog.update(obj, object_type.lifecycle.settle(context, new, frozenset({*values, *(given or {})})))
+def _set(
+    object_type: ObjectType, values: Mapping[str, Literal], extra_properties: PropertyValues | None = None
+) -> AlterHandler:
+    def handler(context: Context, obj: CatalogObject) -> None:
+        new = with_values(
+            obj, object_type, {**read_settings(context, object_type.settings, values), **(extra_properties or {})}
+        )
+        context.catalog.update(
+            obj, object_type.lifecycle.normalize(context, new, frozenset({*values, *(extra_properties or {})}))
+        )
 
-    return act
+    return handler
 
 
-def _unset(object_type: ObjectType, names: Collection[str]) -> Act:
-    def act(context: Context, obj: CatalogObject) -> None:
+def _unset(object_type: ObjectType, names: Collection[str]) -> AlterHandler:
+    def handler(context: Context, obj: CatalogObject) -> None:
         properties, parameters = dict(obj.properties), dict(obj.parameters)
         for name in names:
-            known = object_type.settings[name]
-            check_feature(context, known)
-            check_rights(context, known)
-            if isinstance(known, Parameter):
+            setting = object_type.settings[name]
+            check_feature(context, setting)
+            check_setting_privileges(context, setting)
+            if isinstance(setting, ParameterDefinition):
                 parameters.pop(name, None)
-            elif isinstance(known.unset, Refused):
-                raise errors.unset_refused(known.unset.text, name, obj.name)
+            elif isinstance(setting.unset, UnsetForbidden):
+                raise errors.unset_forbidden(setting.unset.text, name, obj.name)
             else:
-                properties[name] = known.unset
+                properties[name] = setting.unset
         new = replace(obj, properties=properties, parameters=parameters)
-        context.catalog.update(obj, object_type.lifecycle.settle(context, new, frozenset(names)))
+        context.catalog.update(obj, object_type.lifecycle.normalize(context, new, frozenset(names)))
 
-    return act
+    return handler
 
 
-def _rename(object_type: ObjectType, new_name: Name) -> Act:
-    def act(context: Context, obj: CatalogObject) -> None:
+def _rename(object_type: ObjectType, new_name: Name) -> AlterHandler:
+    def handler(context: Context, obj: CatalogObject) -> None:
         container = context.container(object_type, new_name, "RENAME")
         if container.id != obj.parent and not object_type.moves:
-            raise errors.unnumbered(f"{object_type.called} {obj.name} can't be moved by RENAME.")
+            raise errors.unnumbered(f"{object_type.display_name} {obj.name} can't be moved by RENAME.")
         context.require_writable(container)
-        context.require(object_type.creating, container)
-        taken = context.catalog.find(obj.namespace, new_name[-1], container.id, obj.overload)
-        if taken is not None:
-            check_taken(context, taken, tolerated=False)
+        context.require(object_type.create_privilege, container)
+        existing = context.catalog.find(obj.namespace, new_name[-1], container.id, obj.overload)
+        if existing is not None:
+            check_name_conflict(context, existing, tolerated=False)
         renamed = context.catalog.update(obj, replace(obj, name=new_name[-1], parent=container.id))
-        object_type.lifecycle.renamed(context, obj, renamed)
+        object_type.lifecycle.after_rename(context, obj, renamed)
 
-    return act
+    return handler
 
 
-def _swap(object_type: ObjectType, other_name: Name) -> Act:
-    def act(context: Context, obj: CatalogObject) -> None:
+def _swap(object_type: ObjectType, other_name: Name) -> AlterHandler:
+    def handler(context: Context, obj: CatalogObject) -> None:
         other = context.resolve(object_type, other_name, "SWAP")
         context.require(OWNERSHIP, other)
-        for container in {step.parent for step in (obj, other) if step.parent is not None}:
-            context.require(object_type.creating, context.catalog[container])
+        for container in {swapped.parent for swapped in (obj, other) if swapped.parent is not None}:
+            context.require(object_type.create_privilege, context.catalog[container])
         if obj.namespace != other.namespace:
             raise errors.unnumbered("A temporary object can't be swapped with one that stays.")
         if other.id == obj.id:
@@ -235,4 +247,4 @@ def _swap(object_type: ObjectType, other_name: Name) -> Act:
         context.catalog.update(other, replace(other, name=obj.name, parent=obj.parent))
         context.catalog.update(hidden, replace(obj, name=other.name, parent=other.parent))
 
-    return act
+    return handler

@@ -25,17 +25,17 @@ ROLE_KINDS = frozenset({"ROLE", "DATABASE ROLE"})
 """Kinds that can be grantees, in addition to users and shares."""
 
 
-def listed(value: Value) -> tuple[Value, ...]:
+def as_tuple(value: Value) -> tuple[Value, ...]:
     """Return the items of a list property, or an empty tuple if the value is not a list."""
     return tuple(value) if isinstance(value, Sequence) and not isinstance(value, str) else ()
 
 
-def texts(value: Value) -> tuple[str, ...]:
+def as_strings(value: Value) -> tuple[str, ...]:
     """Return the items of a list property as strings."""
-    return tuple(map(str, listed(value)))
+    return tuple(map(str, as_tuple(value)))
 
 
-def mapped(value: Value) -> Mapping[str, Value]:
+def as_mapping(value: Value) -> Mapping[str, Value]:
     """Return a map property, or an empty map if the value is not a map."""
     return value if isinstance(value, Mapping) else {}
 
@@ -96,7 +96,7 @@ class Grant:
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
+class RecordChange:
     """A record before and after a change. None means that the record does not exist."""
 
     before: CatalogObject | Grant | None
@@ -107,16 +107,16 @@ def _listing_order(obj: CatalogObject) -> tuple[str, str, bool, int, int]:
     return (obj.name, obj.overload or "", obj.dropped_on is not None, -(obj.dropped_on or 0), -obj.id)
 
 
-def _in_capitals(name: str) -> str:
+def _to_upper(name: str) -> str:
     # Most names are already uppercase. Reusing the string saves memory.
-    capitals = name.upper()
-    return name if capitals == name else capitals
+    upper = name.upper()
+    return name if upper == name else upper
 
 
-_Address = tuple[str, int | None, str, str | None]
+_NameKey = tuple[str, int | None, str, str | None]
 
 
-def _address(obj: CatalogObject) -> _Address:
+def _name_key(obj: CatalogObject) -> _NameKey:
     """Return the key that is unique among objects that are not dropped."""
     return (obj.namespace, obj.parent, obj.name, obj.overload)
 
@@ -126,7 +126,7 @@ class Catalog:
 
     def __init__(self) -> None:
         self._objects: dict[int, CatalogObject] = {}
-        self._live: dict[_Address, int] = {}
+        self._live: dict[_NameKey, int] = {}
         self._of_kind: defaultdict[str, dict[int, None]] = defaultdict(dict)
         # Object IDs by container, kind and uppercase name.
         self._members: defaultdict[int | None, defaultdict[str, dict[str, tuple[int, ...]]]] = defaultdict(
@@ -137,45 +137,45 @@ class Catalog:
         self._grants_on: defaultdict[int, dict[GrantKey, None]] = defaultdict(dict)
         self._future_in: defaultdict[int, dict[GrantKey, None]] = defaultdict(dict)
         self._grants_to: defaultdict[int, dict[GrantKey, None]] = defaultdict(dict)
-        self._changes: list[Change] = []
+        self._changes: list[RecordChange] = []
         self._inherited: dict[int, frozenset[int]] = {}
-        self._on_account: dict[int, frozenset[str]] = {}
+        self._account_privileges: dict[int, frozenset[str]] = {}
 
     # --- Writes ---
 
     @contextmanager
-    def transaction(self) -> Iterator[list[Change]]:
+    def transaction(self) -> Iterator[list[RecordChange]]:
         """Collect the changes made in the block. Roll them back on an exception, unless it sets `keeps_changes`."""
-        with self._collected() as changes:
+        with self._collect_changes() as changes:
             try:
                 yield changes
             except BaseException as error:
                 if not (isinstance(error, SqlError) and error.keeps_changes):
-                    self._undo(changes)
+                    self._roll_back(changes)
                 raise
 
     @contextmanager
-    def rehearsal(self) -> Iterator[list[Change]]:
+    def dry_run(self) -> Iterator[list[RecordChange]]:
         """Collect the changes made in the block, and always roll them back."""
-        with self._collected() as changes:
+        with self._collect_changes() as changes:
             try:
                 yield changes
             finally:
-                self._undo(changes)
+                self._roll_back(changes)
 
     @contextmanager
-    def _collected(self) -> Iterator[list[Change]]:
-        changes: list[Change] = []
+    def _collect_changes(self) -> Iterator[list[RecordChange]]:
+        changes: list[RecordChange] = []
         self._changes = changes
         try:
             yield changes
         finally:
             self._changes = []
 
-    def _undo(self, changes: list[Change]) -> None:
+    def _roll_back(self, changes: list[RecordChange]) -> None:
         while changes:
             change = changes.pop()
-            self.apply(Change(change.after, change.before))
+            self.apply(RecordChange(change.after, change.before))
 
     @property
     def next_id(self) -> int:
@@ -183,12 +183,12 @@ class Catalog:
 
     def add(self, obj: CatalogObject) -> CatalogObject:
         """Store a new object. Its ID must be `next_id`."""
-        self._record(Change(None, obj))
+        self._record(RecordChange(None, obj))
         return obj
 
     def update(self, before: CatalogObject, after: CatalogObject) -> CatalogObject:
         """Replace an object's record. The ID must not change."""
-        self._record(Change(before, after))
+        self._record(RecordChange(before, after))
         return after
 
     def drop(self, obj: CatalogObject, now: int) -> None:
@@ -197,33 +197,33 @@ class Catalog:
         self.update(latest, replace(latest, dropped_on=now))
 
     def grant(self, grant: Grant) -> None:
-        self._record(Change(self._grants.get(grant.key), grant))
+        self._record(RecordChange(self._grants.get(grant.key), grant))
 
     def revoke(self, grant: Grant) -> None:
-        self._record(Change(grant, None))
+        self._record(RecordChange(grant, None))
 
-    def _record(self, change: Change) -> None:
+    def _record(self, change: RecordChange) -> None:
         self.apply(change)
         self._changes.append(change)
 
-    def apply(self, change: Change) -> None:
+    def apply(self, change: RecordChange) -> None:
         """Apply a change to the records and indexes, without adding it to the transaction."""
         if change.before is not None:
-            self._forget(change.before)
+            self._remove(change.before)
         if change.after is not None:
-            self._remember(change.after)
-        if self._is_about_roles(change):
+            self._insert(change.after)
+        if self._affects_roles(change):
             self._inherited.clear()
         record = change.after or change.before
         if isinstance(record, Grant) and record.on == ACCOUNT_ID:
-            self._on_account.pop(record.to, None)
+            self._account_privileges.pop(record.to, None)
 
-    def _is_about_roles(self, change: Change) -> bool:
+    def _affects_roles(self, change: RecordChange) -> bool:
         """Return whether the change can affect the role hierarchy. Database roles are dropped with their database."""
         match change.before, change.after:
             case (Grant() as grant, _) | (_, Grant() as grant):
-                about = self._objects.get(grant.on)
-                return about is None or about.kind in ROLE_KINDS
+                securable = self._objects.get(grant.on)
+                return securable is None or securable.kind in ROLE_KINDS
             case CatalogObject() as before, CatalogObject() as after if after.kind == "DATABASE":
                 return before.dropped_on != after.dropped_on
             case (CatalogObject() as record, _) | (_, CatalogObject() as record):
@@ -231,38 +231,38 @@ class Catalog:
             case _:
                 return False
 
-    def _remember(self, record: CatalogObject | Grant) -> None:
+    def _insert(self, record: CatalogObject | Grant) -> None:
         if isinstance(record, Grant):
             self._grants[record.key] = record
-            self._about(record)[record.key] = None
+            self._grant_index(record)[record.key] = None
             self._grants_to[record.to][record.key] = None
             return
         self._objects[record.id] = record
         self._of_kind[record.kind][record.id] = None
-        namesakes, name = self._members[record.parent][record.kind], _in_capitals(record.name)
-        namesakes[name] = (*namesakes.get(name, ()), record.id)
+        ids_by_name, name = self._members[record.parent][record.kind], _to_upper(record.name)
+        ids_by_name[name] = (*ids_by_name.get(name, ()), record.id)
         self._owned[record.owner][record.id] = None
         if record.dropped_on is None:
-            self._live[_address(record)] = record.id
+            self._live[_name_key(record)] = record.id
 
-    def _forget(self, record: CatalogObject | Grant) -> None:
+    def _remove(self, record: CatalogObject | Grant) -> None:
         if isinstance(record, Grant):
             del self._grants[record.key]
-            del self._about(record)[record.key]
+            del self._grant_index(record)[record.key]
             del self._grants_to[record.to][record.key]
             return
         del self._objects[record.id]
         del self._of_kind[record.kind][record.id]
-        namesakes, name = self._members[record.parent][record.kind], _in_capitals(record.name)
-        if left := tuple(object_id for object_id in namesakes[name] if object_id != record.id):
-            namesakes[name] = left
+        ids_by_name, name = self._members[record.parent][record.kind], _to_upper(record.name)
+        if remaining := tuple(object_id for object_id in ids_by_name[name] if object_id != record.id):
+            ids_by_name[name] = remaining
         else:
-            del namesakes[name]
+            del ids_by_name[name]
         del self._owned[record.owner][record.id]
-        if self._live.get(_address(record)) == record.id:
-            del self._live[_address(record)]
+        if self._live.get(_name_key(record)) == record.id:
+            del self._live[_name_key(record)]
 
-    def _about(self, grant: Grant) -> dict[GrantKey, None]:
+    def _grant_index(self, grant: Grant) -> dict[GrantKey, None]:
         return (self._grants_on if grant.future is None else self._future_in)[grant.on]
 
     # --- Reads ---
@@ -297,15 +297,15 @@ class Catalog:
             named: Return only objects with this name, ignoring case.
         """
         by_name = self._members[parent][kind]
-        ids = chain.from_iterable(by_name.values()) if named is None else by_name.get(_in_capitals(named), ())
-        found = [self._objects[object_id] for object_id in ids]
-        kept = [obj for obj in found if dropped or obj.dropped_on is None]
-        return sorted(kept, key=_listing_order)
+        ids = chain.from_iterable(by_name.values()) if named is None else by_name.get(_to_upper(named), ())
+        objects = [self._objects[object_id] for object_id in ids]
+        matching = [obj for obj in objects if dropped or obj.dropped_on is None]
+        return sorted(matching, key=_listing_order)
 
     def of_kind(self, kind: str) -> Iterator[CatalogObject]:
         """Return the live objects of a kind in the whole account."""
-        found = (self._objects[object_id] for object_id in list(self._of_kind[kind]))
-        return (obj for obj in found if self.is_live(obj))
+        objects = (self._objects[object_id] for object_id in list(self._of_kind[kind]))
+        return (obj for obj in objects if self.is_live(obj))
 
     def children(self, parent: int) -> list[CatalogObject]:
         """Return the direct children of a container that are not dropped."""
@@ -313,24 +313,24 @@ class Catalog:
 
     def is_live(self, obj: CatalogObject) -> bool:
         """Return whether neither the object nor any of its containers is dropped."""
-        return all(step.dropped_on is None for step in self.lineage(obj))
+        return all(ancestor.dropped_on is None for ancestor in self.lineage(obj))
 
     def contains(self, container: CatalogObject, obj: CatalogObject) -> bool:
         """Return whether the object is the container or one of its descendants."""
-        return any(step.id == container.id for step in self.lineage(obj))
+        return any(ancestor.id == container.id for ancestor in self.lineage(obj))
 
     def lineage(self, obj: CatalogObject) -> Iterator[CatalogObject]:
         """Yield the object, then its containers up to the account."""
-        step: CatalogObject | None = obj
-        while step is not None:
-            yield step
-            step = None if step.parent is None else self._objects[step.parent]
+        ancestor: CatalogObject | None = obj
+        while ancestor is not None:
+            yield ancestor
+            ancestor = None if ancestor.parent is None else self._objects[ancestor.parent]
 
     def path(self, obj: CatalogObject) -> Name:
         """Return the parts of the fully qualified name."""
         if obj.id == ACCOUNT_ID:
             return (obj.name,)
-        return tuple(step.name for step in self.lineage(obj) if step.id != ACCOUNT_ID)[::-1]
+        return tuple(ancestor.name for ancestor in self.lineage(obj) if ancestor.id != ACCOUNT_ID)[::-1]
 
     def grants_on(self, obj: CatalogObject) -> list[Grant]:
         return [self._grants[key] for key in self._grants_on[obj.id]]
@@ -364,26 +364,26 @@ class Catalog:
             if grant.privilege == "USAGE" and self[grant.on].kind in ROLE_KINDS and self.is_live(self[grant.on])
         ]
 
-    def held_on_account(self, role: int) -> frozenset[str]:
+    def account_privileges(self, role: int) -> frozenset[str]:
         """Return the account privileges granted directly to a role."""
-        if (known := self._on_account.get(role)) is None:
+        if (cached := self._account_privileges.get(role)) is None:
             grants = self.grants_to(role)
-            known = frozenset(grant.privilege for grant in grants if grant.on == ACCOUNT_ID)
-            self._on_account[role] = known
-        return known
+            cached = frozenset(grant.privilege for grant in grants if grant.on == ACCOUNT_ID)
+            self._account_privileges[role] = cached
+        return cached
 
     def inherited_roles(self, grantee: int) -> frozenset[int]:
         """Return the IDs of the roles granted directly or indirectly to a role or user, including PUBLIC."""
-        if (known := self._inherited.get(grantee)) is not None:
-            return known
-        held: set[int] = set()
-        waiting = self.granted_roles(grantee)
+        if (cached := self._inherited.get(grantee)) is not None:
+            return cached
+        roles: set[int] = set()
+        pending = self.granted_roles(grantee)
         if public := self.find("ROLE", PUBLIC):
-            waiting.append(public.id)
-        while waiting:
-            role = waiting.pop()
-            if role not in held:
-                held.add(role)
-                waiting.extend(self.granted_roles(role))
-        self._inherited[grantee] = frozenset(held)
+            pending.append(public.id)
+        while pending:
+            role = pending.pop()
+            if role not in roles:
+                roles.add(role)
+                pending.extend(self.granted_roles(role))
+        self._inherited[grantee] = frozenset(roles)
         return self._inherited[grantee]

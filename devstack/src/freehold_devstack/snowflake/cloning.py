@@ -13,7 +13,7 @@ def clone_members(context: Context, source: CatalogObject, clone: CatalogObject)
         context.catalog.grant(replace(grant, on=clone.id, created_on=context.now))
     copies = dict(_copy_members(context, source, clone))
     for copy in map(context.catalog.__getitem__, copies.values()):
-        completed = context.types[copy.kind].copying.cloned(context, copy, copies)
+        completed = context.types[copy.kind].cloning.after_clone(context, copy, copies)
         if completed is not copy:
             context.catalog.update(copy, completed)
 
@@ -21,7 +21,7 @@ def clone_members(context: Context, source: CatalogObject, clone: CatalogObject)
 def _copy_members(context: Context, source: CatalogObject, clone: CatalogObject) -> Iterator[tuple[int, int]]:
     """Copy the contents recursively, and yield (source ID, copy ID) pairs."""
     for member in context.catalog.children(source.id):
-        if not context.types[member.kind].copying.clonable(member):
+        if not context.types[member.kind].cloning.is_clonable(member):
             continue
         copy = replace(member, id=context.catalog.next_id, parent=clone.id, created_on=context.now)
         context.catalog.add(copy)

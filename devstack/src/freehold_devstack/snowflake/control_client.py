@@ -11,15 +11,15 @@ from typing import Any, Self
 
 import urllib3
 
-from freehold_devstack.snowflake.journal import Entry, Records, read_entry
+from freehold_devstack.snowflake.journal import JournalEntry, JournalReader, entry_from_dict
 
-REQUEST_SECONDS = 20.0
+REQUEST_TIMEOUT_SECONDS = 20.0
 
-_KEPT = 32
+_POOL_SIZE = 32
 """Connections to keep open. A TLS handshake costs several times as much as a statement."""
 
 
-class RefusedError(Exception):
+class ControlApiError(Exception):
     """The control API rejected a request."""
 
     def explanation(self, role: str) -> str:
@@ -37,7 +37,7 @@ class RefusedError(Exception):
 
 
 @dataclass(frozen=True)
-class ControlClient(Records):
+class ControlClient(JournalReader):
     """Reads the journal, injects faults, skews the clock and runs external statements.
 
     Attributes:
@@ -53,11 +53,11 @@ class ControlClient(Records):
     @classmethod
     def read(cls, ready_file: Path) -> Self:
         """Return a client for the emulator that wrote this ready file."""
-        facts = json.loads(ready_file.read_text())
-        return cls(facts["host"], facts["port"], Path(facts["ca"]).read_text(), facts["control_token"])
+        ready = json.loads(ready_file.read_text())
+        return cls(ready["host"], ready["port"], Path(ready["ca"]).read_text(), ready["control_token"])
 
-    def since(self, sequence: int = 0) -> list[Entry]:
-        return [read_entry(facts) for facts in self._call("GET", f"journal?since={sequence}")]
+    def since(self, sequence: int = 0) -> list[JournalEntry]:
+        return [entry_from_dict(data) for data in self._call("GET", f"journal?since={sequence}")]
 
     @property
     def latest(self) -> int:
@@ -65,14 +65,14 @@ class ControlClient(Records):
         number: int = self._call("GET", "journal/latest")
         return number
 
-    def effects(self, entry: Entry) -> list[str]:
+    def effects(self, entry: JournalEntry) -> list[str]:
         """Return the changes that a statement made. See `freehold_devstack.snowflake.effects`."""
         effects: list[str] = self._call("GET", f"journal/{entry.sequence}/effects")
         return effects
 
-    def fault(self, match: str, action: str, **facts: Any) -> None:
+    def fault(self, match: str, action: str, **options: Any) -> None:
         """Inject a fault into the next matching statements. See `freehold_devstack.snowflake.faults.Fault`."""
-        self._call("POST", "faults", {"match": match, "action": action, **facts})
+        self._call("POST", "faults", {"match": match, "action": action, **options})
 
     def clear_faults(self) -> None:
         """Remove all faults and thaw all accounts."""
@@ -105,22 +105,27 @@ class ControlClient(Records):
             ControlApiError: The statement failed.
         """
         body = {"sql": statement, "role": role, "user": user, "account": account, "warehouse": warehouse}
-        answer = self._call("POST", "sql", body)
-        return [dict(zip(answer["columns"], row, strict=True)) for row in answer["rows"]]
+        response = self._call("POST", "sql", body)
+        return [dict(zip(response["columns"], row, strict=True)) for row in response["rows"]]
 
     @cached_property
     def _connections(self) -> urllib3.HTTPSConnectionPool:
-        trust = ssl.create_default_context(cadata=self.ca)
+        ssl_context = ssl.create_default_context(cadata=self.ca)
         return urllib3.HTTPSConnectionPool(
-            self.host, self.port, timeout=REQUEST_SECONDS, maxsize=_KEPT, retries=False, ssl_context=trust
+            self.host,
+            self.port,
+            timeout=REQUEST_TIMEOUT_SECONDS,
+            maxsize=_POOL_SIZE,
+            retries=False,
+            ssl_context=ssl_context,
         )
 
     def _call(self, method: str, path: str, body: Mapping[str, Any] | None = None) -> Any:
         headers = {"Authorization": f"Bearer {self.token}"}
         try:
-            answer = self._connections.request(method, f"/devstack/{path}", json=body, headers=headers)
+            response = self._connections.request(method, f"/devstack/{path}", json=body, headers=headers)
         except urllib3.exceptions.HTTPError as error:
             raise ConnectionError(f"{method} {path}: {error}") from error
-        if answer.status != HTTPStatus.OK:
-            raise RefusedError(f"{method} {path}: {answer.data.decode()}")
-        return answer.json()
+        if response.status != HTTPStatus.OK:
+            raise ControlApiError(f"{method} {path}: {response.data.decode()}")
+        return response.json()

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.datatypes import DataType
 from freehold_devstack.snowflake.parser import phrases
-from freehold_devstack.snowflake.results import Cell, Column
+from freehold_devstack.snowflake.results import Cell, ResultColumn
 
 _WIRE_TYPES = {
     **{
@@ -31,12 +31,12 @@ _BOOLEANS = {
     **dict.fromkeys(("true", "t", "yes", "y", "on", "1"), True),
     **dict.fromkeys(("false", "f", "no", "n", "off", "0"), False),
 }
-_NANOSECONDS = 9
+_NANOSECOND_DIGITS = 9
 """Fractional-second digits used during conversion."""
-_PER_SECOND = 1_000_000_000
+_NANOSECONDS_PER_SECOND = 1_000_000_000
 _NUMBER = re.compile(r"\s*([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:E[+-]?\d{1,5})?)\s*", re.ASCII | re.IGNORECASE)
 _HEXADECIMAL = re.compile(r"(?:[0-9A-F]{2})*", re.IGNORECASE | re.ASCII)
-_DIGITS = Context(prec=80)
+_DECIMAL_CONTEXT = Context(prec=80)
 """Decimal context with enough precision for any NUMBER."""
 _DECFLOAT_EXPONENTS = range(-16383, 16385)
 _DAY = r"(\d{4}-\d{2}-\d{2})"
@@ -46,7 +46,7 @@ _CLOCK = re.compile(_TIME, re.ASCII)
 _TIMESTAMP = re.compile(rf"{_DAY}(?:[ T]{_TIME})?\s*(Z|[+-](?:0\d|1[0-4]):?[0-5]\d)?", re.ASCII)
 
 
-def column(name: str, data_type: DataType) -> Column:
+def result_column(name: str, data_type: DataType) -> ResultColumn:
     """Return the result column for an expression of this type.
 
     Raises:
@@ -57,18 +57,18 @@ def column(name: str, data_type: DataType) -> Column:
     wire, arguments = _WIRE_TYPES[data_type.base], data_type.arguments
     match wire:
         case "fixed":
-            return Column(name, wire, precision=arguments[0], scale=arguments[1])
+            return ResultColumn(name, wire, precision=arguments[0], scale=arguments[1])
         case "decfloat":
-            return Column(name, wire, precision=arguments[0])
+            return ResultColumn(name, wire, precision=arguments[0])
         case "text" | "binary":
-            return Column(name, wire, length=arguments[0])
+            return ResultColumn(name, wire, length=arguments[0])
         case "vector":
             element = _WIRE_TYPES["FLOAT" if data_type.elements[0].type.base == "FLOAT" else "NUMBER"]
-            return Column(name, wire, dimension=arguments[0], element=element)
+            return ResultColumn(name, wire, dimension=arguments[0], element=element)
         case "time" | "timestamp_ltz" | "timestamp_ntz" | "timestamp_tz":
-            return Column(name, wire, scale=arguments[0])
+            return ResultColumn(name, wire, scale=arguments[0])
         case _:
-            return Column(name, wire)
+            return ResultColumn(name, wire)
 
 
 def convert(value: Cell, source: DataType, target: DataType, zone: str) -> Cell:
@@ -87,182 +87,184 @@ def convert(value: Cell, source: DataType, target: DataType, zone: str) -> Cell:
             raise errors.unsupported(f"CAST of VARCHAR AS {target.base}")
         return _FROM_TEXT[target.base](value, target, zone)
     if source.base == "NUMBER" and target.base in _FROM_NUMBER:
-        written = f"{value:f}" if isinstance(value, Decimal) else str(value)
-        return _FROM_NUMBER[target.base](written, target, zone)
+        text = f"{value:f}" if isinstance(value, Decimal) else str(value)
+        return _FROM_NUMBER[target.base](text, target, zone)
     if source.base in {"OBJECT", "ARRAY", "VARIANT"} and target.base in _FROM_JSON:
         return _FROM_JSON[target.base](str(value), target, zone)
     raise errors.unsupported(f"CAST of {source.base} AS {target.base}")
 
 
-def _text(value: str, target: DataType, _zone: str) -> Cell:
+def _to_varchar(value: str, target: DataType, _zone: str) -> Cell:
     if len(value) > target.arguments[0]:
         raise errors.text_too_long(value)
     return value
 
 
-def _number(value: str, target: DataType, _zone: str) -> Cell:
+def _to_number(value: str, target: DataType, _zone: str) -> Cell:
     precision, scale = target.arguments
-    read, limit = _decimal(value), Decimal(1).scaleb(precision - scale)
-    if abs(read) >= limit:
+    parsed, limit = _parse_decimal(value), Decimal(1).scaleb(precision - scale)
+    if abs(parsed) >= limit:
         raise errors.out_of_range(value)
-    rounded = read.quantize(Decimal(1).scaleb(-scale), ROUND_HALF_UP, _DIGITS)
+    rounded = parsed.quantize(Decimal(1).scaleb(-scale), ROUND_HALF_UP, _DECIMAL_CONTEXT)
     if abs(rounded) >= limit:
         raise errors.out_of_range(value)
     return rounded if scale else int(rounded)
 
 
-def _decimal(value: str) -> Decimal:
+def _parse_decimal(value: str) -> Decimal:
     number = _NUMBER.fullmatch(value)
     if number is None:
         raise errors.not_recognized("Numeric", value)
     return Decimal(number[1])
 
 
-def _float(value: str, _target: DataType, _zone: str) -> Cell:
-    read = float(_decimal(value))
-    if math.isinf(read):
+def _to_float(value: str, _target: DataType, _zone: str) -> Cell:
+    parsed = float(_parse_decimal(value))
+    if math.isinf(parsed):
         raise errors.out_of_range(value)
-    return read
+    return parsed
 
 
-def _decimal_float(value: str, target: DataType, _zone: str) -> Cell:
-    read = Context(prec=target.arguments[0], rounding=ROUND_HALF_UP).create_decimal(_decimal(value))
-    if read and read.adjusted() not in _DECFLOAT_EXPONENTS:
+def _to_decfloat(value: str, target: DataType, _zone: str) -> Cell:
+    parsed = Context(prec=target.arguments[0], rounding=ROUND_HALF_UP).create_decimal(_parse_decimal(value))
+    if parsed and parsed.adjusted() not in _DECFLOAT_EXPONENTS:
         raise errors.out_of_range(value)
-    return read
+    return parsed
 
 
-def _boolean(value: str, _target: DataType, _zone: str) -> Cell:
+def _to_boolean(value: str, _target: DataType, _zone: str) -> Cell:
     try:
         return _BOOLEANS[value.lower()]
     except KeyError:
         raise errors.not_recognized("Boolean", value) from None
 
 
-def _date(value: str, _target: DataType, _zone: str) -> Cell:
+def _to_date(value: str, _target: DataType, _zone: str) -> Cell:
     if _DATE.fullmatch(value) is None:
         raise errors.not_recognized("Date", value)
-    return (_day(value, "Date", value) - date(1970, 1, 1)).days
+    return (_parse_date(value, "Date", value) - date(1970, 1, 1)).days
 
 
-def _day(text: str, kind: str, value: str) -> date:
+def _parse_date(text: str, kind: str, value: str) -> date:
     try:
         return date.fromisoformat(text)
     except ValueError:
         raise errors.not_recognized(kind, value) from None
 
 
-def _time(value: str, target: DataType, _zone: str) -> Cell:
+def _to_time(value: str, target: DataType, _zone: str) -> Cell:
     clock = _CLOCK.fullmatch(value)
     if clock is None:
         raise errors.not_recognized("Time", value)
-    return _units(_nanoseconds(clock.groups(), "Time", value), target)
+    return _to_scale_units(_nanoseconds_since_midnight(clock.groups(), "Time", value), target)
 
 
-def _units(nanoseconds: int, target: DataType) -> int:
-    scale: int = 10 ** (_NANOSECONDS - target.arguments[0])
+def _to_scale_units(nanoseconds: int, target: DataType) -> int:
+    scale: int = 10 ** (_NANOSECOND_DIGITS - target.arguments[0])
     return nanoseconds // scale
 
 
-def _nanoseconds(clock: tuple[str | None, ...], kind: str, value: str) -> int:
+def _nanoseconds_since_midnight(clock: tuple[str | None, ...], kind: str, value: str) -> int:
     """Return the nanoseconds since midnight."""
     hours, minutes, seconds = (int(part or 0) for part in clock[:3])
     if hours > 23 or minutes > 59 or seconds > 59:
         raise errors.not_recognized(kind, value)
-    fraction = int((clock[3] or "0").ljust(_NANOSECONDS, "0"))
-    return (hours * 3600 + minutes * 60 + seconds) * _PER_SECOND + fraction
+    fraction = int((clock[3] or "0").ljust(_NANOSECOND_DIGITS, "0"))
+    return (hours * 3600 + minutes * 60 + seconds) * _NANOSECONDS_PER_SECOND + fraction
 
 
-def _timestamp(value: str, target: DataType, zone: str) -> Cell:
+def _to_timestamp(value: str, target: DataType, zone: str) -> Cell:
     """Return the wall-clock time for NTZ, the instant for LTZ, and the instant with its offset for TZ."""
-    written = _TIMESTAMP.fullmatch(value)
-    if written is None:
+    match = _TIMESTAMP.fullmatch(value)
+    if match is None:
         raise errors.not_recognized("Timestamp", value)
-    day, *clock, offset = written.groups()
-    since = _day(day, "Timestamp", value) - date(1970, 1, 1)
-    wall = since.days * 86_400 * _PER_SECOND + _nanoseconds(tuple(clock), "Timestamp", value)
-    minutes = _offset(offset, wall, zone)
-    instant = wall if target.base == "TIMESTAMP_NTZ" else wall - minutes * 60 * _PER_SECOND
-    units = _units(instant, target)
+    day, *clock, offset = match.groups()
+    since_epoch = _parse_date(day, "Timestamp", value) - date(1970, 1, 1)
+    wall = since_epoch.days * 86_400 * _NANOSECONDS_PER_SECOND + _nanoseconds_since_midnight(
+        tuple(clock), "Timestamp", value
+    )
+    minutes = _utc_offset_minutes(offset, wall, zone)
+    instant = wall if target.base == "TIMESTAMP_NTZ" else wall - minutes * 60 * _NANOSECONDS_PER_SECOND
+    units = _to_scale_units(instant, target)
     return (units, minutes) if target.base == "TIMESTAMP_TZ" else units
 
 
-def _offset(written: str | None, wall: int, zone: str) -> int:
+def _utc_offset_minutes(explicit: str | None, wall: int, zone: str) -> int:
     """Return the UTC offset in minutes: the explicit one, or else the zone's offset at that time."""
-    if written is None:
-        then = datetime(1970, 1, 1, tzinfo=UTC) + timedelta(seconds=wall // _PER_SECOND)
-        offset = then.replace(tzinfo=ZoneInfo(zone)).utcoffset()
+    if explicit is None:
+        wall_time = datetime(1970, 1, 1, tzinfo=UTC) + timedelta(seconds=wall // _NANOSECONDS_PER_SECOND)
+        offset = wall_time.replace(tzinfo=ZoneInfo(zone)).utcoffset()
         return 0 if offset is None else int(offset.total_seconds()) // 60
-    if written == "Z":
+    if explicit == "Z":
         return 0
-    digits = written[1:].replace(":", "")
-    return (-1 if written[0] == "-" else 1) * (int(digits[:2]) * 60 + int(digits[2:]))
+    digits = explicit[1:].replace(":", "")
+    return (-1 if explicit[0] == "-" else 1) * (int(digits[:2]) * 60 + int(digits[2:]))
 
 
-def _binary(value: str, target: DataType, _zone: str) -> Cell:
+def _to_binary(value: str, target: DataType, _zone: str) -> Cell:
     if _HEXADECIMAL.fullmatch(value) is None:
         raise errors.not_hexadecimal(value)
-    read = bytes.fromhex(value)
-    if len(read) > target.arguments[0]:
+    parsed = bytes.fromhex(value)
+    if len(parsed) > target.arguments[0]:
         raise errors.text_too_long(value)
-    return read
+    return parsed
 
 
-def _variant(value: str, _target: DataType, _zone: str) -> Cell:
+def _to_variant(value: str, _target: DataType, _zone: str) -> Cell:
     return json.dumps(value)
 
 
-def _parsed(kind: type[list[object]] | type[dict[str, object]]) -> Callable[[str, DataType, str], Cell]:
+def _json_cast(kind: type[list[object]] | type[dict[str, object]]) -> Callable[[str, DataType, str], Cell]:
     def parse(value: str, target: DataType, _zone: str) -> Cell:
-        if not isinstance(read := json.loads(value), kind):
-            raise errors.failed_cast(_compact(read), target.base)
+        if not isinstance(parsed := json.loads(value), kind):
+            raise errors.failed_cast(_compact_json(parsed), target.base)
         return value
 
     return parse
 
 
-def _vector(value: str, target: DataType, _zone: str) -> Cell:
-    read = json.loads(value)
+def _to_vector(value: str, target: DataType, _zone: str) -> Cell:
+    parsed = json.loads(value)
     number = float | int if target.elements[0].type.base == "FLOAT" else int
-    fits = isinstance(read, list) and len(read) == target.arguments[0]
-    if not (fits and all(isinstance(each, number) and not isinstance(each, bool) for each in read)):
-        raise errors.failed_cast(_compact(read), target.base)
-    return _compact(read)
+    has_dimension = isinstance(parsed, list) and len(parsed) == target.arguments[0]
+    if not (has_dimension and all(isinstance(each, number) and not isinstance(each, bool) for each in parsed)):
+        raise errors.failed_cast(_compact_json(parsed), target.base)
+    return _compact_json(parsed)
 
 
-def _compact(value: object) -> str:
+def _compact_json(value: object) -> str:
     return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
 
 
-def _same(value: str, _target: DataType, _zone: str) -> Cell:
+def _identity(value: str, _target: DataType, _zone: str) -> Cell:
     return value
 
 
 _Conversion = Callable[[str, DataType, str], Cell]
 
 _FROM_NUMBER: Mapping[str, _Conversion] = {
-    "VARCHAR": _text,
-    "NUMBER": _number,
-    "FLOAT": _float,
-    "DECFLOAT": _decimal_float,
-    "VARIANT": _same,
+    "VARCHAR": _to_varchar,
+    "NUMBER": _to_number,
+    "FLOAT": _to_float,
+    "DECFLOAT": _to_decfloat,
+    "VARIANT": _identity,
 }
 _FROM_TEXT: Mapping[str, _Conversion] = {
     **_FROM_NUMBER,
-    "BOOLEAN": _boolean,
-    "DATE": _date,
-    "TIME": _time,
-    "TIMESTAMP_LTZ": _timestamp,
-    "TIMESTAMP_NTZ": _timestamp,
-    "TIMESTAMP_TZ": _timestamp,
-    "BINARY": _binary,
-    "VARIANT": _variant,
+    "BOOLEAN": _to_boolean,
+    "DATE": _to_date,
+    "TIME": _to_time,
+    "TIMESTAMP_LTZ": _to_timestamp,
+    "TIMESTAMP_NTZ": _to_timestamp,
+    "TIMESTAMP_TZ": _to_timestamp,
+    "BINARY": _to_binary,
+    "VARIANT": _to_variant,
 }
 _FROM_JSON: Mapping[str, _Conversion] = {
-    "VARIANT": _same,
-    "OBJECT": _parsed(dict),
-    "ARRAY": _parsed(list),
-    "VECTOR": _vector,
+    "VARIANT": _identity,
+    "OBJECT": _json_cast(dict),
+    "ARRAY": _json_cast(list),
+    "VECTOR": _to_vector,
 }
 
 
@@ -275,24 +277,26 @@ def parse_json(value: Cell) -> Cell:
     if value is None or not str(value).strip():
         return None
     try:
-        return print_json(json.loads(str(value), object_pairs_hook=_object, parse_constant=_no_number))
+        return format_json(
+            json.loads(str(value), object_pairs_hook=_object_without_duplicates, parse_constant=_reject_constant)
+        )
     except (ValueError, RecursionError) as error:
         raise errors.bad_json(str(error)) from None
 
 
-def _object(pairs: list[tuple[str, object]]) -> dict[str, object]:
+def _object_without_duplicates(pairs: list[tuple[str, object]]) -> dict[str, object]:
     members = dict(pairs)
     if len(members) < len(pairs):
         names = [name for name, _ in pairs]
-        twice = next(name for name in names if names.count(name) > 1)
-        raise ValueError(f'duplicate object attribute "{twice}"')
+        duplicate = next(name for name in names if names.count(name) > 1)
+        raise ValueError(f'duplicate object attribute "{duplicate}"')
     return members
 
 
-def _no_number(word: str) -> object:
+def _reject_constant(word: str) -> object:
     raise ValueError(f'unknown keyword "{word}"')
 
 
-def print_json(value: object) -> str:
+def format_json(value: object) -> str:
     """Format JSON as Snowflake does: indented, with sorted keys."""
     return json.dumps(value, indent=2, sort_keys=True, ensure_ascii=False)

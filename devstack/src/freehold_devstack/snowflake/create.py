@@ -10,30 +10,30 @@ from freehold_devstack.snowflake.catalog import CatalogObject, Value
 from freehold_devstack.snowflake.cloning import clone_members
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.ddl import (
-    Target,
+    ObjectTarget,
     check_settings,
     parse_assignment,
     parse_name,
     parse_target,
     parse_type,
-    read,
     read_literals,
+    read_settings,
     with_values,
 )
-from freehold_devstack.snowflake.grammar import Clause, Part
-from freehold_devstack.snowflake.object_type import Form, ObjectType, Statement
-from freehold_devstack.snowflake.object_types import Types
-from freehold_devstack.snowflake.parser import Literal, Name, Parser, print_name
-from freehold_devstack.snowflake.results import DONE, Result, status
+from freehold_devstack.snowflake.grammar import Clause, CustomClause
+from freehold_devstack.snowflake.object_type import ObjectType, Statement, StatementForm
+from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.parser import Literal, Name, Parser, format_name
+from freehold_devstack.snowflake.results import DONE, ResultSet, status
 from freehold_devstack.snowflake.tags import TagValues, parse_tags, set_tags
 from freehold_devstack.snowflake.tokens import Token
 
-GRANTS_ARE_COPIED = "2026_08"
+COPY_GRANTS_BUNDLE = "2026_08"
 """With this bundle, CREATE OR REPLACE copies grants unless IGNORE GRANTS is specified."""
 
 
 @dataclass(frozen=True)
-class Definition:
+class CreateDefinition:
     """The part of a CREATE statement after the name.
 
     Attributes:
@@ -42,34 +42,34 @@ class Definition:
         copy_grants: True for COPY GRANTS, False for IGNORE GRANTS, None for neither.
     """
 
-    given: dict[str, Value] = field(default_factory=dict)
+    clause_values: dict[str, Value] = field(default_factory=dict)
     values: dict[str, Literal] = field(default_factory=dict)
     tags: TagValues = ()
     copy_grants: bool | None = None
 
 
-def _merged(parts: Iterable[Definition]) -> Definition:
+def _merge_definitions(parts: Iterable[CreateDefinition]) -> CreateDefinition:
     """Merge the parts of a definition.
 
     Raises:
         SqlError: A property, tag or grants clause appears twice.
     """
-    given: dict[str, Value] = {}
+    clause_values: dict[str, Value] = {}
     values: dict[str, Literal] = {}
     tags: dict[Name, str] = {}
     copy_grants: bool | None = None
     for part in parts:
-        repeated = {name for name in (*part.given, *part.values) if name in given or name in values}
-        repeated |= {print_name(tag) for tag, _ in part.tags if tag in tags}
+        repeated = {name for name in (*part.clause_values, *part.values) if name in clause_values or name in values}
+        repeated |= {format_name(tag) for tag, _ in part.tags if tag in tags}
         if copy_grants is not None and part.copy_grants is not None:
             repeated.add("COPY GRANTS")
         if repeated:
             raise errors.duplicate_property(min(repeated))
-        given |= part.given
+        clause_values |= part.clause_values
         values |= part.values
         tags |= part.tags
         copy_grants = part.copy_grants if copy_grants is None else copy_grants
-    return Definition(given, values, tuple(tags.items()), copy_grants)
+    return CreateDefinition(clause_values, values, tuple(tags.items()), copy_grants)
 
 
 TEMPORARY = "TEMPORARY"
@@ -79,68 +79,68 @@ Mode = OneOf["", "OR REPLACE", "OR ALTER"]
 
 
 @dataclass(frozen=True)
-class Source:
+class CreateSource:
     """The source object of CREATE ... CLONE or CREATE ... LIKE."""
 
-    how: OneOf["CLONE", "LIKE"]
-    target: Target
+    method: OneOf["CLONE", "LIKE"]
+    target: ObjectTarget
 
 
 @dataclass(frozen=True)
-class Create:
+class CreateStatement:
     """CREATE [OR REPLACE | OR ALTER] [modifiers] <kind> [IF NOT EXISTS] <name> [source] [clauses and properties]."""
 
     object_type: ObjectType
     name: Name
     mode: Mode
     if_not_exists: bool
-    definition: Definition
-    source: Source | None = None
+    definition: CreateDefinition
+    source: CreateSource | None = None
 
     @property
-    def form(self) -> Form:
-        clauses = (self.mode, "IF NOT EXISTS" if self.if_not_exists else "", self.source.how if self.source else "")
-        return Form("CREATE", self.object_type.kind, self.name, " ".join(filter(None, clauses)))
+    def form(self) -> StatementForm:
+        clauses = (self.mode, "IF NOT EXISTS" if self.if_not_exists else "", self.source.method if self.source else "")
+        return StatementForm("CREATE", self.object_type.kind, self.name, " ".join(filter(None, clauses)))
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         self._check_settings()
         lifecycle = self.object_type.lifecycle
         container = context.container(self.object_type, self.name, "CREATE")
         context.require_writable(container)
-        self._check_rights(context, container)
-        namespace = context.namespace(self.object_type.class_name, temporary=self._temporary)
+        self._check_privileges(context, container)
+        namespace = context.namespace(self.object_type.catalog_namespace, temporary=self._temporary)
         existing = context.catalog.find(namespace, self.name[-1], container.id, self._overload)
         if existing is not None:
-            check_taken(context, existing, tolerated=self.if_not_exists or bool(self.mode))
+            check_name_conflict(context, existing, tolerated=self.if_not_exists or bool(self.mode))
             if self.if_not_exists:
                 # IF NOT EXISTS tolerates an existing object, but the values are still validated.
                 read_literals(context, self.object_type.settings, self.definition.values)
-                return status(f"{context.called(existing)} already exists, statement succeeded.")
+                return status(f"{context.display_name(existing)} already exists, statement succeeded.")
             if existing.kind != self.object_type.kind:
                 raise errors.wrong_kind(existing.kind, self.object_type.kind)
             context.require(OWNERSHIP, existing, primary_only=True)
-        values = read(context, self.object_type.settings, self.definition.values)
+        values = read_settings(context, self.object_type.settings, self.definition.values)
         if existing is not None and self.mode == "OR ALTER":
-            lifecycle.redefining(context, existing)
-            self._redefine(context, existing, values)
+            lifecycle.before_or_alter(context, existing)
+            self._alter_existing(context, existing, values)
             return DONE
         source = None if self.source is None else self._resolve_source(context, self.source)
-        draft = self._draft(context, container, source)
+        draft = self._build_draft(context, container, source)
         if existing is not None:
-            (lifecycle.replacing or lifecycle.dropping)(context, existing)
+            (lifecycle.before_replace or lifecycle.before_drop)(context, existing)
             context.catalog.drop(existing, context.now)
         created = self._add(context, draft, values)
-        if source is not None and self.source is not None and self.source.how == "CLONE":
+        if source is not None and self.source is not None and self.source.method == "CLONE":
             clone_members(context, source, created)
-        created = self._grant(context, existing or source, created, replaced=existing is not None)
-        lifecycle.created(context, created)
-        return status(f"{self.object_type.called} {context.called(created)} successfully created.")
+        created = self._apply_grants(context, existing or source, created, replaced=existing is not None)
+        lifecycle.after_create(context, created)
+        return status(f"{self.object_type.display_name} {context.display_name(created)} successfully created.")
 
-    def _check_rights(self, context: Context, container: CatalogObject) -> None:
-        if self.object_type.rights.create_role is not None:
-            context.require_role(self.object_type.rights.create_role, primary_only=True)
+    def _check_privileges(self, context: Context, container: CatalogObject) -> None:
+        if self.object_type.access.create_role is not None:
+            context.require_role(self.object_type.access.create_role, primary_only=True)
         elif not self._temporary:
-            context.require(self.object_type.creating, container, primary_only=True)
+            context.require(self.object_type.create_privilege, container, primary_only=True)
 
     def _check_settings(self) -> None:
         check_settings(self.object_type, self.definition.values, "CREATE")
@@ -150,35 +150,35 @@ class Create:
 
     @property
     def _temporary(self) -> bool:
-        return self.definition.given.get("TRANSIENT") == TEMPORARY
+        return self.definition.clause_values.get("TRANSIENT") == TEMPORARY
 
     @property
     def _overload(self) -> str | None:
-        return None if self.object_type.overload is None else self.object_type.overload(self.definition.given)
+        return None if self.object_type.overload is None else self.object_type.overload(self.definition.clause_values)
 
     def _defaults(self) -> dict[str, Value]:
         clauses = [*self.object_type.modifiers, *self.object_type.clauses]
-        unsaid = [clause.property for clause in clauses if isinstance(clause, Clause) and clause.value is True]
+        flags = [clause.property for clause in clauses if isinstance(clause, Clause) and clause.value is True]
         defaults: dict[str, Value] = {prop.name: prop.default for prop in self.object_type.properties}
         for part in self.object_type.clauses:
-            defaults |= part.unsaid if isinstance(part, Part) else {}
-        return dict.fromkeys(unsaid, False) | defaults | dict(self.definition.given)
+            defaults |= part.defaults if isinstance(part, CustomClause) else {}
+        return dict.fromkeys(flags, False) | defaults | dict(self.definition.clause_values)
 
-    def _resolve_source(self, context: Context, source: Source) -> CatalogObject:
-        found = source.target.resolve(context, "CREATE")
-        copying = self.object_type.copying
-        if source.how == "CLONE" and not copying.clonable(found):
-            raise errors.unnumbered(f"{self.object_type.called} '{found.name}' can't be cloned.")
-        if source.how == "CLONE" and copying.clone is not None:
-            context.require(copying.clone, found, primary_only=True)
-            copying.cloning(context, found, self.definition.given)
-        return found
+    def _resolve_source(self, context: Context, source: CreateSource) -> CatalogObject:
+        obj = source.target.resolve(context, "CREATE")
+        copying = self.object_type.cloning
+        if source.method == "CLONE" and not copying.is_clonable(obj):
+            raise errors.unnumbered(f"{self.object_type.display_name} '{obj.name}' can't be cloned.")
+        if source.method == "CLONE" and copying.clone_privilege is not None:
+            context.require(copying.clone_privilege, obj, primary_only=True)
+            copying.before_clone(context, obj, self.definition.clause_values)
+        return obj
 
-    def _draft(self, context: Context, container: CatalogObject, source: CatalogObject | None) -> CatalogObject:
+    def _build_draft(self, context: Context, container: CatalogObject, source: CatalogObject | None) -> CatalogObject:
         draft = CatalogObject(
             id=context.catalog.next_id,
             kind=self.object_type.kind,
-            namespace=context.namespace(self.object_type.class_name, temporary=self._temporary),
+            namespace=context.namespace(self.object_type.catalog_namespace, temporary=self._temporary),
             name=self.name[-1],
             parent=container.id,
             owner=context.session.role,
@@ -188,32 +188,32 @@ class Create:
         )
         if self.source is None or source is None:
             return draft
-        if self.source.how == "LIKE" and self.object_type.copying.like is not None:
-            properties = {**draft.properties, **self.object_type.copying.like(source), **self.definition.given}
+        if self.source.method == "LIKE" and self.object_type.cloning.like is not None:
+            properties = {**draft.properties, **self.object_type.cloning.like(source), **self.definition.clause_values}
             return replace(draft, properties=properties, tags=source.tags)
-        properties = {**source.properties, **self.definition.given}
+        properties = {**source.properties, **self.definition.clause_values}
         return replace(draft, properties=properties, parameters=source.parameters, tags=source.tags)
 
     def _add(self, context: Context, draft: CatalogObject, values: Mapping[str, Value]) -> CatalogObject:
-        created = context.catalog.add(self._settle(context, draft, values))
+        created = context.catalog.add(self._normalize(context, draft, values))
         if not self.definition.tags:
             return created
         return context.catalog.update(created, set_tags(context, created, self.definition.tags))
 
-    def _grant(
+    def _apply_grants(
         self, context: Context, original: CatalogObject | None, created: CatalogObject, *, replaced: bool
     ) -> CatalogObject:
         """Copy the grants of the replaced or source object, or else apply future grants, which may change the owner."""
-        copied = self.definition.copy_grants
-        if copied is None:
-            copied = self.object_type.copies_grants and replaced and context.bundle(GRANTS_ARE_COPIED)
-        if not copied:
+        should_copy = self.definition.copy_grants
+        if should_copy is None:
+            should_copy = self.object_type.copies_grants and replaced and context.bundle_enabled(COPY_GRANTS_BUNDLE)
+        if not should_copy:
             return future_grants.apply(context, created)
         for grant in [] if original is None else context.catalog.grants_on(original):
             context.catalog.grant(replace(grant, on=created.id))
         return created
 
-    def _redefine(self, context: Context, existing: CatalogObject, values: Mapping[str, Value]) -> None:
+    def _alter_existing(self, context: Context, existing: CatalogObject, values: Mapping[str, Value]) -> None:
         """Apply CREATE OR ALTER to an existing object. Omitted settings are reset to their defaults."""
         defaults = self._defaults()
         for modifier in self.object_type.modifiers:
@@ -222,35 +222,35 @@ class Create:
             if existing.properties[modifier.property] != defaults[modifier.property]:
                 raise errors.unsupported(f"CREATE OR ALTER {modifier.words}")
         draft = replace(existing, properties={**existing.properties, **defaults}, parameters={})
-        context.catalog.update(existing, self._settle(context, draft, values))
+        context.catalog.update(existing, self._normalize(context, draft, values))
 
-    def _settle(self, context: Context, draft: CatalogObject, values: Mapping[str, Value]) -> CatalogObject:
-        how = {self.mode, self.source.how if self.source else ""} - {""}
-        given = frozenset({*values, *self.definition.given, *how})
-        return self.object_type.lifecycle.settle(context, with_values(draft, self.object_type, values), given)
+    def _normalize(self, context: Context, draft: CatalogObject, values: Mapping[str, Value]) -> CatalogObject:
+        keywords = {self.mode, self.source.method if self.source else ""} - {""}
+        specified = frozenset({*values, *self.definition.clause_values, *keywords})
+        return self.object_type.lifecycle.normalize(context, with_values(draft, self.object_type, values), specified)
 
 
-def check_taken(context: Context, existing: CatalogObject, *, tolerated: bool) -> None:
+def check_name_conflict(context: Context, existing: CatalogObject, *, tolerated: bool) -> None:
     """Raise 003041 if the existing object is not visible. Otherwise raise 002002, unless `tolerated` is set."""
-    if not context.sees(existing):
-        raise errors.exists_invisibly(existing.kind, context.print_path(existing))
+    if not context.can_see(existing):
+        raise errors.exists_not_visible(existing.kind, context.format_path(existing))
     if not tolerated:
-        raise errors.already_exists(context.called(existing))
+        raise errors.already_exists(context.display_name(existing))
 
 
 # --- Parsing ---
 
 
-def parse_create(parser: Parser, types: Types) -> Statement:
+def parse_create(parser: Parser, types: TypeRegistry) -> Statement:
     mode: Mode = ""
-    replacing = parser.token
+    or_token = parser.token
     if parser.accept("OR"):
-        mode = "OR REPLACE" if parser.choose("REPLACE", "ALTER") == "REPLACE" else "OR ALTER"
-    written = _parse_modifiers(parser, types)
+        mode = "OR REPLACE" if parser.expect_one_of("REPLACE", "ALTER") == "REPLACE" else "OR ALTER"
+    parsed_modifiers = _parse_modifiers(parser, types)
     object_type = parse_type(parser, types, creating=True)
-    modifiers = _own_modifiers(parser, object_type, written)
+    modifiers = _resolve_modifiers(parser, object_type, parsed_modifiers)
     if mode == "OR REPLACE" and not object_type.or_replace:
-        raise parser.unexpected(replacing)
+        raise parser.unexpected(or_token)
     if mode == "OR ALTER" and not object_type.or_alter:
         raise errors.unsupported(f"CREATE OR ALTER {object_type.kind}")
     if_not_exists = object_type.if_not_exists and mode != "OR ALTER" and parser.accept("IF", "NOT", "EXISTS")
@@ -258,90 +258,96 @@ def parse_create(parser: Parser, types: Types) -> Statement:
         raise errors.unnumbered("options IF NOT EXISTS and OR REPLACE are incompatible", sqlstate="0A000")
     name = parse_name(parser, object_type, types)
     source = _parse_source(parser, object_type, types)
-    definition = _merged(_parse_parts(parser, object_type, modifiers, source))
-    if source is None and not definition.given.keys() >= {*object_type.required}:
+    definition = _merge_definitions(_parse_parts(parser, object_type, modifiers, source))
+    if source is None and not definition.clause_values.keys() >= {*object_type.required}:
         raise parser.unexpected()
     if mode == "OR ALTER":
-        _refuse_in_or_alter(object_type, definition, source)
-    return Create(object_type, name, mode, if_not_exists, definition, source)
+        _check_or_alter(object_type, definition, source)
+    return CreateStatement(object_type, name, mode, if_not_exists, definition, source)
 
 
-def _refuse_in_or_alter(object_type: ObjectType, definition: Definition, source: Source | None) -> None:
+def _check_or_alter(object_type: ObjectType, definition: CreateDefinition, source: CreateSource | None) -> None:
     """Reject tags, COPY GRANTS and source objects, which CREATE OR ALTER does not support.
 
     https://docs.snowflake.com/en/sql-reference/sql/create-or-alter
     """
-    for words, said in (("TAG", definition.tags), ("COPY GRANTS", definition.copy_grants is not None)):
-        if said:
+    for words, present in (("TAG", definition.tags), ("COPY GRANTS", definition.copy_grants is not None)):
+        if present:
             raise errors.unsupported(f"CREATE OR ALTER {object_type.kind} {words}")
-    for name in definition.given.keys() & object_type.sources:
+    for name in definition.clause_values.keys() & object_type.sources:
         raise errors.unsupported(f"CREATE OR ALTER {object_type.kind} {name}")
     if source is not None:
-        raise errors.unsupported(f"CREATE OR ALTER {object_type.kind} {source.how}")
+        raise errors.unsupported(f"CREATE OR ALTER {object_type.kind} {source.method}")
 
 
-def _parse_source(parser: Parser, object_type: ObjectType, types: Types) -> Source | None:
-    if object_type.copying.clone is not None and parser.accept("CLONE"):
+def _parse_source(parser: Parser, object_type: ObjectType, types: TypeRegistry) -> CreateSource | None:
+    if object_type.cloning.clone_privilege is not None and parser.accept("CLONE"):
         target = parse_target(parser, object_type, types)
-        for travel in ("AT", "BEFORE"):
-            if parser.at(travel, "("):
-                raise errors.unsupported(f"CLONE {travel}")
-        return Source("CLONE", target)
-    if object_type.copying.like is not None and parser.accept("LIKE"):
-        return Source("LIKE", parse_target(parser, object_type, types))
+        for time_travel in ("AT", "BEFORE"):
+            if parser.at(time_travel, "("):
+                raise errors.unsupported(f"CLONE {time_travel}")
+        return CreateSource("CLONE", target)
+    if object_type.cloning.like is not None and parser.accept("LIKE"):
+        return CreateSource("LIKE", parse_target(parser, object_type, types))
     return None
 
 
 def _parse_parts(
-    parser: Parser, object_type: ObjectType, modifiers: Iterable[Clause], source: Source | None
-) -> Iterator[Definition]:
+    parser: Parser, object_type: ObjectType, modifiers: Iterable[Clause], source: CreateSource | None
+) -> Iterator[CreateDefinition]:
     """Parse the rest of the statement, and yield one definition per clause."""
-    yield Definition(given={modifier.property: modifier.value for modifier in modifiers})
+    yield CreateDefinition(clause_values={modifier.property: modifier.value for modifier in modifiers})
     if source is None and object_type.signature is not None:
-        yield Definition(given=dict(object_type.signature(parser)))
+        yield CreateDefinition(clause_values=dict(object_type.signature(parser)))
     while not parser.at_end():
         yield _parse_clause(parser, object_type)
 
 
-def _parse_clause(parser: Parser, object_type: ObjectType) -> Definition:
+def _parse_clause(parser: Parser, object_type: ObjectType) -> CreateDefinition:
     """Parse the next clause, property assignment or tag list."""
     if object_type.tagged_at_creation and (parser.accept("TAG", "(") or parser.accept("WITH", "TAG", "(")):
         if not object_type.taggable:
             raise errors.unsupported(f"TAG on {object_type.kind}")
         tags = parse_tags(parser)
         parser.expect(")")
-        return Definition(tags=tags)
+        return CreateDefinition(tags=tags)
     if object_type.copies_grants and parser.accept("COPY", "GRANTS"):
-        return Definition(copy_grants=True)
+        return CreateDefinition(copy_grants=True)
     if object_type.copies_grants and parser.accept("IGNORE", "GRANTS"):
-        return Definition(copy_grants=False)
+        return CreateDefinition(copy_grants=False)
     if (clause := parser.accept_any(object_type.clause_words)) is not None:
-        given = clause.parse(parser) if isinstance(clause, Part) else {clause.property: clause.value}
-        return Definition(given=dict(given))
+        clause_values = clause.parse(parser) if isinstance(clause, CustomClause) else {clause.property: clause.value}
+        return CreateDefinition(clause_values=dict(clause_values))
     if parser.at("WITH") or parser.at("TAG"):
         raise parser.unexpected()
     name, value = parse_assignment(parser)
-    if name in object_type.listed and parser.accept(",") and parser.token.text.upper() not in object_type.listed:
+    if (
+        name in object_type.comma_separated
+        and parser.accept(",")
+        and parser.token.text.upper() not in object_type.comma_separated
+    ):
         raise parser.unexpected()
-    return Definition(values={name: value})
+    return CreateDefinition(values={name: value})
 
 
-def _parse_modifiers(parser: Parser, types: Types) -> list[tuple[str, Token]]:
+def _parse_modifiers(parser: Parser, types: TypeRegistry) -> list[tuple[str, Token]]:
     """Parse the modifiers of any type that follow CREATE, and return each with its first token."""
-    taken: list[tuple[str, Token]] = []
+    modifiers: list[tuple[str, Token]] = []
     token = parser.token
     while words := parser.accept_any(types.modifiers):
-        taken.append((words, token))
+        modifiers.append((words, token))
         token = parser.token
-    return taken
+    return modifiers
 
 
-def _own_modifiers(parser: Parser, object_type: ObjectType, written: Iterable[tuple[str, Token]]) -> list[Clause]:
+def _resolve_modifiers(
+    parser: Parser, object_type: ObjectType, parsed_modifiers: Iterable[tuple[str, Token]]
+) -> list[Clause]:
     """Return the type's clauses for the parsed modifiers. An unknown or repeated modifier is a syntax error."""
-    own = {modifier.words: modifier for modifier in object_type.modifiers}
-    taken: dict[str, Clause] = {}
-    for words, token in written:
-        if words not in own or own[words].property in taken:
+    supported = {modifier.words: modifier for modifier in object_type.modifiers}
+    modifiers: dict[str, Clause] = {}
+    for words, token in parsed_modifiers:
+        if words not in supported or supported[words].property in modifiers:
             raise parser.unexpected(token)
-        taken[own[words].property] = own[words]
-    return list(taken.values())
+        modifiers[supported[words].property] = supported[words]
+    return list(modifiers.values())

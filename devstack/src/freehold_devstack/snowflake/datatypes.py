@@ -15,7 +15,7 @@ from freehold_devstack.snowflake.tokens import TokenKind, tokenize
 
 
 @dataclass(frozen=True, slots=True)
-class Element:
+class TypeElement:
     """A component of a structured type: an OBJECT field, the ARRAY element, or the MAP key or value.
 
     Attributes:
@@ -43,8 +43,8 @@ class DataType:
 
     base: str
     arguments: tuple[int, ...] = ()
-    elements: tuple[Element, ...] = ()
-    written: bool = field(default=True, compare=False)
+    elements: tuple[TypeElement, ...] = ()
+    explicit: bool = field(default=True, compare=False)
 
     def __str__(self) -> str:
         separator = "," if self.base == "NUMBER" else ", "
@@ -71,7 +71,7 @@ class DataType:
 
 
 @dataclass(frozen=True, slots=True)
-class _Range:
+class _ArgumentRange:
     """The range and default of one numeric type argument."""
 
     name: str
@@ -79,24 +79,24 @@ class _Range:
     high: int
     default: int
 
-    def take(self, parser: Parser) -> int:
+    def parse(self, parser: Parser) -> int:
         value = parser.integer()
         if not self.low <= value <= self.high:
             raise errors.unnumbered(f"invalid {self.name}: {value:,}. Must be between {self.low:,} and {self.high:,}.")
         return value
 
 
-_PRECISION = _Range("number precision", 1, 38, 38)
-_SCALE = _Range("number scale", 0, 37, 0)
-_FRACTION = _Range("time precision", 0, 9, 9)
-_CHARACTERS = _Range("character length", 1, 134_217_728, 16_777_216)
-_CHARACTER = _Range("character length", 1, 134_217_728, 1)
-_BYTES = _Range("binary length", 1, 67_108_864, 8_388_608)
-_DECIMAL_FLOAT = _Range("decfloat precision", 38, 38, 38)
+_PRECISION = _ArgumentRange("number precision", 1, 38, 38)
+_SCALE = _ArgumentRange("number scale", 0, 37, 0)
+_FRACTION = _ArgumentRange("time precision", 0, 9, 9)
+_CHARACTERS = _ArgumentRange("character length", 1, 134_217_728, 16_777_216)
+_CHARACTER = _ArgumentRange("character length", 1, 134_217_728, 1)
+_BYTES = _ArgumentRange("binary length", 1, 67_108_864, 8_388_608)
+_DECIMAL_FLOAT = _ArgumentRange("decfloat precision", 38, 38, 38)
 
 
 @dataclass(frozen=True, slots=True)
-class _Spelling:
+class _TypeName:
     """The definition of one type name.
 
     Attributes:
@@ -105,40 +105,42 @@ class _Spelling:
     """
 
     base: str
-    ranges: tuple[_Range, ...] = ()
+    ranges: tuple[_ArgumentRange, ...] = ()
     fixed: tuple[int, ...] = ()
 
 
-def _spellings() -> Mapping[str, _Spelling]:
-    known = {word: _Spelling(word) for word in ("BOOLEAN", "DATE", "FILE", "GEOGRAPHY", "GEOMETRY", "UUID", "VARIANT")}
-    known |= {"OBJECT": _Spelling("OBJECT"), "ARRAY": _Spelling("ARRAY"), "TIME": _Spelling("TIME", (_FRACTION,))}
-    known["DECFLOAT"] = _Spelling("DECFLOAT", (_DECIMAL_FLOAT,))
-    for words, spelling in (
-        ("NUMBER, DECIMAL, DEC, NUMERIC", _Spelling("NUMBER", (_PRECISION, _SCALE))),
-        ("INT, INTEGER, BIGINT, SMALLINT, TINYINT, BYTEINT", _Spelling("NUMBER", fixed=(38, 0))),
-        ("FLOAT, FLOAT4, FLOAT8, DOUBLE, DOUBLE PRECISION, REAL", _Spelling("FLOAT")),
-        ("VARCHAR, STRING, TEXT, NVARCHAR, NVARCHAR2", _Spelling("VARCHAR", (_CHARACTERS,))),
-        ("CHAR VARYING, NCHAR VARYING", _Spelling("VARCHAR", (_CHARACTERS,))),
-        ("CHAR, CHARACTER, NCHAR", _Spelling("VARCHAR", (_CHARACTER,))),
-        ("BINARY, VARBINARY", _Spelling("BINARY", (_BYTES,))),
+def _build_type_names() -> Mapping[str, _TypeName]:
+    type_names = {
+        word: _TypeName(word) for word in ("BOOLEAN", "DATE", "FILE", "GEOGRAPHY", "GEOMETRY", "UUID", "VARIANT")
+    }
+    type_names |= {"OBJECT": _TypeName("OBJECT"), "ARRAY": _TypeName("ARRAY"), "TIME": _TypeName("TIME", (_FRACTION,))}
+    type_names["DECFLOAT"] = _TypeName("DECFLOAT", (_DECIMAL_FLOAT,))
+    for words, type_name in (
+        ("NUMBER, DECIMAL, DEC, NUMERIC", _TypeName("NUMBER", (_PRECISION, _SCALE))),
+        ("INT, INTEGER, BIGINT, SMALLINT, TINYINT, BYTEINT", _TypeName("NUMBER", fixed=(38, 0))),
+        ("FLOAT, FLOAT4, FLOAT8, DOUBLE, DOUBLE PRECISION, REAL", _TypeName("FLOAT")),
+        ("VARCHAR, STRING, TEXT, NVARCHAR, NVARCHAR2", _TypeName("VARCHAR", (_CHARACTERS,))),
+        ("CHAR VARYING, NCHAR VARYING", _TypeName("VARCHAR", (_CHARACTERS,))),
+        ("CHAR, CHARACTER, NCHAR", _TypeName("VARCHAR", (_CHARACTER,))),
+        ("BINARY, VARBINARY", _TypeName("BINARY", (_BYTES,))),
         # In Snowflake, TIMESTAMP follows TIMESTAMP_TYPE_MAPPING. Emulator sessions cannot set that parameter.
-        ("TIMESTAMP, DATETIME, TIMESTAMP_NTZ, TIMESTAMPNTZ", _Spelling("TIMESTAMP_NTZ", (_FRACTION,))),
-        ("TIMESTAMP_LTZ, TIMESTAMPLTZ", _Spelling("TIMESTAMP_LTZ", (_FRACTION,))),
-        ("TIMESTAMP_TZ, TIMESTAMPTZ", _Spelling("TIMESTAMP_TZ", (_FRACTION,))),
+        ("TIMESTAMP, DATETIME, TIMESTAMP_NTZ, TIMESTAMPNTZ", _TypeName("TIMESTAMP_NTZ", (_FRACTION,))),
+        ("TIMESTAMP_LTZ, TIMESTAMPLTZ", _TypeName("TIMESTAMP_LTZ", (_FRACTION,))),
+        ("TIMESTAMP_TZ, TIMESTAMPTZ", _TypeName("TIMESTAMP_TZ", (_FRACTION,))),
     ):
-        known |= dict.fromkeys(words.split(", "), spelling)
-    return known
+        type_names |= dict.fromkeys(words.split(", "), type_name)
+    return type_names
 
 
-_SPELLINGS = _spellings()
-_CONTINUED = {"CHAR": "VARYING", "DOUBLE": "PRECISION", "NCHAR": "VARYING"}
+_TYPE_NAMES = _build_type_names()
+_SECOND_WORDS = {"CHAR": "VARYING", "DOUBLE": "PRECISION", "NCHAR": "VARYING"}
 _TIME_ZONES = {
     "WITHOUT TIME ZONE": "TIMESTAMP_NTZ",
     "WITH LOCAL TIME ZONE": "TIMESTAMP_LTZ",
     "WITH TIME ZONE": "TIMESTAMP_TZ",
 }
 _VECTOR_ELEMENTS = {"INT": "INT", "INTEGER": "INT", "FLOAT": "FLOAT", "FLOAT4": "FLOAT", "FLOAT8": "FLOAT"}
-_DIMENSION = _Range("vector dimension", 1, 4096, 1)
+_DIMENSION = _ArgumentRange("vector dimension", 1, 4096, 1)
 
 
 # --- Parsing ---
@@ -170,33 +172,33 @@ def data_type(text: str) -> DataType:
         SqlError: An error of `parse_data_type`, or 001003 for trailing input.
     """
     parser = Parser(tokenize(text), source=text)
-    read = parse_data_type(parser)
-    parser.end()
-    return read
+    parsed = parse_data_type(parser)
+    parser.expect_end()
+    return parsed
 
 
 def _parse_plain(parser: Parser) -> DataType:
     words = parser.word()
-    if words in _CONTINUED and parser.accept(_CONTINUED[words]):
-        words = f"{words} {_CONTINUED[words]}"
-    if words not in _SPELLINGS:
+    if words in _SECOND_WORDS and parser.accept(_SECOND_WORDS[words]):
+        words = f"{words} {_SECOND_WORDS[words]}"
+    if words not in _TYPE_NAMES:
         raise errors.unsupported_data_type(words)
-    spelling = _SPELLINGS[words]
-    written = bool(spelling.ranges) and parser.accept("(")
-    arguments = _parse_numbers(parser, spelling.ranges) if written else _defaults(spelling)
-    base = spelling.base
+    type_name = _TYPE_NAMES[words]
+    explicit = bool(type_name.ranges) and parser.accept("(")
+    arguments = _parse_numbers(parser, type_name.ranges) if explicit else _default_arguments(type_name)
+    base = type_name.base
     if words == "TIMESTAMP":
         base = next((zone for phrase, zone in _TIME_ZONES.items() if parser.accept_phrase(phrase)), base)
-    return DataType(base, arguments, written=written or not spelling.ranges)
+    return DataType(base, arguments, explicit=explicit or not type_name.ranges)
 
 
-def _defaults(spelling: _Spelling) -> tuple[int, ...]:
-    return spelling.fixed or tuple(number.default for number in spelling.ranges)
+def _default_arguments(type_name: _TypeName) -> tuple[int, ...]:
+    return type_name.fixed or tuple(number.default for number in type_name.ranges)
 
 
-def _parse_numbers(parser: Parser, ranges: tuple[_Range, ...]) -> tuple[int, ...]:
+def _parse_numbers(parser: Parser, ranges: tuple[_ArgumentRange, ...]) -> tuple[int, ...]:
     first, *others = ranges
-    numbers = first.take(parser), *(other.take(parser) if parser.accept(",") else other.default for other in others)
+    numbers = first.parse(parser), *(other.parse(parser) if parser.accept(",") else other.default for other in others)
     parser.expect(")")
     if others and numbers[1] > numbers[0]:
         raise errors.unnumbered(f"invalid number scale: {numbers[1]}. Must be between 0 and {numbers[0]}.")
@@ -209,14 +211,14 @@ def _parse_vector(parser: Parser) -> DataType:
     if word not in _VECTOR_ELEMENTS:
         raise errors.unnumbered(f"Unsupported vector element type '{word}'.")
     parser.expect(",")
-    dimension = _DIMENSION.take(parser)
+    dimension = _DIMENSION.parse(parser)
     parser.expect(")")
-    return DataType("VECTOR", (dimension,), (Element(DataType(_VECTOR_ELEMENTS[word])),))
+    return DataType("VECTOR", (dimension,), (TypeElement(DataType(_VECTOR_ELEMENTS[word])),))
 
 
 def _parse_map(parser: Parser) -> DataType:
     parser.expect("(")
-    key = Element(parse_data_type(parser))
+    key = TypeElement(parse_data_type(parser))
     if not (key.type.is_text or (key.type.base == "NUMBER" and key.type.arguments[1] == 0)):
         raise errors.unnumbered(f"Unsupported map key type '{key.type}'.")
     parser.expect(",")
@@ -227,7 +229,7 @@ def _parse_map(parser: Parser) -> DataType:
 
 def _parse_structured(parser: Parser, base: str) -> DataType:
     parser.expect("(")
-    parts: list[Element] = []
+    parts: list[TypeElement] = []
     while not parts or (base == "OBJECT" and parser.accept(",")):
         name = parser.token.text if base == "OBJECT" else ""
         if base == "OBJECT":
@@ -239,14 +241,14 @@ def _parse_structured(parser: Parser, base: str) -> DataType:
     return DataType(base, elements=tuple(parts))
 
 
-def _parse_element(parser: Parser, name: str = "") -> Element:
-    return Element(parse_data_type(parser), name, nullable=not parser.accept("NOT", "NULL"))
+def _parse_element(parser: Parser, name: str = "") -> TypeElement:
+    return TypeElement(parse_data_type(parser), name, nullable=not parser.accept("NOT", "NULL"))
 
 
 # --- Type changes ---
 
 
-def check_change(column: str, old: DataType, new: DataType) -> None:
+def check_type_change(column: str, old: DataType, new: DataType) -> None:
     """Validate ALTER COLUMN ... SET DATA TYPE, which can only lengthen a VARCHAR or change a NUMBER's precision.
 
     Raises:

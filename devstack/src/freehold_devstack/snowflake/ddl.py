@@ -12,30 +12,36 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import parse_data_type
-from freehold_devstack.snowflake.grammar import Property, Setting
+from freehold_devstack.snowflake.grammar import ObjectProperty, Setting
 from freehold_devstack.snowflake.object_type import ObjectType
-from freehold_devstack.snowflake.object_types import Types
-from freehold_devstack.snowflake.parameters import Parameter
-from freehold_devstack.snowflake.parser import Literal, Name, Parser, phrases, print_name
-from freehold_devstack.snowflake.unbuilt import UNBUILT
-from freehold_devstack.snowflake.values import InvalidFormError, InvalidValueError, Reference, check_form, read_value
+from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.parameters import ParameterDefinition
+from freehold_devstack.snowflake.parser import Literal, Name, Parser, format_name, phrases
+from freehold_devstack.snowflake.unbuilt import UNIMPLEMENTED_TYPES
+from freehold_devstack.snowflake.values import (
+    InvalidValueError,
+    LiteralTypeError,
+    ObjectReference,
+    check_literal_type,
+    read_value,
+)
 
-KNOWN = (
+UNSUPPORTED_KINDS = (
     *phrases("""
         API INTEGRATION, APPLICATION, CATALOG INTEGRATION, COMPUTE POOL, CONNECTION, EXTERNAL ACCESS INTEGRATION,
         EXTERNAL FUNCTION, EXTERNAL VOLUME, FAILOVER GROUP, INTEGRATION, MANAGED ACCOUNT, NOTIFICATION INTEGRATION,
         REPLICATION GROUP, SECURITY INTEGRATION, SNOWFLAKE INTELLIGENCE
     """),
-    *UNBUILT,
+    *UNIMPLEMENTED_TYPES,
 )
 """Snowflake object types that the emulator does not implement. They fail as unsupported, not as syntax errors."""
 
-_SHOWN = phrases("ACCOUNT, LOCK, ORGANIZATION ACCOUNT, REGION, TRANSACTION, VARIABLE")
+_SHOW_ONLY_KINDS = phrases("ACCOUNT, LOCK, ORGANIZATION ACCOUNT, REGION, TRANSACTION, VARIABLE")
 """Additional unimplemented keywords that Snowflake accepts only in SHOW."""
 
 
 @dataclass(frozen=True)
-class Target:
+class ObjectTarget:
     """An unresolved reference to the object of a statement.
 
     Attributes:
@@ -47,7 +53,7 @@ class Target:
     overload: str | None = None
 
     def __str__(self) -> str:
-        return print_name(self.name) + ("" if self.overload is None else f"({self.overload})")
+        return format_name(self.name) + ("" if self.overload is None else f"({self.overload})")
 
     def container(self, context: Context, verb: str) -> CatalogObject:
         """Return the target's container. See `Context.container`."""
@@ -69,18 +75,18 @@ class Target:
 # --- Parsing ---
 
 
-def parse_type(parser: Parser, types: Types, *, plural: bool = False, creating: bool = False) -> ObjectType:
+def parse_type(parser: Parser, types: TypeRegistry, *, plural: bool = False, creating: bool = False) -> ObjectType:
     """Parse the keywords of an object type. The longest match wins."""
     if (object_type := types.parse(parser, plural=plural, creating=creating)) is not None:
         return object_type
-    for kind in (*KNOWN, *_SHOWN) if plural else KNOWN:
+    for kind in (*UNSUPPORTED_KINDS, *_SHOW_ONLY_KINDS) if plural else UNSUPPORTED_KINDS:
         words = kind if not plural else f"{kind[:-1]}IES" if kind.endswith(("CY", "RY")) else f"{kind}S"
         if parser.at(*words.split()):
             raise errors.unsupported(words)
     raise parser.unexpected()
 
 
-def parse_name(parser: Parser, object_type: ObjectType, types: Types) -> Name:
+def parse_name(parser: Parser, object_type: ObjectType, types: TypeRegistry) -> Name:
     """Parse a name with at most as many parts as the type allows."""
     parts, kind = 1, object_type
     while kind.container != "ACCOUNT":
@@ -88,7 +94,7 @@ def parse_name(parser: Parser, object_type: ObjectType, types: Types) -> Name:
     return parser.name(parts=parts)
 
 
-def parse_target(parser: Parser, object_type: ObjectType, types: Types) -> Target:
+def parse_target(parser: Parser, object_type: ObjectType, types: TypeRegistry) -> ObjectTarget:
     """Parse the name of an existing object, with its argument types if the type has overloads.
 
     Raises:
@@ -96,15 +102,15 @@ def parse_target(parser: Parser, object_type: ObjectType, types: Types) -> Targe
     """
     name = parse_name(parser, object_type, types)
     if object_type.overload is None:
-        return Target(object_type, name)
+        return ObjectTarget(object_type, name)
     if not parser.accept("("):
-        raise errors.arguments_missing(print_name(name))
+        raise errors.arguments_missing(format_name(name))
     arguments: list[str] = []
     while not parser.accept(")"):
         if arguments:
             parser.expect(",")
         arguments.append(parse_data_type(parser).bare)
-    return Target(object_type, name, ", ".join(arguments))
+    return ObjectTarget(object_type, name, ", ".join(arguments))
 
 
 def parse_assignment(parser: Parser) -> tuple[str, Literal]:
@@ -130,7 +136,7 @@ def parse_assignments(parser: Parser, *, commas: bool = False) -> dict[str, Lite
 def parse_names(parser: Parser) -> list[Name]:
     """Parse `name [, ...]`."""
     names: list[Name] = []
-    while not names or parser.accept_next_of_list():
+    while not names or parser.accept_list_comma():
         names.append(parser.name(parts=3))
     return names
 
@@ -162,12 +168,12 @@ def check_settings(
             wrong type.
     """
     for name in literals:
-        known = object_type.settings.get(name)
-        if known is None or (isinstance(known, Property) and known.only not in {None, statement}):
+        setting = object_type.settings.get(name)
+        if setting is None or (isinstance(setting, ObjectProperty) and setting.only not in {None, statement}):
             raise errors.invalid_property(name, object_type.kind)
     for name, literal in literals.items():
         if literal is not None:
-            check_form(name, object_type.settings[name].type, literal)
+            check_literal_type(name, object_type.settings[name].type, literal)
 
 
 def read_literals(
@@ -180,48 +186,50 @@ def read_literals(
     """
     for name in literals:
         check_feature(context, settings[name])
-    return {name: _value(context, settings[name], literal) for name, literal in literals.items()}
+    return {name: _read_setting(context, settings[name], literal) for name, literal in literals.items()}
 
 
-def read(context: Context, settings: Mapping[str, Setting], literals: Mapping[str, Literal]) -> dict[str, Value]:
+def read_settings(
+    context: Context, settings: Mapping[str, Setting], literals: Mapping[str, Literal]
+) -> dict[str, Value]:
     """Convert literals to values, and check the privileges required to set them.
 
     Raises:
         SqlError: An error of `read_literals`, 003001 for a missing privilege, or 002003 for a missing referenced
             object.
     """
-    read_values = read_literals(context, settings, literals)
-    for name, value in read_values.items():
-        check_rights(context, settings[name], value)
-    return read_values
+    values = read_literals(context, settings, literals)
+    for name, value in values.items():
+        check_setting_privileges(context, settings[name], value)
+    return values
 
 
 def check_feature(context: Context, setting: Setting) -> None:
-    if isinstance(setting, Property) and not context.enabled(setting.feature):
+    if isinstance(setting, ObjectProperty) and not context.has_feature(setting.feature):
         raise errors.feature_not_enabled(setting.name, str(setting.feature))
 
 
-def _value(context: Context, setting: Setting, literal: Literal) -> Value:
-    if isinstance(setting, Property):
+def _read_setting(context: Context, setting: Setting, literal: Literal) -> Value:
+    if isinstance(setting, ObjectProperty):
         return read_value(setting.name, setting.type, literal)
     try:
         value = setting.type.read(literal)
-    except InvalidFormError as error:
-        raise error.refusal(setting.name, literal) from None
+    except LiteralTypeError as error:
+        raise error.to_sql_error(setting.name, literal) from None
     except InvalidValueError:
         raise errors.invalid_parameter_value(literal.value or literal.text, setting.name) from None
-    limit = setting.standard_high if context.identity.edition == "STANDARD" else None
+    limit = setting.standard_max if context.identity.edition == "STANDARD" else None
     if limit is not None and isinstance(value, int) and value > limit:
         raise errors.invalid_parameter_value(literal.text, setting.name)
     return value
 
 
-def check_rights(context: Context, setting: Setting, value: Value = None) -> None:
-    if isinstance(setting, Parameter) and setting.requires is not None:
+def check_setting_privileges(context: Context, setting: Setting, value: Value = None) -> None:
+    if isinstance(setting, ParameterDefinition) and setting.requires is not None:
         context.require(setting.requires, context.catalog.account)
     if setting.only_role is not None:
         context.require_role(setting.only_role)
-    if isinstance(setting.type, Reference) and setting.type.kind and value not in {None, *setting.type.built_in}:
+    if isinstance(setting.type, ObjectReference) and setting.type.kind and value not in {None, *setting.type.built_in}:
         if (setting.type.kind, (value,)) in context.identity.provided:
             return
         target = context.resolve_reference(setting.type.kind, (str(value),), "SET")

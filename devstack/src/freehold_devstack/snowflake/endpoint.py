@@ -12,21 +12,21 @@ from typing import Self
 from aiohttp import web
 
 from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.auth.issuers import Issuers
-from freehold_devstack.snowflake.control import Control
+from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.control import ControlApi
 from freehold_devstack.snowflake.engine import Engine
-from freehold_devstack.snowflake.faults import Faults
-from freehold_devstack.snowflake.issuer import PATH, Issuer
-from freehold_devstack.snowflake.journal import Entry, Journal
-from freehold_devstack.snowflake.results import Result
+from freehold_devstack.snowflake.faults import FaultInjector
+from freehold_devstack.snowflake.issuer import ISSUER_PATH, Issuer
+from freehold_devstack.snowflake.journal import Journal, JournalEntry
+from freehold_devstack.snowflake.results import ResultSet
 from freehold_devstack.snowflake.seed import Seed, SeedAccount
-from freehold_devstack.snowflake.server import Server
+from freehold_devstack.snowflake.server import DriverApi
 from freehold_devstack.snowflake.sessions import Session, SessionStore
 from freehold_devstack.snowflake.state import StateFile
 from freehold_devstack.snowflake.tls import Certificate
 
-MAX_BODY = 16 * 1024**2
-WATCH_SECONDS = 0.25
+MAX_BODY_BYTES = 16 * 1024**2
+DETACHED_CHECK_SECONDS = 0.25
 """Interval between checks for detached queries."""
 
 
@@ -45,7 +45,7 @@ class SkewedClock:
         return self._clock() + self.skew
 
 
-class SnowflakeEndpoint:
+class SnowflakeEmulator:
     """A Snowflake emulator that serves requests while its context is entered.
 
     Args:
@@ -89,7 +89,7 @@ class SnowflakeEndpoint:
         self.clock = SkewedClock(clock)
         self._port = port
         self._state = None if state is None else StateFile(state)
-        issuers = Issuers({url: map(jws.read_jwk, known.keys) for url, known in seed.issuers.items()})
+        issuers = TrustedIssuers({url: map(jws.read_jwk, key_set.keys) for url, key_set in seed.issuers.items()})
         self.issuer = None if seed.issuer is None else Issuer(seed.issuer.url, seed.issuer.clients_by_id(), clock=clock)
         if self.issuer is not None:
             issuers.trust(self.issuer.url, self.issuer.public_key)
@@ -101,13 +101,13 @@ class SnowflakeEndpoint:
                 self._state.close()
             raise
         self._sessions = SessionStore(self.clock, validity=session_validity, master_validity=master_validity)
-        server = Server(self._engine, self._sessions, clock=self.clock, answer_within=answer_within)
-        control = Control(self._engine, self.clock, self.control_token)
-        app = web.Application(client_max_size=MAX_BODY)
-        app.add_routes([*server.routes(), *control.routes(), *(self.issuer.routes(PATH) if self.issuer else ())])
+        server = DriverApi(self._engine, self._sessions, clock=self.clock, answer_within=answer_within)
+        control = ControlApi(self._engine, self.clock, self.control_token)
+        app = web.Application(client_max_size=MAX_BODY_BYTES)
+        app.add_routes([*server.routes(), *control.routes(), *(self.issuer.routes(ISSUER_PATH) if self.issuer else ())])
         # Cancel a handler when its connection closes, so that detached queries can be detected.
         self._runner = web.AppRunner(app, access_log=None, shutdown_timeout=1, handler_cancellation=True)
-        self._watch: asyncio.Task[None] | None = None
+        self._abort_task: asyncio.Task[None] | None = None
 
     @property
     def port(self) -> int:
@@ -120,14 +120,14 @@ class SnowflakeEndpoint:
         return self._engine.journal
 
     @property
-    def faults(self) -> Faults:
+    def faults(self) -> FaultInjector:
         return self._engine.faults
 
-    def effects(self, entry: Entry) -> list[str]:
+    def effects(self, entry: JournalEntry) -> list[str]:
         """Return the changes that a statement made. See `freehold_devstack.snowflake.effects`."""
         return self._engine.effects(entry)
 
-    def sql(self, sql: str, *, role: str, user: str | None = None, account: str | None = None) -> Result:
+    def sql(self, sql: str, *, role: str, user: str | None = None, account: str | None = None) -> ResultSet:
         """Run a statement as an external user. See `Engine.run_as`."""
         return self._engine.run_as(sql, role=role, user=user, account=account)
 
@@ -147,9 +147,9 @@ class SnowflakeEndpoint:
         """
         return self._sessions.by_id(session_id)
 
-    async def _watch_queries(self) -> None:
+    async def _abort_detached_loop(self) -> None:
         while True:
-            await asyncio.sleep(WATCH_SECONDS)
+            await asyncio.sleep(DETACHED_CHECK_SECONDS)
             self._engine.abort_detached()
 
     async def __aenter__(self) -> Self:
@@ -160,22 +160,22 @@ class SnowflakeEndpoint:
         except OSError:
             await self.__aexit__(None, None, None)
             raise
-        self._watch = asyncio.create_task(self._watch_queries())
+        self._abort_task = asyncio.create_task(self._abort_detached_loop())
         return self
 
     async def __aexit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        if self._watch is not None:
-            self._watch.cancel()
+        if self._abort_task is not None:
+            self._abort_task.cancel()
             with suppress(asyncio.CancelledError):
-                await self._watch
+                await self._abort_task
         await self._engine.close()
-        await self._hang_up()
+        await self._close_connections()
         if self._state is not None:
             self._state.close()
 
-    async def _hang_up(self) -> None:
+    async def _close_connections(self) -> None:
         """Abort all connections. A graceful close would wait for the clients, and could outlast the event loop."""
         connections = () if self._runner.server is None else self._runner.server.connections
         transports = [connection.transport for connection in connections if connection.transport is not None]

@@ -6,22 +6,22 @@ import uuid
 from collections.abc import Callable, Collection, Iterable, Mapping
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.accounts import Account, UnknownNameError
-from freehold_devstack.snowflake.auth.issuers import Issuers
-from freehold_devstack.snowflake.catalog import Change, Scalar
+from freehold_devstack.snowflake.accounts import EmulatedAccount, UnknownNameError
+from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.catalog import RecordChange, Scalar
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.effects import effects, net
+from freehold_devstack.snowflake.effects import format_effects, net_changes
 from freehold_devstack.snowflake.errors import LoginError, SqlError
-from freehold_devstack.snowflake.faults import Fault, Faults, Subject
-from freehold_devstack.snowflake.journal import OK, SEVERAL, Entry, Journal
+from freehold_devstack.snowflake.faults import Fault, FaultInjector, FaultSubject
+from freehold_devstack.snowflake.journal import MULTI_STATEMENT, OK, Journal, JournalEntry
 from freehold_devstack.snowflake.objects import load
-from freehold_devstack.snowflake.queries import Queries, Query, Request
+from freehold_devstack.snowflake.queries import Query, QueryHistory, QueryRequest
 from freehold_devstack.snowflake.redaction import redact
-from freehold_devstack.snowflake.results import MULTIPLE, Result
-from freehold_devstack.snowflake.seed import SeedAccount, plant
+from freehold_devstack.snowflake.results import MULTI_STATEMENT_RESULT, ResultSet
+from freehold_devstack.snowflake.seed import SeedAccount, populate_catalog
 from freehold_devstack.snowflake.sessions import Session
-from freehold_devstack.snowflake.state import Line, StateFile
-from freehold_devstack.snowflake.statements import Piece, divide, execute, parse_in
+from freehold_devstack.snowflake.state import StateFile, StateLine
+from freehold_devstack.snowflake.statements import StatementText, execute, parse_in_session, split_request
 
 _LOG = logging.getLogger(__name__)
 
@@ -40,16 +40,16 @@ class Engine:
         self,
         *,
         clock: Callable[[], float],
-        issuers: Issuers | None = None,
+        issuers: TrustedIssuers | None = None,
         state: StateFile | None = None,
         detached_after: float = 300,
     ) -> None:
         self.journal = Journal()
-        self.faults = Faults()
-        self.queries = Queries()
-        self.accounts: dict[str, Account] = {}
+        self.faults = FaultInjector()
+        self.queries = QueryHistory()
+        self.accounts: dict[str, EmulatedAccount] = {}
         self._clock = clock
-        self._issuers = issuers or Issuers()
+        self._issuers = issuers or TrustedIssuers()
         self._state = state
         self._detached_after = detached_after
         self._types = load()
@@ -67,73 +67,73 @@ class Engine:
             ValueError: The name or locator is already in use, or a seed statement failed.
         """
         for seed in seeds:
-            account = Account(seed, self._issuers)
-            if any(account.clashes(known) for known in self.accounts.values()):
+            account = EmulatedAccount(seed, self._issuers)
+            if any(account.conflicts_with(existing) for existing in self.accounts.values()):
                 raise ValueError(f"there is an account {seed.name}, or one with the locator {seed.locator}, already")
             self.accounts[seed.name] = account
         if self._state is not None:
             names = {seed.name for seed in seeds}
             self._state.replay(lambda line: self._restore(line) if line.account in names else None)
         for seed in seeds:
-            self._plant(seed)
+            self._apply_seed(seed)
 
-    def account(self, name: str) -> Account:
+    def account(self, name: str) -> EmulatedAccount:
         """Return an account by its name or by one of its account identifiers.
 
         Raises:
             UnknownNameError: The account does not exist.
         """
         for account in self.accounts.values():
-            if name == account.identity.name or account.is_called(name):
+            if name == account.identity.name or account.has_name(name):
                 return account
         raise UnknownNameError(f"account {name}")
 
-    def _restore(self, line: Line) -> None:
+    def _restore(self, line: StateLine) -> None:
         catalog = self.accounts[line.account].catalog
         with catalog.transaction() as changes:
             line.apply(catalog)
         if line.entry is not None:
-            self.journal.restore(line.entry, net(changes))
+            self.journal.restore(line.entry, net_changes(changes))
 
-    def _save(self, account: str, entry: Entry | None, changes: Iterable[Change]) -> None:
+    def _save(self, account: str, entry: JournalEntry | None, changes: Iterable[RecordChange]) -> None:
         if self._state is not None:
-            self._state.append(Line.of(account, entry, changes))
+            self._state.append(StateLine.from_changes(account, entry, changes))
 
-    def _plant(self, seed: SeedAccount) -> None:
+    def _apply_seed(self, seed: SeedAccount) -> None:
         catalog = self.accounts[seed.name].catalog
         if catalog.next_id:
             return
         with catalog.transaction() as changes:
-            plant(catalog, seed, self.now())
+            populate_catalog(catalog, seed, self.now())
             session = self.session_as(role="ACCOUNTADMIN", account=seed.name)
             for statement in seed.statements:
                 try:
                     execute(statement, self.context(session))
                 except SqlError as error:
                     raise ValueError(f"account {seed.name}, {statement}: {error.message}") from error
-        self._save(seed.name, None, net(changes))
+        self._save(seed.name, None, net_changes(changes))
 
-    def effects(self, entry: Entry) -> list[str]:
+    def effects(self, entry: JournalEntry) -> list[str]:
         """Return the changes that a statement made, one line per change."""
-        return effects(entry.changes, self.accounts[entry.account].catalog)
+        return format_effects(entry.changes, self.accounts[entry.account].catalog)
 
     # --- Statements ---
 
-    def submit(self, session: Session, request: Request) -> Query:
+    def submit(self, session: Session, request: QueryRequest) -> Query:
         """Start a statement. For a retried request, return the query that the first attempt started."""
-        if request.id and (known := self.queries.of_request(session, request.id)):
-            return known
+        if request.id and (existing := self.queries.find_by_request(session, request.id)):
+            return existing
         query = Query(str(uuid.uuid4()), session, request)
         self.queries.add(query)
         entry = self._begin(query)
-        fault = self.faults.take(self.subject(session, request.text), "error", "delay", "hang")
+        fault = self.faults.take(self.fault_subject(session, request.text), "error", "delay", "hang")
         if fault is None and not request.delay:
-            self._finish(query, entry)
+            self._execute(query, entry)
         else:
-            self.queries.start(query, asyncio.create_task(self._wait(query, entry, fault)))
+            self.queries.start(query, asyncio.create_task(self._run_delayed(query, entry, fault)))
         return query
 
-    def run_as(self, sql: str, *, role: str, user: str | None = None, account: str | None = None) -> Result:
+    def run_as(self, sql: str, *, role: str, user: str | None = None, account: str | None = None) -> ResultSet:
         """Run a statement immediately as an external user, without a login and without faults.
 
         Args:
@@ -158,43 +158,43 @@ class Engine:
             secondary="NONE" if user is None else "ALL",
         )
 
-    def run(self, session: Session, sql: str) -> Result:
+    def run(self, session: Session, sql: str) -> ResultSet:
         """Run a statement immediately, without faults.
 
         Raises:
             SqlError: The statement failed.
         """
-        query = Query(str(uuid.uuid4()), session, Request(sql))
-        self._finish(query, self._begin(query))
+        query = Query(str(uuid.uuid4()), session, QueryRequest(sql))
+        self._execute(query, self._begin(query))
         if query.result is None:
             raise query.error or errors.canceled()
         return query.result
 
-    async def _wait(self, query: Query, entry: Entry, fault: Fault | None) -> None:
+    async def _run_delayed(self, query: Query, entry: JournalEntry, fault: Fault | None) -> None:
         """Apply the delay and the fault, then run the query, unless it times out or is canceled first."""
-        limit = self.context(query.session, query.request.parameters).time_limit()
+        timeout = self.context(query.session, query.request.parameters).statement_timeout()
         try:
-            async with asyncio.timeout(limit):
+            async with asyncio.timeout(timeout):
                 await asyncio.sleep(query.request.delay)
                 if fault is not None:
-                    await fault.happen()
+                    await fault.trigger()
         except SqlError as error:
             self._fail(query, entry, error)
         except TimeoutError:
-            self._fail(query, entry, errors.timed_out(limit or 0))
+            self._fail(query, entry, errors.timed_out(timeout or 0))
         except asyncio.CancelledError:
             self._fail(query, entry, errors.canceled())
         else:
-            self._finish(query, entry)
+            self._execute(query, entry)
 
-    def _finish(self, query: Query, entry: Entry) -> None:
+    def _execute(self, query: Query, entry: JournalEntry) -> None:
         """Run a query to completion and record its outcome."""
-        changes: list[Change] = []
+        changes: list[RecordChange] = []
         context = self.context(query.session, query.request.parameters)
         try:
-            pieces = _pieces(query.request, context)
-            if len(pieces) > 1:
-                query.result = self._run_all(query, pieces)
+            statements = _request_statements(query.request, context)
+            if len(statements) > 1:
+                query.result = self._run_all(query, statements)
             else:
                 with context.catalog.transaction() as changes:
                     query.result = self._run_one(query, context)
@@ -207,42 +207,46 @@ class Engine:
             _LOG.exception("a defect of the endpoint met %s", entry.text)
             self._fail(query, entry, errors.internal(), changes)
         else:
-            self._end(query, entry, OK, changes)
+            self._record_outcome(query, entry, OK, changes)
             for name, account in self.accounts.items():
-                if others := context.elsewhere.get(account.identity.qualified):
-                    self._save(name, None, net(others))
+                if peer_changes := context.peer_changes.get(account.identity.qualified):
+                    self._save(name, None, net_changes(peer_changes))
             self._abort_all(query.session.account, context.aborted)
 
-    def _run_one(self, query: Query, context: Context) -> Result:
-        statement = parse_in(context, query.request.text)
+    def _run_one(self, query: Query, context: Context) -> ResultSet:
+        statement = parse_in_session(context, query.request.text)
         query.form = statement.form
         if not query.request.describe_only:
             return statement.execute(context)
         if query.form.verb != "SELECT":
             raise errors.not_preparable()
-        return Result(statement.execute(context).columns, [])
+        return ResultSet(statement.execute(context).columns, [])
 
-    def _run_all(self, query: Query, pieces: list[Piece]) -> Result:
+    def _run_all(self, query: Query, statements: list[StatementText]) -> ResultSet:
         """Run the statements of a multi-statement request in order, and stop at the first failure."""
-        query.form = SEVERAL
-        alone = {**query.request.parameters, "MULTI_STATEMENT_COUNT": 1}
-        for piece in pieces:
-            child = Query(str(uuid.uuid4()), query.session, Request(piece.text, parameters=alone))
+        query.form = MULTI_STATEMENT
+        child_parameters = {**query.request.parameters, "MULTI_STATEMENT_COUNT": 1}
+        for statement in statements:
+            child = Query(str(uuid.uuid4()), query.session, QueryRequest(statement.text, parameters=child_parameters))
             self.queries.add(child)
-            self._finish(child, self._begin(child))
+            self._execute(child, self._begin(child))
             if child.error is not None:
-                raise errors.multi_statement_failed(piece.text, piece.line, piece.position, child.error.message)
+                raise errors.multi_statement_failed(
+                    statement.text, statement.line, statement.position, child.error.message
+                )
             query.children = (*query.children, child)
-        return MULTIPLE
+        return MULTI_STATEMENT_RESULT
 
-    def _fail(self, query: Query, entry: Entry, error: SqlError, changes: list[Change] | None = None) -> None:
+    def _fail(
+        self, query: Query, entry: JournalEntry, error: SqlError, changes: list[RecordChange] | None = None
+    ) -> None:
         query.error = error
-        self._end(query, entry, error.code, changes or [])
+        self._record_outcome(query, entry, error.code, changes or [])
 
-    def _end(self, query: Query, entry: Entry, outcome: str, changes: list[Change]) -> None:
-        done = net(changes)
-        self.queries.settle(query)
-        self._save(query.session.account, self.journal.finish(entry, outcome, form=query.form, changes=done), done)
+    def _record_outcome(self, query: Query, entry: JournalEntry, outcome: str, changes: list[RecordChange]) -> None:
+        merged = net_changes(changes)
+        self.queries.mark_done(query)
+        self._save(query.session.account, self.journal.finish(entry, outcome, form=query.form, changes=merged), merged)
 
     def context(self, session: Session, parameters: Mapping[str, Scalar] | None = None) -> Context:
         """Return the context for a statement that starts now. `parameters` apply to that statement only."""
@@ -252,17 +256,17 @@ class Engine:
 
     # --- Journal ---
 
-    def subject(self, session: Session, text: str) -> Subject:
+    def fault_subject(self, session: Session, text: str) -> FaultSubject:
         """Return the statement's attributes that faults are matched against."""
         catalog = self.accounts[session.account].catalog
         user = None if session.user is None else catalog[session.user].name
-        return Subject(text, session.account, user, catalog[session.role].name)
+        return FaultSubject(text, session.account, user, catalog[session.role].name)
 
-    def _begin(self, query: Query) -> Entry:
+    def _begin(self, query: Query) -> JournalEntry:
         session, request = query.session, query.request
-        subject = self.subject(session, request.text)
+        subject = self.fault_subject(session, request.text)
         return self.journal.begin(
-            Entry(
+            JournalEntry(
                 sequence=self.journal.next_sequence,
                 kind="statement",
                 time=self.now(),
@@ -283,12 +287,12 @@ class Engine:
         login_name: str,
         session: Session | None,
         error: LoginError | None,
-        changes: Iterable[Change],
+        changes: Iterable[RecordChange],
     ) -> None:
         """Record a login attempt in the journal, with its changes to the user."""
         catalog = self.accounts[account].catalog
         entry = self.journal.begin(
-            Entry(
+            JournalEntry(
                 sequence=self.journal.next_sequence,
                 kind="login",
                 time=self.now(),
@@ -302,8 +306,8 @@ class Engine:
                 text=f"LOGIN {login_name}",
             )
         )
-        outcome, detail, done = error.code if error else OK, error.cause if error else "", net(changes)
-        self._save(account, self.journal.finish(entry, outcome, detail=detail, changes=done), done)
+        outcome, detail, merged = error.code if error else OK, error.cause if error else "", net_changes(changes)
+        self._save(account, self.journal.finish(entry, outcome, detail=detail, changes=merged), merged)
 
     # --- Cancellation and shutdown ---
 
@@ -313,18 +317,18 @@ class Engine:
             if query.session is session and not query.request.asynchronous:
                 query.cancel()
 
-    def _abort_all(self, account: str, runners: Collection[int]) -> None:
+    def _abort_all(self, account: str, object_ids: Collection[int]) -> None:
         """Abort the running queries of these users and warehouses."""
-        for query in self.queries.running if runners else ():
+        for query in self.queries.running if object_ids else ():
             session = query.session
-            if session.account == account and not {session.user, session.warehouse}.isdisjoint(runners):
+            if session.account == account and not {session.user, session.warehouse}.isdisjoint(object_ids):
                 query.cancel()
 
     def abort_detached(self) -> None:
         """Abort detached queries in sessions that set ABORT_DETACHED_QUERY."""
-        limit = self._clock() - self._detached_after
+        cutoff = self._clock() - self._detached_after
         for query in self.queries.running:
-            if query.listeners or query.session.active_at > limit:
+            if query.waiters or query.session.active_at > cutoff:
                 continue
             context = self.context(query.session, query.request.parameters)
             if context.session_parameter("ABORT_DETACHED_QUERY").value:
@@ -338,12 +342,12 @@ class Engine:
         await asyncio.gather(*running, return_exceptions=True)
 
 
-def _pieces(request: Request, context: Context) -> list[Piece]:
+def _request_statements(request: QueryRequest, context: Context) -> list[StatementText]:
     """Split a request into its statements.
 
     Raises:
         SqlError: The request's preset error, or an error of `split_request`.
     """
-    if request.refusal is not None:
-        raise request.refusal
-    return divide(request.text, int(context.session_parameter("MULTI_STATEMENT_COUNT").value or 0))
+    if request.error is not None:
+        raise request.error
+    return split_request(request.text, int(context.session_parameter("MULTI_STATEMENT_COUNT").value or 0))

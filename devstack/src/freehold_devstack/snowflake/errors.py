@@ -10,7 +10,7 @@ UNKNOWN_NUMBER = 999999
 """Used if Snowflake's error number is not public, so that clients cannot depend on an invented one."""
 UNKNOWN_SQLSTATE = "99999"
 
-_SHOWN_STATEMENT = 30
+_STATEMENT_PREVIEW_LENGTH = 30
 """Characters of the failed statement that a multi-statement error includes."""
 
 MISSING = 2003
@@ -69,7 +69,7 @@ def session_expired() -> LoginError:
     return LoginError(390112, "Your session has expired. Please login again.")
 
 
-def _located(line: int, position: int) -> str:
+def _located_prefix(line: int, position: int) -> str:
     """Return the message prefix of a compilation error with a location."""
     return f"{COMPILATION.rstrip()} error line {line} at position {position}\n"
 
@@ -112,12 +112,12 @@ def unknown_function(name: str) -> SqlError:
     return SqlError(UNKNOWN_FUNCTION, "42601", f"{COMPILATION}Unknown function {name}")
 
 
-def argument_count(call: str, line: int, position: int, *, expected: int, found: int) -> SqlError:
+def argument_count(call: str, line: int, position: int, *, expected: int, actual: int) -> SqlError:
     """Return the error for a function call with too few (000938) or too many (000939) arguments."""
-    number, many = (938, "not enough") if found < expected else (939, "too many")
-    comma = "," if found < expected else ""
-    text = f"{many} arguments for function [{call}]{comma} expected {expected}, got {found}"
-    return SqlError(number, "22023", f"{_located(line, position)}{text}", line=line, position=position)
+    number, problem = (938, "not enough") if actual < expected else (939, "too many")
+    comma = "," if actual < expected else ""
+    text = f"{problem} arguments for function [{call}]{comma} expected {expected}, got {actual}"
+    return SqlError(number, "22023", f"{_located_prefix(line, position)}{text}", line=line, position=position)
 
 
 def unknown_user_function(name: str) -> SqlError:
@@ -128,7 +128,7 @@ def unknown_table_function(name: str) -> SqlError:
     return SqlError(2143, UNKNOWN_SQLSTATE, f"{COMPILATION}Unknown user-defined table function {name}")
 
 
-def variable_argument(text: str) -> SqlError:
+def non_constant_argument(text: str) -> SqlError:
     """Return the error for a table function argument that is not a constant."""
     requirement = "Table function argument is required to be a constant."
     return SqlError(2018, "22023", f"{COMPILATION}Invalid argument [{text}] for table function. {requirement}")
@@ -136,12 +136,12 @@ def variable_argument(text: str) -> SqlError:
 
 def unknown_variable(name: str, line: int, position: int) -> SqlError:
     text = f"Session variable '{name}' does not exist"
-    return SqlError(2211, "02000", f"{_located(line, position)}{text}", line=line, position=position)
+    return SqlError(2211, "02000", f"{_located_prefix(line, position)}{text}", line=line, position=position)
 
 
-def unnumbered(text: str, *, sqlstate: str = UNKNOWN_SQLSTATE, family: str = COMPILATION) -> SqlError:
+def unnumbered(text: str, *, sqlstate: str = UNKNOWN_SQLSTATE, prefix: str = COMPILATION) -> SqlError:
     """Return an error that Snowflake is known to raise, but whose number is not public."""
-    return SqlError(UNKNOWN_NUMBER, sqlstate, f"{family}{text}")
+    return SqlError(UNKNOWN_NUMBER, sqlstate, f"{prefix}{text}")
 
 
 # --- Objects ---
@@ -168,7 +168,7 @@ def already_exists(name: str) -> SqlError:
     return SqlError(2002, "42710", f"{COMPILATION}Object '{name}' already exists.")
 
 
-def exists_invisibly(kind: str, name: str) -> SqlError:
+def exists_not_visible(kind: str, name: str) -> SqlError:
     text = (
         f"{COMPILATION}{kind.capitalize()} '{name}' already exists, but current role has no privileges on it. "
         "If this is unexpected and you cannot resolve this problem, contact your system administrator. "
@@ -191,10 +191,10 @@ def unknown_account(name: str) -> SqlError:
     return SqlError(1999, UNKNOWN_SQLSTATE, f"{COMPILATION}Account '{name}' does not exist.")
 
 
-def warehouse_state(name: str, wanted: str) -> SqlError:
+def warehouse_state(name: str, target_state: str) -> SqlError:
     """Return the error for resuming a running warehouse (090063) or suspending a suspended one (090064)."""
-    number = 90063 if wanted == "resumed" else 90064
-    return SqlError(number, "22000", f"Invalid state. Warehouse '{name}' cannot be {wanted}.")
+    number = 90063 if target_state == "resumed" else 90064
+    return SqlError(number, "22000", f"Invalid state. Warehouse '{name}' cannot be {target_state}.")
 
 
 def not_restorable(kind: str, name: str) -> SqlError:
@@ -248,9 +248,9 @@ def duplicate_property(name: str) -> SqlError:
     return unnumbered(f"duplicate property '{name}';")
 
 
-def unset_refused(text: str, name: str, object_name: str) -> SqlError:
+def unset_forbidden(template: str, name: str, object_name: str) -> SqlError:
     """Return the error for a property that cannot be unset. `template` is `UnsetForbidden.text`."""
-    return unnumbered(text.format(property=name, name=object_name)) if text else unsupported("UNSET")
+    return unnumbered(template.format(property=name, name=object_name)) if template else unsupported("UNSET")
 
 
 def missing_options(names: Iterable[str]) -> SqlError:
@@ -266,9 +266,9 @@ def tags_unsupported(kind: str) -> SqlError:
     return SqlError(391801, "0A000", f"{COMPILATION}Object tagging not supported for object type {kind}.")
 
 
-def wrong_kind(found: str, specified: str) -> SqlError:
+def wrong_kind(actual: str, specified: str) -> SqlError:
     """Return the error for a name that belongs to another kind in the same namespace."""
-    return unnumbered(f"Object found is of type '{found}', not specified type '{specified}'.")
+    return unnumbered(f"Object found is of type '{actual}', not specified type '{specified}'.")
 
 
 # --- Storage ---
@@ -288,7 +288,7 @@ def internal_stage() -> SqlError:
     return unnumbered("Cannot set URL, credentials, or encryption key of an internal or temporary stage.")
 
 
-def location_refused(url: str, integration: str) -> SqlError:
+def location_not_allowed(url: str, integration: str) -> SqlError:
     text = (
         f"Location {url} is not allowed by integration {integration}. "
         "Please use DESC INTEGRATION to check out allowed and blocked locations."
@@ -306,7 +306,7 @@ def invalid_value_reason(value: str, name: str, reason: str) -> SqlError:
     return SqlError(1435, "22023", f"{COMPILATION}{text}")
 
 
-def start_has_passed() -> SqlError:
+def start_time_in_past() -> SqlError:
     return SqlError(90263, "42601", f"{COMPILATION}The specified Start time has already passed.")
 
 
@@ -332,24 +332,24 @@ def signature_too_long() -> SqlError:
 
 
 def return_type(declared: str, actual: str, column: str | None = None) -> SqlError:
-    place = "" if column is None else f" for column '{column}'"
-    text = f"Declared return type '{declared}'{place} is incompatible with actual return type '{actual}'"
+    location = "" if column is None else f" for column '{column}'"
+    text = f"Declared return type '{declared}'{location} is incompatible with actual return type '{actual}'"
     return SqlError(90207, "42601", text)
 
 
 def return_columns(declared: int, actual: int) -> SqlError:
     columns = f"declared return signature column count ({declared}) and actual column count ({actual})"
-    return unnumbered(f"Mismatch between {columns}", family="")
+    return unnumbered(f"Mismatch between {columns}", prefix="")
 
 
-def handler_refused(language: str) -> SqlError:
+def handler_not_allowed(language: str) -> SqlError:
     """Return the error for HANDLER in a language that does not use one."""
     return SqlError(1420, "22023", f"{COMPILATION}invalid property 'handler' for '{language} function'")
 
 
 def runtime_retired(language: str, version: str, oldest: str) -> SqlError:
-    advice = f"Please update your code to {language} runtime version {oldest} or later."
-    return unnumbered(f"{language} runtime version {version} is decommissioned. {advice}")
+    remedy = f"Please update your code to {language} runtime version {oldest} or later."
+    return unnumbered(f"{language} runtime version {version} is decommissioned. {remedy}")
 
 
 def packages_not_found(packages: Iterable[str]) -> SqlError:
@@ -359,8 +359,8 @@ def packages_not_found(packages: Iterable[str]) -> SqlError:
 
 def python_warehouse(kind: str) -> SqlError:
     """Return the error for creating a Python function (391528) or procedure (391531) without a warehouse."""
-    number, called = (391528, "UDFs") if kind == "FUNCTION" else (391531, "stored procedures")
-    text = f"{COMPILATION}An active warehouse is required for creating Python {called}."
+    number, noun = (391528, "UDFs") if kind == "FUNCTION" else (391531, "stored procedures")
+    text = f"{COMPILATION}An active warehouse is required for creating Python {noun}."
     return SqlError(number, "42601", text)
 
 
@@ -407,7 +407,7 @@ def column_exists(column: str) -> SqlError:
     return SqlError(1430, "42601", f"{COMPILATION}column '{column}' already exists")
 
 
-def last_columns() -> SqlError:
+def cannot_drop_all_columns() -> SqlError:
     return SqlError(1432, "42601", f"{COMPILATION}cannot drop all the columns of a table")
 
 
@@ -435,12 +435,12 @@ def view_expansion(view: str, cause: "SqlError") -> SqlError:
     return SqlError(2037, "42601", f"{COMPILATION}Failure during expansion of view '{view}': {cause.message}")
 
 
-def one_policy(name: str, kind: str) -> SqlError:
+def policy_already_attached(name: str, kind: str) -> SqlError:
     text = f"Object {name} already has a {kind}. Only one {kind} is allowed at a time."
     return SqlError(3549, "23505", text)
 
 
-def masked_already() -> SqlError:
+def already_masked() -> SqlError:
     text = (
         "Specified column already attached to another masking policy. A column cannot be attached to multiple masking "
         "policies. Please drop the current association in order to attach a new masking policy."
@@ -459,7 +459,7 @@ def ambiguous_column(column: str) -> SqlError:
 
 def ungrouped(column: str, line: int, position: int) -> SqlError:
     text = f"'{column}' in select clause is neither an aggregate nor in the group by clause."
-    return SqlError(1104, "42601", f"{_located(line, position)}{text}")
+    return SqlError(1104, "42601", f"{_located_prefix(line, position)}{text}")
 
 
 def invalid_grouping(expression: str) -> SqlError:
@@ -468,8 +468,8 @@ def invalid_grouping(expression: str) -> SqlError:
 
 def invalid_identifier(name: str, line: int = 0, position: int = -1) -> SqlError:
     """Return the error for an unknown column. Lines start at 1 and positions at 0. Line 0 omits the location."""
-    place = _located(line, position) if line else COMPILATION
-    return SqlError(904, "42000", f"{place}invalid identifier '{name}'")
+    location = _located_prefix(line, position) if line else COMPILATION
+    return SqlError(904, "42000", f"{location}invalid identifier '{name}'")
 
 
 # --- Policies and tags ---
@@ -480,13 +480,13 @@ def policy_in_use(name: str) -> SqlError:
     return SqlError(3531, "23001", f"{COMPILATION}{text}")
 
 
-def body_type(name: str, expected: str, found: str) -> SqlError:
+def policy_body_type(name: str, expected: str, actual: str) -> SqlError:
     """Return the error for a policy body whose type does not match the return type."""
-    text = f"Expression type does not match column data type, expecting {expected} but got {found} for column {name}"
+    text = f"Expression type does not match column data type, expecting {expected} but got {actual} for column {name}"
     return SqlError(2023, "22000", f"{COMPILATION}{text}")
 
 
-def conflict_rule(reason: str) -> SqlError:
+def invalid_on_conflict(reason: str) -> SqlError:
     """Return the error for an ON_CONFLICT value that is invalid for the tag."""
     return SqlError(391892, UNKNOWN_SQLSTATE, f"Invalid on_conflict strategy: {reason}")
 
@@ -515,22 +515,22 @@ def role_not_assigned(role: str) -> SqlError:
     return SqlError(3013, "42501", text)
 
 
-def grant_refused() -> SqlError:
+def grant_denied() -> SqlError:
     return SqlError(3102, "42501", "Grant not executed: Insufficient privileges.")
 
 
-def revoke_refused() -> SqlError:
+def revoke_denied() -> SqlError:
     return SqlError(3103, "42501", "Revoke not executed: Insufficient privileges.")
 
 
 def grant_partial(privileges: Iterable[str]) -> SqlError:
     text = f"Grant partially executed: privileges [{', '.join(sorted(privileges))}] not granted."
-    return _partly_done(SqlError(3011, "42501", text))
+    return _keep_changes(SqlError(3011, "42501", text))
 
 
 def revoke_partial(privileges: Iterable[str]) -> SqlError:
     text = f"Revoke partially executed: privileges [{', '.join(sorted(privileges))}] not revoked."
-    return _partly_done(SqlError(3012, "42501", text))
+    return _keep_changes(SqlError(3012, "42501", text))
 
 
 def dependents_skipped(revoked: int, skipped: int) -> SqlError:
@@ -538,10 +538,10 @@ def dependents_skipped(revoked: int, skipped: int) -> SqlError:
         f"Revoke partially executed: {revoked} grant(s) revoked, {skipped} grant(s) skipped due to dependent grants "
         "and no CASCADE is specified."
     )
-    return _partly_done(SqlError(3935, "23001", text))
+    return _keep_changes(SqlError(3935, "23001", text))
 
 
-def _partly_done(error: SqlError) -> SqlError:
+def _keep_changes(error: SqlError) -> SqlError:
     error.keeps_changes = True
     return error
 
@@ -617,20 +617,20 @@ def password_rejected(reason: str) -> SqlError:
 
 
 def key_rejected(reason: str) -> SqlError:
-    return unnumbered(f"New public key rejected by current policy. Reason: '{reason}'", family=EXECUTION)
+    return unnumbered(f"New public key rejected by current policy. Reason: '{reason}'", prefix=EXECUTION)
 
 
 def key_unsupported() -> SqlError:
-    return unnumbered("The provided public key uses an unsupported key algorithm.", family=EXECUTION)
+    return unnumbered("The provided public key uses an unsupported key algorithm.", prefix=EXECUTION)
 
 
 # --- Network policies ---
 
 
-def network_policy_attached(policy: str, kind: str, holder: str) -> SqlError:
+def network_policy_attached(policy: str, kind: str, target: str) -> SqlError:
     text = (
         f"Cannot perform Drop operation on network policy {policy}. The policy is attached to {kind} with name "
-        f"{holder}. Unset the network policy from {kind} and try the Drop operation again."
+        f"{target}. Unset the network policy from {kind} and try the Drop operation again."
     )
     return SqlError(1492, "42601", f"{COMPILATION}{text}")
 
@@ -772,12 +772,12 @@ def failed_cast(value: str, target: str) -> SqlError:
 
 def multi_statement_failed(text: str, line: int, position: int, inner: str) -> SqlError:
     """Return the error for a failed statement in a multi-statement request. It hides the original error number."""
-    shown = text if len(text) <= _SHOWN_STATEMENT else f"{text[:_SHOWN_STATEMENT]}..."
+    preview = text if len(text) <= _STATEMENT_PREVIEW_LENGTH else f"{text[:_STATEMENT_PREVIEW_LENGTH]}..."
     script = "    throw `Execution of multiple statements failed on statement {0} (at line {1}, position {2}).`"
     return SqlError(
         100132,
         "P0000",
-        f'JavaScript execution error: Uncaught Execution of multiple statements failed on statement "{shown}" '
+        f'JavaScript execution error: Uncaught Execution of multiple statements failed on statement "{preview}" '
         f"(at line {line}, position {position}).\n{inner} in SYSTEM$MULTISTMT at '{script}.replace('{{1}}', LINES[i])' "
         "position 4\nstackstrace: \nSYSTEM$MULTISTMT line: 10",
     )

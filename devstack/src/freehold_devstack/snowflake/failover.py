@@ -8,50 +8,60 @@ from dataclasses import replace
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler
 from freehold_devstack.snowflake.parser import Parser
-from freehold_devstack.snowflake.replication import FAILOVER, PRIMARY, REPLICATION, Primary, accounts, primary_of
+from freehold_devstack.snowflake.replication import (
+    FAILOVER,
+    PRIMARY,
+    REPLICATION,
+    PrimaryDatabase,
+    find_primary,
+    target_accounts,
+)
 
 
-def _promote(_parser: Parser) -> Act:
-    def act(context: Context, database: CatalogObject) -> None:
+def _parse_promote(_parser: Parser) -> AlterHandler:
+    def handler(context: Context, database: CatalogObject) -> None:
         context.require_role("ACCOUNTADMIN")
-        primary, own = primary_of(context, database), context.identity.qualified
+        primary, this_account = find_primary(context, database), context.identity.qualified
         if primary is None:
             raise errors.unnumbered(f"Database '{database.name}' is not a secondary database.")
-        if not primary.catalog.is_live(primary.database) or own not in accounts(primary.database, FAILOVER):
+        if not primary.catalog.is_live(primary.database) or this_account not in target_accounts(
+            primary.database, FAILOVER
+        ):
             raise errors.unnumbered(f"Database {primary.name} has no failover to account {context.identity.name}.")
-        offered: dict[str, Value] = {
-            what: ",".join(sorted({*accounts(primary.database, what), primary.account} - {own}))
-            for what in (REPLICATION, FAILOVER)
+        targets: dict[str, Value] = {
+            feature: ",".join(sorted({*target_accounts(primary.database, feature), primary.account} - {this_account}))
+            for feature in (REPLICATION, FAILOVER)
         }
         # All other copies, including the former primary, become replicas of this database.
         for account, catalog in context.peers.items():
             with catalog.transaction() as changes:
-                for each in _of_primary(account, catalog, primary):
-                    _follow(catalog, each, {"ACCOUNT": own, "ID": database.id})
-            context.elsewhere[account] = changes
+                for candidate in _copies_in_account(account, catalog, primary):
+                    _set_primary(catalog, candidate, {"ACCOUNT": this_account, "ID": database.id})
+            context.peer_changes[account] = changes
         promoted = {name: value for name, value in database.properties.items() if name != PRIMARY}
-        context.catalog.update(database, replace(database, properties={**promoted, **offered}))
+        context.catalog.update(database, replace(database, properties={**promoted, **targets}))
 
-    return act
+    return handler
 
 
-def _of_primary(account: str, catalog: Catalog, primary: Primary) -> list[CatalogObject]:
+def _copies_in_account(account: str, catalog: Catalog, primary: PrimaryDatabase) -> list[CatalogObject]:
     """Return the primary and those of its replicas that are in this account."""
-    known = {"ACCOUNT": primary.account, "ID": primary.database.id}
+    reference = {"ACCOUNT": primary.account, "ID": primary.database.id}
     return [
-        each
-        for each in catalog.members("DATABASE")
-        if each.properties.get(PRIMARY) == known or (account == primary.account and each.id == primary.database.id)
+        candidate
+        for candidate in catalog.members("DATABASE")
+        if candidate.properties.get(PRIMARY) == reference
+        or (account == primary.account and candidate.id == primary.database.id)
     ]
 
 
-def _follow(catalog: Catalog, database: CatalogObject, primary: Value) -> None:
+def _set_primary(catalog: Catalog, database: CatalogObject, primary: Value) -> None:
     """Make a database a replica of the given primary."""
     properties = {name: value for name, value in database.properties.items() if name not in (REPLICATION, FAILOVER)}
     catalog.update(database, replace(database, properties={**properties, PRIMARY: primary}))
 
 
-PROMOTION = Action("PRIMARY", _promote, None)
+PROMOTION = AlterAction("PRIMARY", _parse_promote, None)
 """ALTER DATABASE <name> PRIMARY."""

@@ -11,7 +11,7 @@ from pydantic import BaseModel, ConfigDict, Field, PrivateAttr, field_validator,
 
 from freehold_devstack.snowflake.errors import UNKNOWN_NUMBER, UNKNOWN_SQLSTATE, SqlError
 
-Action = Literal[
+FaultAction = Literal[
     "error",
     "delay",
     "hang",
@@ -23,7 +23,7 @@ Action = Literal[
     "lose-session",
 ]
 
-_OWN_FIELDS: Mapping[Action, frozenset[str]] = {
+_ACTION_FIELDS: Mapping[FaultAction, frozenset[str]] = {
     "error": frozenset({"number", "sqlstate", "message"}),
     "delay": frozenset({"seconds", "distribution", "spread", "seed"}),
     "drop-during": frozenset({"seconds", "distribution", "spread", "seed"}),
@@ -33,7 +33,7 @@ _COMMON_FIELDS = frozenset({"match", "account", "user", "role", "action", "times
 
 
 @dataclass(frozen=True)
-class Subject:
+class FaultSubject:
     """The attributes that faults are matched against. A login has the text `LOGIN <login name>`."""
 
     text: str
@@ -57,7 +57,7 @@ class Fault(BaseModel):
     """Restricts the fault to this account. `user` and `role` (the primary role) restrict it in the same way."""
     user: str | None = None
     role: str | None = None
-    action: Action
+    action: FaultAction
     """The effect of the fault.
 
     - error: fail without executing.
@@ -105,19 +105,19 @@ class Fault(BaseModel):
 
     @model_validator(mode="after")
     def _check_fields(self) -> Self:
-        if idle := self.model_fields_set - _COMMON_FIELDS - _OWN_FIELDS.get(self.action, frozenset()):
-            raise ValueError(f"{', '.join(sorted(idle))}: without effect on {self.action}")
+        if unused := self.model_fields_set - _COMMON_FIELDS - _ACTION_FIELDS.get(self.action, frozenset()):
+            raise ValueError(f"{', '.join(sorted(unused))}: without effect on {self.action}")
         self._random.seed(self.seed)
         return self
 
-    def hits(self, subject: Subject) -> bool:
+    def matches(self, subject: FaultSubject) -> bool:
         """Return whether the fault applies to this statement or login."""
-        limits = ((self.account, subject.account), (self.user, subject.user), (self.role, subject.role))
-        return all(wanted in {None, found} for wanted, found in limits) and bool(
+        filters = ((self.account, subject.account), (self.user, subject.user), (self.role, subject.role))
+        return all(expected in {None, actual} for expected, actual in filters) and bool(
             re.search(self.match, subject.text, re.IGNORECASE)
         )
 
-    def latency(self) -> float:
+    def next_delay(self) -> float:
         """Return the next delay in seconds."""
         match self.distribution:
             case "fixed":
@@ -129,7 +129,7 @@ class Fault(BaseModel):
             case "lognormal":
                 return self.seconds * self._random.lognormvariate(0, self.spread)
 
-    async def happen(self) -> None:
+    async def trigger(self) -> None:
         """Apply the fault to a statement or login: fail, delay or hang.
 
         Raises:
@@ -139,38 +139,38 @@ class Fault(BaseModel):
             case "error":
                 raise SqlError(self.number, self.sqlstate, self.message)
             case "delay":
-                await asyncio.sleep(self.latency())
+                await asyncio.sleep(self.next_delay())
             case _:
                 await asyncio.Event().wait()
 
 
-class Faults:
+class FaultInjector:
     """The pending faults and the frozen accounts."""
 
     def __init__(self) -> None:
-        self._waiting: list[Fault] = []
+        self._pending: list[Fault] = []
         self._frozen: dict[str, asyncio.Event] = {}
 
     def add(self, fault: Fault) -> None:
-        self._waiting.append(fault.model_copy())
+        self._pending.append(fault.model_copy())
 
     def clear(self) -> None:
         """Remove all faults and thaw all accounts."""
-        self._waiting.clear()
+        self._pending.clear()
         for account in list(self._frozen):
             self.thaw(account)
 
-    def take(self, subject: Subject, *actions: Action) -> Fault | None:
+    def take(self, subject: FaultSubject, *actions: FaultAction) -> Fault | None:
         """Consume and return the first matching fault with one of these actions, or None if none is due."""
-        for fault in self._waiting:
-            if fault.action in actions and fault.hits(subject):
+        for fault in self._pending:
+            if fault.action in actions and fault.matches(subject):
                 if fault.skip:
                     fault.skip -= 1
                     continue
                 if fault.times is not None:
                     fault.times -= 1
                     if not fault.times:
-                        self._waiting.remove(fault)
+                        self._pending.remove(fault)
                 return fault
         return None
 
@@ -183,7 +183,7 @@ class Faults:
         if (frozen := self._frozen.pop(account, None)) is not None:
             frozen.set()
 
-    async def thawed(self, account: str) -> None:
+    async def wait_until_thawed(self, account: str) -> None:
         """Wait until the account is not frozen."""
         if (frozen := self._frozen.get(account)) is not None:
             await frozen.wait()

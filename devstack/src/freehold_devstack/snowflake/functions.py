@@ -13,7 +13,7 @@ VERSION = "10.37.0"
 
 
 @dataclass(frozen=True)
-class Function:
+class ScalarFunction:
     """A scalar function.
 
     Attributes:
@@ -24,9 +24,9 @@ class Function:
     name: str
     type: DataType
     call: Callable[[Context, tuple[Cell, ...]], Cell]
-    least: int = 0
-    most: int = 0
-    acts: bool = False
+    min_args: int = 0
+    max_args: int = 0
+    has_side_effects: bool = False
 
 
 @dataclass(frozen=True)
@@ -47,15 +47,15 @@ class TableFunction:
     named: bool = False
 
 
-FUNCTIONS: dict[str, Function] = {}
+FUNCTIONS: dict[str, ScalarFunction] = {}
 TABLE_FUNCTIONS: dict[str, TableFunction] = {}
 """The registered table functions, by unqualified name."""
 
 
-def register(*functions: Function | TableFunction) -> None:
+def register(*functions: ScalarFunction | TableFunction) -> None:
     """Register functions. An object type calls this in the module that declares it."""
     for function in functions:
-        if isinstance(function, Function):
+        if isinstance(function, ScalarFunction):
             FUNCTIONS[function.name] = function
         else:
             TABLE_FUNCTIONS[function.name] = function
@@ -64,13 +64,13 @@ def register(*functions: Function | TableFunction) -> None:
 def _secondary_roles(context: Context) -> str:
     if context.session.secondary == "NONE":
         return json.dumps({"roles": "", "value": ""}, separators=(",", ":"))
-    active = (context.catalog[each] for each in context.authority.secondary - {context.session.role})
+    active = (context.catalog[each] for each in context.authorizer.secondary - {context.session.role})
     roles = sorted(role.name for role in active if role.kind == "ROLE")
     value = "ALL" if context.session.secondary == "ALL" else ",".join(roles)
     return json.dumps({"roles": ",".join(roles), "value": value}, separators=(",", ":"))
 
 
-def _user(context: Context) -> str | None:
+def _current_user(context: Context) -> str | None:
     return None if context.session.user is None else context.catalog[context.session.user].name
 
 
@@ -79,7 +79,7 @@ def _without_arguments(value: Callable[[Context], Cell]) -> Callable[[Context, t
 
 
 def _register_context_functions() -> None:
-    texts: Mapping[str, Callable[[Context], str | None]] = {
+    string_functions: Mapping[str, Callable[[Context], str | None]] = {
         "CURRENT_ACCOUNT": lambda context: context.identity.locator,
         "CURRENT_ACCOUNT_NAME": lambda context: context.identity.name,
         "CURRENT_DATABASE": lambda context: context.current_name("DATABASE"),
@@ -89,13 +89,13 @@ def _register_context_functions() -> None:
         "CURRENT_SCHEMA": lambda context: context.current_name("SCHEMA"),
         "CURRENT_SECONDARY_ROLES": _secondary_roles,
         "CURRENT_SESSION": lambda context: str(context.session.id),
-        "CURRENT_USER": _user,
+        "CURRENT_USER": _current_user,
         "CURRENT_VERSION": lambda _: VERSION,
         "CURRENT_WAREHOUSE": lambda context: context.current_name("WAREHOUSE"),
     }
-    for name, value in texts.items():
-        register(Function(name, data_type("VARCHAR"), _without_arguments(value)))
-    register(Function("CURRENT_TIMESTAMP", data_type("TIMESTAMP_LTZ(3)"), lambda context, _: context.now))
+    for name, value in string_functions.items():
+        register(ScalarFunction(name, data_type("VARCHAR"), _without_arguments(value)))
+    register(ScalarFunction("CURRENT_TIMESTAMP", data_type("TIMESTAMP_LTZ(3)"), lambda context, _: context.now))
 
 
 _register_context_functions()

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Literal, NoReturn
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value
-from freehold_devstack.snowflake.parameters import Parameter
+from freehold_devstack.snowflake.parameters import ParameterDefinition
 from freehold_devstack.snowflake.parser import Parser
-from freehold_devstack.snowflake.results import Result
+from freehold_devstack.snowflake.results import ResultSet
 from freehold_devstack.snowflake.values import ValueType
 
 if TYPE_CHECKING:
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class Refused:
+class UnsetForbidden:
     """Value of `Property.unset` for a property that cannot be unset.
 
     Attributes:
@@ -28,11 +28,11 @@ class Refused:
     text: str = ""
 
 
-REFUSED = Refused()
+UNSET_FORBIDDEN = UnsetForbidden()
 
 
 @dataclass(frozen=True)
-class Property:
+class ObjectProperty:
     """A property that CREATE and ALTER ... SET can assign.
 
     Attributes:
@@ -47,14 +47,14 @@ class Property:
     name: str
     type: ValueType
     default: Value = None
-    unset: Value | Refused = None
+    unset: Value | UnsetForbidden = None
     only: Literal["CREATE", "ALTER"] | None = None
     privilege: str | None = None
     only_role: str | None = None
     feature: str | None = None
 
 
-Setting = Property | Parameter
+Setting = ObjectProperty | ParameterDefinition
 
 
 @dataclass(frozen=True)
@@ -71,12 +71,12 @@ class Clause:
     alterable: bool = False
 
 
-Given = Mapping[str, Value]
+PropertyValues = Mapping[str, Value]
 """Property values that a statement specifies, by name."""
 
 
 @dataclass(frozen=True)
-class Part:
+class CustomClause:
     """A CREATE or ALTER clause with its own grammar.
 
     Attributes:
@@ -85,16 +85,16 @@ class Part:
     """
 
     words: str
-    parse: Callable[[Parser], Given]
-    unsaid: Given = field(default_factory=dict)
+    parse: Callable[[Parser], PropertyValues]
+    defaults: PropertyValues = field(default_factory=dict)
 
 
-Act = Callable[["Context", CatalogObject], Result | None]
+AlterHandler = Callable[["Context", CatalogObject], ResultSet | None]
 """Applies a change to an object. Returning None yields the default success result."""
 
 
 @dataclass(frozen=True)
-class Action:
+class AlterAction:
     """A type-specific form of ALTER.
 
     Attributes:
@@ -104,11 +104,11 @@ class Action:
     """
 
     words: str
-    parse: Callable[[Parser], Act]
+    parse: Callable[[Parser], AlterHandler]
     privilege: str | None = OWNERSHIP
 
 
-def uncovered(feature: str) -> Callable[[Parser], NoReturn]:
+def unsupported_syntax(feature: str) -> Callable[[Parser], NoReturn]:
     """Return a parser that rejects documented but unimplemented syntax as unsupported, not as a syntax error."""
 
     def parse(_parser: Parser) -> NoReturn:

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-_CALLED: Mapping[str, str] = {
+_NOUNS: Mapping[str, str] = {
     **dict.fromkeys(("APPLICATION", "APPLICATION PACKAGE"), "DATABASE"),
     **dict.fromkeys(("OBJECT", "VIEW", "DYNAMIC TABLE", "MATERIALIZED VIEW", "EXTERNAL TABLE", "EVENT TABLE"), "TABLE"),
     "ICEBERG TABLE": "TABLE",
@@ -13,19 +13,19 @@ _CALLED: Mapping[str, str] = {
 }
 """Nouns that hints use instead of the kind. In addition, every policy kind becomes POLICY."""
 
-_TO_SEE: Mapping[str, str] = dict.fromkeys(("DATABASE", "SCHEMA"), "USAGE or any other privilege")
+_VISIBILITY_PRIVILEGES: Mapping[str, str] = dict.fromkeys(("DATABASE", "SCHEMA"), "USAGE or any other privilege")
 """The privilege that a hint requires for seeing an object, by noun."""
 
-_TO_SEE_BY_ACCOUNT: Mapping[str, str] = {"USER": "USAGE", "NETWORK RULE": "MONITOR"}
+_ACCOUNT_VISIBILITY_PRIVILEGES: Mapping[str, str] = {"USER": "USAGE", "NETWORK RULE": "MONITOR"}
 """Kinds whose hint names a privilege on the account instead."""
 
 
-def _called(kind: str) -> str:
-    return "POLICY" if kind.endswith(" POLICY") else _CALLED.get(kind, kind)
+def _noun(kind: str) -> str:
+    return "POLICY" if kind.endswith(" POLICY") else _NOUNS.get(kind, kind)
 
 
 @dataclass(frozen=True)
-class Hints:
+class PrivilegeHints:
     """Builds the hints for one session.
 
     Attributes:
@@ -36,16 +36,16 @@ class Hints:
     role: str | None
     locator: str
 
-    def granted(self, privilege: str, kind: str, name: str) -> str:
+    def for_privilege(self, privilege: str, kind: str, name: str) -> str:
         """Return the hint for a missing privilege. `kind` is uppercase, and `name` is qualified and formatted."""
         if self.role is None:
             return ""
-        return f" Your primary role {self.role} must have {privilege} granted on {_called(kind)} {name}."
+        return f" Your primary role {self.role} must have {privilege} granted on {_noun(kind)} {name}."
 
-    def seen(self, kind: str, name: str) -> str:
+    def for_visibility(self, kind: str, name: str) -> str:
         """Return the hint for an object that is not visible. It does not reveal whether the object exists."""
         if kind == "COLUMN":
             return ""
-        if kind in _TO_SEE_BY_ACCOUNT:
-            return self.granted(_TO_SEE_BY_ACCOUNT[kind], "ACCOUNT", self.locator)
-        return self.granted(_TO_SEE.get(_called(kind), "at least one privilege"), kind, name)
+        if kind in _ACCOUNT_VISIBILITY_PRIVILEGES:
+            return self.for_privilege(_ACCOUNT_VISIBILITY_PRIVILEGES[kind], "ACCOUNT", self.locator)
+        return self.for_privilege(_VISIBILITY_PRIVILEGES.get(_noun(kind), "at least one privilege"), kind, name)

@@ -14,12 +14,12 @@ from freehold_devstack.snowflake import jws
 
 _KEY_ID = "test"
 _KEY_BITS = 2048
-PATH = "/issuer"
+ISSUER_PATH = "/issuer"
 """URL prefix under which the emulator serves the issuer."""
 
 
 @dataclass(frozen=True)
-class Client:
+class OAuthClient:
     """An OAuth client that can request tokens with the `client_credentials` grant.
 
     Attributes:
@@ -46,7 +46,7 @@ class Issuer:
     def __init__(
         self,
         url: str,
-        clients: Mapping[str, Client] | None = None,
+        clients: Mapping[str, OAuthClient] | None = None,
         *,
         clock: Callable[[], float] = time.time,
         life: int = 600,
@@ -55,7 +55,7 @@ class Issuer:
         self.url = url
         self._clients = clients or {}
         self._clock = clock
-        self._life = life
+        self._lifetime = life
         self._key = key or rsa.generate_private_key(65537, _KEY_BITS)
 
     @property
@@ -65,13 +65,13 @@ class Issuer:
     @property
     def keys(self) -> dict[str, list[dict[str, str]]]:
         """The issuer's JSON Web Key Set."""
-        return {"keys": [jws.print_jwk(self.public_key, _KEY_ID)]}
+        return {"keys": [jws.to_jwk(self.public_key, _KEY_ID)]}
 
     def token(self, **claims: object) -> str:
         """Return a signed token with these claims. `iss`, `iat` and `exp` are added unless given."""
         now = int(self._clock())
-        times: dict[str, object] = {"iss": self.url, "iat": now, "exp": now + self._life}
-        return jws.sign(times | claims, self._key, kid=_KEY_ID)
+        defaults: dict[str, object] = {"iss": self.url, "iat": now, "exp": now + self._lifetime}
+        return jws.sign(defaults | claims, self._key, kid=_KEY_ID)
 
     def routes(self, prefix: str = "") -> list[web.RouteDef]:
         return [
@@ -82,30 +82,30 @@ class Issuer:
 
     async def _token(self, request: web.Request) -> web.Response:
         form = await request.post()
-        client = self._client(request)
+        client = self._authenticate_client(request)
         if client is None:
-            return _refused("invalid_client", 401)
+            return _error_response("invalid_client", 401)
         if form.get("grant_type") != "client_credentials":
-            return _refused("unsupported_grant_type")
+            return _error_response("unsupported_grant_type")
         scopes = str(form.get("scope", "")).split() or list(client.scopes)
         if not set(scopes) <= set(client.scopes):
-            return _refused("invalid_scope")
+            return _error_response("invalid_scope")
         token = self.token(**client.claims, scp=scopes)
-        answer = {"access_token": token, "token_type": "Bearer", "expires_in": self._life, "scope": " ".join(scopes)}
-        return web.json_response(answer)
+        body = {"access_token": token, "token_type": "Bearer", "expires_in": self._lifetime, "scope": " ".join(scopes)}
+        return web.json_response(body)
 
-    def _client(self, request: web.Request) -> Client | None:
+    def _authenticate_client(self, request: web.Request) -> OAuthClient | None:
         """Return the client authenticated by HTTP Basic credentials, or None."""
         scheme, _, encoded = request.headers.get("Authorization", "").partition(" ")
         try:
-            sent, _, proof = base64.b64decode(encoded, validate=True).decode().partition(":")
+            encoded_name, _, encoded_secret = base64.b64decode(encoded, validate=True).decode().partition(":")
         except ValueError:
             return None
         # RFC 6749, section 2.3.1: the ID and secret are form-encoded before they are joined.
-        name, secret = unquote_plus(sent), unquote_plus(proof)
+        name, secret = unquote_plus(encoded_name), unquote_plus(encoded_secret)
         client = self._clients.get(name) if scheme == "Basic" else None
-        known = client is not None and hmac.compare_digest(client.secret.encode(), secret.encode())
-        return client if known else None
+        authenticated = client is not None and hmac.compare_digest(client.secret.encode(), secret.encode())
+        return client if authenticated else None
 
     async def _keys(self, _request: web.Request) -> web.Response:
         return web.json_response(self.keys)
@@ -115,5 +115,5 @@ class Issuer:
         return web.json_response({"issuer": self.url, "jwks_uri": f"{base}/keys", "token_endpoint": f"{base}/token"})
 
 
-def _refused(error: str, status: int = 400) -> web.Response:
+def _error_response(error: str, status: int = 400) -> web.Response:
     return web.json_response({"error": error}, status=status)

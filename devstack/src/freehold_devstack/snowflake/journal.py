@@ -8,21 +8,21 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, fields, replace
 from typing import Any, Literal
 
-from freehold_devstack.snowflake.catalog import Change
-from freehold_devstack.snowflake.object_type import Form
+from freehold_devstack.snowflake.catalog import RecordChange
+from freehold_devstack.snowflake.object_type import StatementForm
 from freehold_devstack.snowflake.parser import Name
 
 OK = "ok"
 
-SEVERAL = Form("SEVERAL STATEMENTS")
+MULTI_STATEMENT = StatementForm("SEVERAL STATEMENTS")
 """Form of a multi-statement request. Each of its statements also has its own entry."""
 
-_READS = frozenset({"DESC", "DESCRIBE", "LIST", "SELECT", "SHOW", "USE", SEVERAL.verb})
+_READ_VERBS = frozenset({"DESC", "DESCRIBE", "LIST", "SELECT", "SHOW", "USE", MULTI_STATEMENT.verb})
 """Verbs of statements that do not change the account."""
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class JournalEntry:
     """One statement or login.
 
     Attributes:
@@ -46,10 +46,10 @@ class Entry:
     request_id: str
     query_id: str
     text: str
-    form: Form | None = None
+    form: StatementForm | None = None
     outcome: str | None = None
     detail: str = ""
-    changes: tuple[Change, ...] = ()
+    changes: tuple[RecordChange, ...] = ()
 
     def is_a(self, verb: str, kind: str = "") -> bool:
         """Return whether the statement has this verb and, if given, this object type."""
@@ -58,40 +58,40 @@ class Entry:
         return " ".join(self.text.upper().split()[:4]).startswith(f"{verb} {kind}".rstrip())
 
     @property
-    def reads(self) -> bool:
+    def is_read_only(self) -> bool:
         """Whether the statement is of a kind that does not change the account."""
         if self.form is not None and self.form.acts:
             return False
-        return self.is_a("ALTER", "SESSION") or any(map(self.is_a, _READS))
+        return self.is_a("ALTER", "SESSION") or any(map(self.is_a, _READ_VERBS))
 
     def __str__(self) -> str:
-        who = f"{self.user or 'nobody'} as {self.role}"
-        return f"#{self.sequence} {self.account}, {who}: {self.text} [{self.outcome or 'running'}]"
+        actor = f"{self.user or 'nobody'} as {self.role}"
+        return f"#{self.sequence} {self.account}, {actor}: {self.text} [{self.outcome or 'running'}]"
 
 
-_FACTS = tuple(each.name for each in fields(Entry) if each.name != "changes")
+_SERIALIZED_FIELDS = tuple(each.name for each in fields(JournalEntry) if each.name != "changes")
 
 
-def entry_facts(entry: Entry) -> dict[str, object]:
+def entry_to_dict(entry: JournalEntry) -> dict[str, object]:
     """Return the entry's fields for JSON serialization, without `changes`."""
-    return {name: getattr(entry, name) for name in _FACTS}
+    return {name: getattr(entry, name) for name in _SERIALIZED_FIELDS}
 
 
-def read_entry(facts: Mapping[str, Any]) -> Entry:
+def entry_from_dict(data: Mapping[str, Any]) -> JournalEntry:
     """Build an entry from the JSON form of `entry_to_dict`."""
-    form = facts["form"]
-    read = None if form is None else Form(**{**form, "name": tuple(form["name"])})
-    return Entry(**{**facts, "form": read})
+    form = data["form"]
+    parsed_form = None if form is None else StatementForm(**{**form, "name": tuple(form["name"])})
+    return JournalEntry(**{**data, "form": parsed_form})
 
 
-class Records(ABC):
+class JournalReader(ABC):
     """Queries and test assertions over journal entries, in order of arrival."""
 
     @abstractmethod
-    def since(self, sequence: int = 0) -> list[Entry]:
+    def since(self, sequence: int = 0) -> list[JournalEntry]:
         """Return the entries after a sequence number."""
 
-    def statements(self, pattern: str = "", *, since: int = 0, outcome: str | None = None) -> list[Entry]:
+    def statements(self, pattern: str = "", *, since: int = 0, outcome: str | None = None) -> list[JournalEntry]:
         """Return the statements whose text matches a regular expression, ignoring case.
 
         Args:
@@ -104,7 +104,7 @@ class Records(ABC):
             if entry.kind == "statement" and search(entry.text) and outcome in {None, entry.outcome}
         ]
 
-    def no(self, verb: str, kind: str = "", *, since: int = 0) -> None:
+    def assert_none(self, verb: str, kind: str = "", *, since: int = 0) -> None:
         """Assert that no statement with this verb was received, whether or not it succeeded.
 
         Args:
@@ -113,73 +113,75 @@ class Records(ABC):
         Raises:
             AssertionError: Lists the matching statements.
         """
-        found = (entry for entry in self.statements(since=since) if entry.is_a(verb, kind))
-        _refuse(f"no {verb} {kind}".rstrip(), found)
+        entries = (entry for entry in self.statements(since=since) if entry.is_a(verb, kind))
+        _assert_empty(f"no {verb} {kind}".rstrip(), entries)
 
-    def each_once(self, verb: str, kind: str = "", *, since: int = 0) -> None:
+    def assert_each_once(self, verb: str, kind: str = "", *, since: int = 0) -> None:
         """Assert that this verb succeeded at most once per object. See `assert_none` for the arguments.
 
         Raises:
             AssertionError: Lists the repeated statements.
         """
-        done = [entry for entry in self.statements(since=since, outcome=OK) if entry.is_a(verb, kind)]
-        counts = Counter(map(_about, done))
-        _refuse(f"each {verb} {kind}".rstrip() + " once", (entry for entry in done if counts[_about(entry)] > 1))
+        succeeded = [entry for entry in self.statements(since=since, outcome=OK) if entry.is_a(verb, kind)]
+        counts = Counter(map(_object_key, succeeded))
+        _assert_empty(
+            f"each {verb} {kind}".rstrip() + " once", (entry for entry in succeeded if counts[_object_key(entry)] > 1)
+        )
 
-    def only_reads(self, *, since: int = 0) -> None:
+    def assert_only_reads(self, *, since: int = 0) -> None:
         """Assert that all statements were read-only.
 
         Raises:
             AssertionError: Lists the other statements.
         """
-        others = (entry for entry in self.statements(since=since) if not entry.reads)
-        _refuse("only reads", others)
+        writes = (entry for entry in self.statements(since=since) if not entry.is_read_only)
+        _assert_empty("only reads", writes)
 
 
-def _about(entry: Entry) -> tuple[str, str, Name]:
+def _object_key(entry: JournalEntry) -> tuple[str, str, Name]:
     return ("", "", ()) if entry.form is None else (entry.account, entry.form.kind, entry.form.name)
 
 
-def _refuse(wanted: str, offenders: Iterable[Entry]) -> None:
-    if found := list(offenders):
-        raise AssertionError("\n".join([f"{wanted}, but there were:", *map(str, found)]))
+def _assert_empty(expectation: str, offenders: Iterable[JournalEntry]) -> None:
+    if entries := list(offenders):
+        raise AssertionError("\n".join([f"{expectation}, but there were:", *map(str, entries)]))
 
 
-class Journal(Records):
+class Journal(JournalReader):
     """The in-memory journal of one emulator."""
 
     def __init__(self) -> None:
-        self._entries: list[Entry] = []
+        self._entries: list[JournalEntry] = []
         self._changed = asyncio.Event()
 
     @property
     def next_sequence(self) -> int:
         return len(self._entries) + 1
 
-    def restore(self, entry: Entry, changes: tuple[Change, ...]) -> None:
+    def restore(self, entry: JournalEntry, changes: tuple[RecordChange, ...]) -> None:
         """Append an entry from an earlier process. It is renumbered, because unfinished entries were not saved."""
         self._entries.append(replace(entry, sequence=self.next_sequence, changes=changes))
 
-    def begin(self, entry: Entry) -> Entry:
+    def begin(self, entry: JournalEntry) -> JournalEntry:
         self._entries.append(entry)
-        self._wake()
+        self._notify()
         return entry
 
     def finish(
         self,
-        entry: Entry,
+        entry: JournalEntry,
         outcome: str,
         *,
-        form: Form | None = None,
+        form: StatementForm | None = None,
         detail: str = "",
-        changes: tuple[Change, ...] = (),
-    ) -> Entry:
+        changes: tuple[RecordChange, ...] = (),
+    ) -> JournalEntry:
         finished = replace(entry, outcome=outcome, form=form, detail=detail, changes=changes)
         self._entries[entry.sequence - 1] = finished
-        self._wake()
+        self._notify()
         return finished
 
-    def since(self, sequence: int = 0) -> list[Entry]:
+    def since(self, sequence: int = 0) -> list[JournalEntry]:
         return self._entries[sequence:]
 
     async def wait_for(self, condition: Callable[["Journal"], bool], *, seconds: float = 10) -> None:
@@ -192,6 +194,6 @@ class Journal(Records):
             while not condition(self):
                 await self._changed.wait()
 
-    def _wake(self) -> None:
+    def _notify(self) -> None:
         self._changed.set()
         self._changed = asyncio.Event()

@@ -32,7 +32,7 @@ class _Curve:
     digest: hashes.HashAlgorithm
 
     @property
-    def bytes(self) -> int:
+    def size_bytes(self) -> int:
         """Length in bytes of each half of a signature and of each key coordinate."""
         return (self.curve.key_size + 7) // 8
 
@@ -62,7 +62,7 @@ class UnsupportedKeyError(ValueError):
 
 
 @dataclass(frozen=True)
-class Token:
+class Jwt:
     """A parsed JSON Web Token. Its contents are untrusted until `verify` succeeds."""
 
     header: Mapping[str, Any]
@@ -71,7 +71,7 @@ class Token:
     _signature: bytes
 
     @classmethod
-    def parse(cls, text: str) -> "Token":
+    def parse(cls, text: str) -> "Jwt":
         """Parse the compact serialization.
 
         Raises:
@@ -96,7 +96,7 @@ class Token:
                 key.verify(self._signature, self._signed, padding.PKCS1v15(), _RSA_DIGESTS[algorithm])
                 return
             if isinstance(key, ec.EllipticCurvePublicKey) and algorithm == (curve := _curve(key)).algorithm:
-                halves = self._signature[: curve.bytes], self._signature[curve.bytes :]
+                halves = self._signature[: curve.size_bytes], self._signature[curve.size_bytes :]
                 numbers = (int.from_bytes(half, "big") for half in halves)
                 key.verify(encode_dss_signature(*numbers), self._signed, ec.ECDSA(curve.digest))
                 return
@@ -119,10 +119,10 @@ class Token:
     def audiences(self) -> frozenset[str]:
         """The values of the `aud` claim. Values that are not strings are ignored."""
         audience = self.claims.get("aud")
-        several = audience if isinstance(audience, list) else [audience]
-        return frozenset(each for each in several if isinstance(each, str))
+        values = audience if isinstance(audience, list) else [audience]
+        return frozenset(each for each in values if isinstance(each, str))
 
-    def check_times(self, now: float, *, skew: float, life: float | None = None) -> None:
+    def check_times(self, now: float, *, skew: float, max_age: float | None = None) -> None:
         """Check `iat` and `exp`.
 
         Args:
@@ -136,7 +136,7 @@ class Token:
         issued, expires = self.claim("iat", int), self.claim("exp", int)
         if issued > now + skew:
             raise InvalidTokenError("iat is in the future")
-        if now >= (expires if life is None else min(expires, issued + life)):
+        if now >= (expires if max_age is None else min(expires, issued + max_age)):
             raise ExpiredTokenError("the token has expired")
 
 
@@ -150,7 +150,7 @@ def sign(claims: Mapping[str, object], key: PrivateKey, **header: str) -> str:
     else:
         curve = _curve(key)
         numbers = decode_dss_signature(key.sign(text.encode(), ec.ECDSA(curve.digest)))
-        signature = b"".join(number.to_bytes(curve.bytes, "big") for number in numbers)
+        signature = b"".join(number.to_bytes(curve.size_bytes, "big") for number in numbers)
     return f"{text}.{_encode(signature)}"
 
 
@@ -175,16 +175,16 @@ def _curve(key: ec.EllipticCurvePublicKey | ec.EllipticCurvePrivateKey) -> _Curv
     return _CURVES[key.curve.name]
 
 
-def print_jwk(key: PublicKey, key_id: str) -> dict[str, str]:
+def to_jwk(key: PublicKey, key_id: str) -> dict[str, str]:
     """Return a public key as a JSON Web Key."""
     if isinstance(key, rsa.RSAPublicKey):
         numbers = key.public_numbers()
-        return {"kty": "RSA", "alg": "RS256", "kid": key_id, "n": _number(numbers.n), "e": _number(numbers.e)}
+        return {"kty": "RSA", "alg": "RS256", "kid": key_id, "n": _encode_int(numbers.n), "e": _encode_int(numbers.e)}
     point = key.public_numbers()
     curve = _curve(key)
-    coordinates = (_encode(each.to_bytes(curve.bytes, "big")) for each in (point.x, point.y))
-    facts = {"kty": "EC", "crv": curve.name, "alg": curve.algorithm, "kid": key_id}
-    return facts | dict(zip("xy", coordinates, strict=True))
+    coordinates = (_encode(each.to_bytes(curve.size_bytes, "big")) for each in (point.x, point.y))
+    fields = {"kty": "EC", "crv": curve.name, "alg": curve.algorithm, "kid": key_id}
+    return fields | dict(zip("xy", coordinates, strict=True))
 
 
 def read_jwk(entry: Mapping[str, object]) -> PublicKey:
@@ -206,7 +206,7 @@ def read_jwk(entry: Mapping[str, object]) -> PublicKey:
     raise ValueError(f"a JSON web key of the type {entry['kty']}")
 
 
-def _number(value: int) -> str:
+def _encode_int(value: int) -> str:
     return _encode(value.to_bytes((value.bit_length() + 7) // 8, "big"))
 
 

@@ -9,15 +9,15 @@ from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.ddl import parse_name
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.object_type import ObjectType, Show
-from freehold_devstack.snowflake.object_types import Types
-from freehold_devstack.snowflake.parser import Name, Parser, print_name
+from freehold_devstack.snowflake.object_type import ObjectType, ShowGrammar
+from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.parser import Name, Parser, format_name
 
 ROW_LIMIT = 10_000
 """Maximum number of rows that SHOW returns."""
 
 
-def _characters(pattern: str) -> Iterator[tuple[str, bool]]:
+def _scan_pattern(pattern: str) -> Iterator[tuple[str, bool]]:
     """Yield (character, is wildcard) for a LIKE pattern. A backslash escapes the next character."""
     escaped = False
     for character in pattern:
@@ -28,9 +28,9 @@ def _characters(pattern: str) -> Iterator[tuple[str, bool]]:
             escaped = False
 
 
-def like(pattern: str) -> re.Pattern[str]:
+def compile_like(pattern: str) -> re.Pattern[str]:
     """Compile the LIKE pattern of a SHOW into a case-insensitive regular expression, for use with `fullmatch`."""
-    first, *others = _between_wildcards(pattern)
+    first, *others = _pattern_segments(pattern)
     # Atomic groups match each middle segment at its first occurrence. Backtracking would be too slow for patterns with
     # many wildcards.
     middle = (f"(?>.*?{each})" for each in others[:-1])
@@ -38,22 +38,22 @@ def like(pattern: str) -> re.Pattern[str]:
     return re.compile("".join((first, *middle, last)), re.IGNORECASE | re.DOTALL)
 
 
-def _between_wildcards(pattern: str) -> list[str]:
+def _pattern_segments(pattern: str) -> list[str]:
     """Return fixed-length regular expressions for the segments between the % wildcards."""
-    found = [""]
-    for each, is_wildcard in _characters(pattern):
-        if is_wildcard and each == "%":
-            found.append("")
+    segments = [""]
+    for character, is_wildcard in _scan_pattern(pattern):
+        if is_wildcard and character == "%":
+            segments.append("")
         else:
-            found[-1] += "." if is_wildcard else re.escape(each)
-    return found
+            segments[-1] += "." if is_wildcard else re.escape(character)
+    return segments
 
 
 # --- Filters ---
 
 
 @dataclass(frozen=True)
-class Scope:
+class ShowScope:
     """The operand of IN. Without a name, it refers to the session's current object of the kind.
 
     Attributes:
@@ -66,11 +66,11 @@ class Scope:
 
 
 @dataclass(frozen=True)
-class Filters:
+class ShowFilters:
     """The filters of a SHOW statement."""
 
     pattern: str | None = None
-    scope: Scope | None = None
+    scope: ShowScope | None = None
     prefix: str | None = None
     limit: int | None = None
     after: str | None = None
@@ -78,9 +78,9 @@ class Filters:
     privileges: tuple[str, ...] = ()
 
     @property
-    def name(self) -> str | None:
+    def exact_name(self) -> str | None:
         """The only name that LIKE matches, ignoring case. None if there is no pattern or it has wildcards."""
-        characters = [] if self.pattern is None else list(_characters(self.pattern))
+        characters = [] if self.pattern is None else list(_scan_pattern(self.pattern))
         if self.pattern is None or any(is_wildcard for _, is_wildcard in characters):
             return None
         return "".join(character for character, _ in characters)
@@ -88,20 +88,20 @@ class Filters:
     @property
     def detail(self) -> str:
         """The filters as a string, for `StatementForm.detail`."""
-        named = {
+        clauses = {
             "LIKE": self.pattern,
-            "IN": None if self.scope is None else f"{self.scope.kind} {print_name(self.scope.name or ())}".strip(),
+            "IN": None if self.scope is None else f"{self.scope.kind} {format_name(self.scope.name or ())}".strip(),
             "STARTS WITH": self.prefix,
             "": self.option,
             "LIMIT": None if self.limit is None else str(self.limit),
             "FROM": self.after,
             "WITH PRIVILEGES": ", ".join(self.privileges) or None,
         }
-        return " ".join(f"{words} {value}".strip() for words, value in named.items() if value is not None)
+        return " ".join(f"{words} {value}".strip() for words, value in clauses.items() if value is not None)
 
-    def names(self, objects: Iterable[CatalogObject]) -> list[CatalogObject]:
+    def filter_by_name(self, objects: Iterable[CatalogObject]) -> list[CatalogObject]:
         """Return the objects whose names match LIKE and STARTS WITH."""
-        matcher = None if self.pattern is None else like(self.pattern)
+        matcher = None if self.pattern is None else compile_like(self.pattern)
         return [
             obj
             for obj in objects
@@ -116,14 +116,14 @@ class Filters:
         return objects[: self.limit]
 
 
-def parse_filters(parser: Parser, types: Types, show: Show, scopes: Sequence[str]) -> Filters:
+def parse_filters(parser: Parser, types: TypeRegistry, show: ShowGrammar, scopes: Sequence[str]) -> ShowFilters:
     """Parse the optional LIKE, IN, STARTS WITH, LIMIT and WITH PRIVILEGES clauses, in this order."""
-    filters = Filters()
+    filters = ShowFilters()
     if show.like and parser.accept("LIKE"):
         filters = replace(filters, pattern=parser.string())
-    if show.required:
+    if show.scope_required:
         parser.expect("IN", scopes[-1])
-        filters = replace(filters, scope=Scope(scopes[-1], parse_name(parser, types[scopes[-1]], types)))
+        filters = replace(filters, scope=ShowScope(scopes[-1], parse_name(parser, types[scopes[-1]], types)))
     elif scopes and parser.accept("IN"):
         filters = replace(filters, scope=_parse_scope(parser, types, scopes))
     if show.starts_with and parser.accept("STARTS", "WITH"):
@@ -137,24 +137,24 @@ def parse_filters(parser: Parser, types: Types, show: Show, scopes: Sequence[str
         if parser.accept("FROM"):
             filters = replace(filters, after=parser.string())
     if show.privileges and parser.accept("WITH", "PRIVILEGES"):
-        privileges = parser.list_of(lambda: parser.choose_any(types.privileges))
+        privileges = parser.list_of(lambda: parser.expect_any(types.privileges))
         filters = replace(filters, privileges=tuple(privileges))
     return filters
 
 
-def _parse_scope(parser: Parser, types: Types, scopes: Sequence[str]) -> Scope:
+def _parse_scope(parser: Parser, types: TypeRegistry, scopes: Sequence[str]) -> ShowScope:
     for kind in scopes:
         if parser.accept(kind):
             named = kind != "ACCOUNT" and not parser.at_end() and not _at_filter(parser)
-            return Scope(kind, parse_name(parser, types[kind], types) if named else None)
-    return Scope(scopes[-1], parse_name(parser, types[scopes[-1]], types))
+            return ShowScope(kind, parse_name(parser, types[kind], types) if named else None)
+    return ShowScope(scopes[-1], parse_name(parser, types[scopes[-1]], types))
 
 
 def _at_filter(parser: Parser) -> bool:
     return parser.at("STARTS", "WITH") or parser.at("LIMIT") or parser.at("WITH", "PRIVILEGES")
 
 
-def scopes_of(object_type: ObjectType, types: Types) -> list[str]:
+def allowed_scopes(object_type: ObjectType, types: TypeRegistry) -> list[str]:
     """Return the kinds that IN accepts for a type, outermost first."""
     scopes: list[str] = []
     while object_type.container != "ACCOUNT":
@@ -163,15 +163,17 @@ def scopes_of(object_type: ObjectType, types: Types) -> list[str]:
     return ["ACCOUNT", *scopes] if scopes else []
 
 
-def root_of(context: Context, scopes: Sequence[str], scope: Scope | None, *, named: bool = False) -> CatalogObject:
+def resolve_scope(
+    context: Context, scopes: Sequence[str], scope: ShowScope | None, *, named: bool = False
+) -> CatalogObject:
     """Return the container that a SHOW searches. Without IN, this is the innermost current container.
 
     Raises:
         SqlError: 002043 if the scope is missing or not visible, or 002003 with its name if `named` is set.
     """
     if scope is None:
-        currents = [context.current(kind) for kind in reversed(scopes) if kind != "ACCOUNT"]
-        return next((current for current in currents if current is not None), context.catalog.account)
+        current_objects = [context.current(kind) for kind in reversed(scopes) if kind != "ACCOUNT"]
+        return next((current for current in current_objects if current is not None), context.catalog.account)
     if scope.kind == "ACCOUNT":
         return context.catalog.account
     if scope.name is None:

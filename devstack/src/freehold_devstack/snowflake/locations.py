@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.context import Context
 
-ANYWHERE = "*"
+ANY_LOCATION = "*"
 """An allowed location that matches every URL."""
 
 
 @dataclass(frozen=True)
-class Storage:
+class StorageService:
     """The storage service of one provider.
 
     Attributes:
@@ -45,17 +45,19 @@ _AWS_ENCRYPTION = {
 }
 
 
-def _s3(provider: str) -> Storage:
-    return Storage(provider, "AWS", _AWS_CREDENTIALS, _AWS_ENCRYPTION, "S3")
+def _s3(provider: str) -> StorageService:
+    return StorageService(provider, "AWS", _AWS_CREDENTIALS, _AWS_ENCRYPTION, "S3")
 
 
-STORAGES: Mapping[str, Storage] = {
+STORAGE_SERVICES: Mapping[str, StorageService] = {
     "s3": _s3("S3"),
     "s3gov": _s3("S3GOV"),
     "s3china": _s3("S3CHINA"),
-    "s3compat": Storage("", "AWS", ((_KEY, _NONE),), {}, "S3"),
-    "gcs": Storage("GCS", "GCP", (), {"GCS_SSE_KMS": (_NONE, _KMS), "NONE": (_NONE, _NONE)}, "Google Cloud Storage"),
-    "azure": Storage(
+    "s3compat": StorageService("", "AWS", ((_KEY, _NONE),), {}, "S3"),
+    "gcs": StorageService(
+        "GCS", "GCP", (), {"GCS_SSE_KMS": (_NONE, _KMS), "NONE": (_NONE, _NONE)}, "Google Cloud Storage"
+    ),
+    "azure": StorageService(
         "AZURE",
         "AZURE",
         ((frozenset({"AZURE_SAS_TOKEN"}), _NONE),),
@@ -71,29 +73,29 @@ _AZURE = re.compile(
 )
 
 
-def storage_of(url: str) -> Storage:
+def storage_for_url(url: str) -> StorageService:
     """Return the storage service of a URL.
 
     Raises:
         SqlError: 001011 for an unknown scheme, 999999 for a URL without a bucket or container.
     """
     scheme, separator, rest = url.partition("://")
-    if not separator or scheme not in STORAGES:
+    if not separator or scheme not in STORAGE_SERVICES:
         raise errors.url_prefix(url)
     authority, _, path = rest.partition("/")
     well_formed = _AZURE.fullmatch(authority) and path.strip("/") if scheme == "azure" else _BUCKET.fullmatch(authority)
     if not well_formed:
         raise errors.unnumbered(f"invalid location '{url}'")
-    return STORAGES[scheme]
+    return STORAGE_SERVICES[scheme]
 
 
-def lies_in(url: str, locations: Iterable[str]) -> bool:
+def is_within(url: str, locations: Iterable[str]) -> bool:
     """Return whether a URL equals or is under one of the locations. Paths are case-sensitive."""
-    place = url.rstrip("/") + "/"
-    return any(location == ANYWHERE or place.startswith(location.rstrip("/") + "/") for location in locations)
+    normalized = url.rstrip("/") + "/"
+    return any(location == ANY_LOCATION or normalized.startswith(location.rstrip("/") + "/") for location in locations)
 
 
-def check_private_connectivity(context: Context, storage: Storage) -> None:
+def check_private_connectivity(context: Context, storage: StorageService) -> None:
     """Raise 511300 if the storage is in a different cloud than the account."""
     platform = context.identity.region.partition("_")[0]
     if storage.cloud != platform:

@@ -7,17 +7,24 @@ from typing import TYPE_CHECKING, Protocol
 
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
-from freehold_devstack.snowflake.grammar import Action, Clause, Given, Part, Property, Setting
+from freehold_devstack.snowflake.grammar import (
+    AlterAction,
+    Clause,
+    CustomClause,
+    ObjectProperty,
+    PropertyValues,
+    Setting,
+)
 from freehold_devstack.snowflake.parameters import PARAMETERS
-from freehold_devstack.snowflake.parser import Name, Parser, Vocabulary, print_name
-from freehold_devstack.snowflake.results import Column, Result
+from freehold_devstack.snowflake.parser import KeywordTable, Name, Parser, format_name
+from freehold_devstack.snowflake.results import ResultColumn, ResultSet
 
 if TYPE_CHECKING:
     from freehold_devstack.snowflake.context import Context
 
 
 @dataclass(frozen=True)
-class Form:
+class StatementForm:
     """Summary of a parsed statement, as recorded in the journal.
 
     Attributes:
@@ -35,17 +42,17 @@ class Form:
     acts: bool = False
 
     def __str__(self) -> str:
-        return " ".join(filter(None, (self.verb, self.kind, print_name(self.name), self.detail)))
+        return " ".join(filter(None, (self.verb, self.kind, format_name(self.name), self.detail)))
 
 
 class Statement(Protocol):
     """A parsed statement."""
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         """Summary of the statement, for the journal."""
 
-    def execute(self, context: "Context") -> Result:
+    def execute(self, context: "Context") -> ResultSet:
         """Run the statement. The caller holds a catalog transaction."""
 
 
@@ -58,14 +65,14 @@ class ShowColumn:
         feature: Edition feature required for the column to appear.
     """
 
-    column: Column
+    column: ResultColumn
     value: Callable[["Context", CatalogObject], Scalar]
     history: bool = False
     feature: str | None = None
 
 
 @dataclass(frozen=True)
-class Show:
+class ShowGrammar:
     """The grammar and output of a type's SHOW statement.
 
     Attributes:
@@ -89,14 +96,14 @@ class Show:
     limit: bool = False
     privileges: bool = False
     options: tuple[tuple[str, Callable[["Context", CatalogObject], bool]], ...] = ()
-    required: bool = False
-    named: bool = False
-    cut: bool = False
-    own: bool = False
+    scope_required: bool = False
+    names_missing_scope: bool = False
+    truncates: bool = False
+    has_user_form: bool = False
     built_in: tuple[tuple[Scalar, ...], ...] = ()
 
 
-Describer = Callable[["Context", CatalogObject], Result]
+Describer = Callable[["Context", CatalogObject], ResultSet]
 """Returns the result of DESCRIBE for an object."""
 
 
@@ -104,7 +111,7 @@ Describer = Callable[["Context", CatalogObject], Result]
 
 
 @dataclass(frozen=True)
-class Rights:
+class AccessRules:
     """The privileges that statements require on objects of a type, and the visibility rules.
 
     Attributes:
@@ -128,27 +135,27 @@ class Rights:
     describe: str | None = OWNERSHIP
     show_parameters: str | None = None
     implied: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    own_settings: frozenset[str] = frozenset()
-    known: bool = False
+    self_settings: frozenset[str] = frozenset()
+    visible_to_all: bool = False
     visible_with: tuple[str, ...] = ()
     shown_to: frozenset[str] | None = None
     shown_when: Callable[["Context", CatalogObject], bool] | None = None
 
 
-def _always(_obj: CatalogObject) -> bool:
+def _always_clonable(_obj: CatalogObject) -> bool:
     return True
 
 
-def _not_asked(_context: "Context", _source: CatalogObject, _given: Given) -> None:
+def _default_before_clone(_context: "Context", _source: CatalogObject, _specified: PropertyValues) -> None:
     return None
 
 
-def _as_copied(_context: "Context", copy: CatalogObject, _copies: Mapping[int, int]) -> CatalogObject:
+def _default_after_clone(_context: "Context", copy: CatalogObject, _copies: Mapping[int, int]) -> CatalogObject:
     return copy
 
 
 @dataclass(frozen=True)
-class Copying:
+class CloneRules:
     """The behavior of CLONE and LIKE for a type.
 
     Attributes:
@@ -160,31 +167,31 @@ class Copying:
         like: Returns the properties that CREATE ... LIKE copies. None if LIKE is not supported.
     """
 
-    clone: str | None = None
-    clonable: Callable[[CatalogObject], bool] = _always
-    cloning: Callable[["Context", CatalogObject, Given], None] = _not_asked
-    cloned: Callable[["Context", CatalogObject, Mapping[int, int]], CatalogObject] = _as_copied
-    like: Callable[[CatalogObject], Given] | None = None
+    clone_privilege: str | None = None
+    is_clonable: Callable[[CatalogObject], bool] = _always_clonable
+    before_clone: Callable[["Context", CatalogObject, PropertyValues], None] = _default_before_clone
+    after_clone: Callable[["Context", CatalogObject, Mapping[int, int]], CatalogObject] = _default_after_clone
+    like: Callable[[CatalogObject], PropertyValues] | None = None
 
 
-def _unchanged(_context: "Context", draft: CatalogObject, _given: frozenset[str]) -> CatalogObject:
+def _default_normalize(_context: "Context", draft: CatalogObject, _specified: frozenset[str]) -> CatalogObject:
     return draft
 
 
-def _nothing(_context: "Context", _obj: CatalogObject) -> None:
+def _no_op(_context: "Context", _obj: CatalogObject) -> None:
     return None
 
 
-def _not_followed(_context: "Context", _old: CatalogObject, _new: CatalogObject) -> None:
+def _default_after_rename(_context: "Context", _old: CatalogObject, _new: CatalogObject) -> None:
     return None
 
 
-def _indifferent(_context: "Context", obj: CatalogObject) -> CatalogObject:
+def _default_before_owner_change(_context: "Context", obj: CatalogObject) -> CatalogObject:
     return obj
 
 
 @dataclass(frozen=True)
-class Lifecycle:
+class LifecycleHooks:
     """Type-specific hooks that run when an object is created, changed or dropped.
 
     Attributes:
@@ -199,15 +206,15 @@ class Lifecycle:
         before_replace: Runs before CREATE OR REPLACE drops the old object. None uses `before_drop`.
     """
 
-    settle: Callable[["Context", CatalogObject, frozenset[str]], CatalogObject] = _unchanged
-    created: Callable[["Context", CatalogObject], None] = _nothing
-    redefining: Callable[["Context", CatalogObject], None] = _nothing
-    renamed: Callable[["Context", CatalogObject, CatalogObject], None] = _not_followed
-    owner_changing: Callable[["Context", CatalogObject], CatalogObject] = _indifferent
-    guarding: Callable[["Context", CatalogObject], None] = _nothing
-    dropping: Callable[["Context", CatalogObject], None] = _nothing
-    restricting: Callable[["Context", CatalogObject], None] = _nothing
-    replacing: Callable[["Context", CatalogObject], None] | None = None
+    normalize: Callable[["Context", CatalogObject, frozenset[str]], CatalogObject] = _default_normalize
+    after_create: Callable[["Context", CatalogObject], None] = _no_op
+    before_or_alter: Callable[["Context", CatalogObject], None] = _no_op
+    after_rename: Callable[["Context", CatalogObject, CatalogObject], None] = _default_after_rename
+    before_owner_change: Callable[["Context", CatalogObject], CatalogObject] = _default_before_owner_change
+    check_writable: Callable[["Context", CatalogObject], None] = _no_op
+    before_drop: Callable[["Context", CatalogObject], None] = _no_op
+    before_drop_restrict: Callable[["Context", CatalogObject], None] = _no_op
+    before_replace: Callable[["Context", CatalogObject], None] | None = None
 
 
 # --- Declaration ---
@@ -255,7 +262,7 @@ class ObjectType:
 
     kind: str
     plural: str
-    show: Show
+    show: ShowGrammar
     aliases: tuple[tuple[str, str], ...] = ()
     container: str = "ACCOUNT"
     namespace: str = ""
@@ -263,27 +270,27 @@ class ObjectType:
     noun: str = ""
     title: str = ""
     qualified: bool = False
-    overload: Callable[[Given], str] | None = None
+    overload: Callable[[PropertyValues], str] | None = None
     feature: str | None = None
     modifiers: tuple[Clause, ...] = ()
-    signature: Callable[[Parser], Given] | None = None
-    clauses: tuple[Clause | Part, ...] = ()
+    signature: Callable[[Parser], PropertyValues] | None = None
+    clauses: tuple[Clause | CustomClause, ...] = ()
     required: tuple[str, ...] = ()
-    properties: tuple[Property, ...] = ()
+    properties: tuple[ObjectProperty, ...] = ()
     sources: frozenset[str] = frozenset()
     parameters: tuple[str, ...] = ()
-    listed: frozenset[str] = frozenset()
+    comma_separated: frozenset[str] = frozenset()
     parameters_in_create: bool = True
-    alter_parts: tuple[Part, ...] = ()
-    actions: tuple[Action, ...] = ()
+    alter_parts: tuple[CustomClause, ...] = ()
+    actions: tuple[AlterAction, ...] = ()
     or_replace: bool = True
     or_alter: bool = False
     if_not_exists: bool = True
     renames: bool = True
     moves: bool = True
     swaps: bool = False
-    retained: bool = False
-    kept_days: int | None = None
+    restorable: bool = False
+    undrop_days: int | None = None
     cascades: bool = False
     taggable: bool = True
     tagged_at_creation: bool = True
@@ -293,22 +300,22 @@ class ObjectType:
     extra_describes: tuple[tuple[str, Callable[[Parser], "Statement"]], ...] = ()
     extra_shows: tuple[tuple[str, Callable[[Parser], "Statement"]], ...] = ()
     relation: bool = False
-    rights: Rights = Rights()
-    copying: Copying = Copying()
-    lifecycle: Lifecycle = Lifecycle()
+    access: AccessRules = AccessRules()
+    cloning: CloneRules = CloneRules()
+    lifecycle: LifecycleHooks = LifecycleHooks()
 
     @property
-    def creating(self) -> str:
+    def create_privilege(self) -> str:
         """The privilege on the container that CREATE requires."""
-        return self.rights.create or f"CREATE {self.kind}"
+        return self.access.create or f"CREATE {self.kind}"
 
     @property
-    def class_name(self) -> str:
+    def catalog_namespace(self) -> str:
         """The namespace of the type's permanent objects in the catalog."""
         return self.namespace or self.kind
 
     @property
-    def called(self) -> str:
+    def display_name(self) -> str:
         """The type's noun in status messages."""
         return self.title or self.kind.capitalize()
 
@@ -320,15 +327,15 @@ class ObjectType:
     @cached_property
     def settings(self) -> Mapping[str, Setting]:
         """Properties and parameters by name."""
-        own: dict[str, Setting] = {prop.name: prop for prop in self.properties}
-        return own | {name: PARAMETERS[name] for name in self.parameters}
+        properties: dict[str, Setting] = {prop.name: prop for prop in self.properties}
+        return properties | {name: PARAMETERS[name] for name in self.parameters}
 
     @cached_property
-    def clause_words(self) -> Vocabulary[Clause | Part]:
+    def clause_words(self) -> KeywordTable[Clause | CustomClause]:
         """The clauses, by keywords."""
-        return Vocabulary({clause.words: clause for clause in self.clauses})
+        return KeywordTable({clause.words: clause for clause in self.clauses})
 
     @cached_property
-    def action_words(self) -> Vocabulary[Action]:
+    def action_words(self) -> KeywordTable[AlterAction]:
         """The type-specific forms of ALTER, by keywords."""
-        return Vocabulary({action.words: action for action in self.actions})
+        return KeywordTable({action.words: action for action in self.actions})

@@ -4,26 +4,26 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from freehold_devstack.snowflake.access import KNOWN_PRIVILEGES
 from freehold_devstack.snowflake.object_type import ObjectType
-from freehold_devstack.snowflake.parser import Parser, Vocabulary
-from freehold_devstack.snowflake.unbuilt import UNBUILT
+from freehold_devstack.snowflake.parser import KeywordTable, Parser
+from freehold_devstack.snowflake.unbuilt import UNIMPLEMENTED_TYPES
 
 
-class Types(Mapping[str, ObjectType]):
+class TypeRegistry(Mapping[str, ObjectType]):
     """The object types by kind, with keyword tables for their names, privileges, modifiers and extra statements."""
 
     def __init__(self, declared: Iterable[ObjectType]) -> None:
         self._by_kind = {object_type.kind: object_type for object_type in declared}
         types = self._by_kind.values()
-        privileges = {privilege: privilege for each in types for privilege in each.rights.grantable}
-        self.privileges = Vocabulary(privileges)
-        others = KNOWN_PRIVILEGES.union(*(each.grantable for each in UNBUILT.values()))
-        self.grantable = Vocabulary({**privileges, **{privilege: privilege for privilege in others}})
-        self.modifiers = Vocabulary({clause.words: clause.words for each in types for clause in each.modifiers})
-        self.extra_shows = Vocabulary(dict(extra for each in types for extra in each.extra_shows))
-        self.extra_describes = Vocabulary(dict(extra for each in types for extra in each.extra_describes))
-        self.shows_of_own = Vocabulary({f"USER {each.plural}": each for each in types if each.show.own})
+        privileges = {privilege: privilege for each in types for privilege in each.access.grantable}
+        self.privileges = KeywordTable(privileges)
+        other_privileges = KNOWN_PRIVILEGES.union(*(each.grantable for each in UNIMPLEMENTED_TYPES.values()))
+        self.grantable = KeywordTable({**privileges, **{privilege: privilege for privilege in other_privileges}})
+        self.modifiers = KeywordTable({clause.words: clause.words for each in types for clause in each.modifiers})
+        self.extra_shows = KeywordTable(dict(extra for each in types for extra in each.extra_shows))
+        self.extra_describes = KeywordTable(dict(extra for each in types for extra in each.extra_describes))
+        self.user_shows = KeywordTable({f"USER {each.plural}": each for each in types if each.show.has_user_form})
         self._words = {
-            (plural, creating): self._called(plural=plural, creating=creating)
+            (plural, creating): self._build_keywords(plural=plural, creating=creating)
             for plural in (False, True)
             for creating in (False, True)
         }
@@ -37,15 +37,15 @@ class Types(Mapping[str, ObjectType]):
     def __len__(self) -> int:
         return len(self._by_kind)
 
-    def _called(self, *, plural: bool, creating: bool) -> Vocabulary[ObjectType]:
+    def _build_keywords(self, *, plural: bool, creating: bool) -> KeywordTable[ObjectType]:
         by_words: dict[str, ObjectType] = {}
         for object_type in self.values():
             by_words[object_type.plural if plural else object_type.kind] = object_type
-            for singular, several in () if creating else object_type.aliases:
-                by_words[several if plural else singular] = object_type
-        return Vocabulary(by_words)
+            for singular, plural_alias in () if creating else object_type.aliases:
+                by_words[plural_alias if plural else singular] = object_type
+        return KeywordTable(by_words)
 
-    def is_next(self, parser: Parser) -> bool:
+    def at_type(self, parser: Parser) -> bool:
         """Return whether the next tokens name an object type."""
         return parser.at_any(self._words[False, False])
 

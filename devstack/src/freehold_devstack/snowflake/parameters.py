@@ -5,7 +5,16 @@ from dataclasses import dataclass
 from zoneinfo import available_timezones
 
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Scalar
-from freehold_devstack.snowflake.values import SIZES, Boolean, Choice, Integer, Reference, ScalarType, Text, choice
+from freehold_devstack.snowflake.values import (
+    WAREHOUSE_SIZES,
+    Boolean,
+    Choice,
+    Integer,
+    ObjectReference,
+    ScalarType,
+    Text,
+    choice,
+)
 
 _LOG_LEVELS = choice("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
 _GEO_FORMATS = choice("GeoJSON", "WKT", "WKB", "EWKT", "EWKB")
@@ -15,7 +24,7 @@ _TIMESTAMP_FORMAT = "YYYY-MM-DD HH24:MI:SS.FF3 TZHTZM"
 
 
 @dataclass(frozen=True)
-class Parameter:
+class ParameterDefinition:
     """The definition of a parameter.
 
     Attributes:
@@ -29,180 +38,225 @@ class Parameter:
     default: Scalar
     description: str
     requires: str | None = None
-    standard_high: int | None = None
+    standard_max: int | None = None
     only_role: str | None = None
 
 
-PARAMETERS: Mapping[str, Parameter] = {
+PARAMETERS: Mapping[str, ParameterDefinition] = {
     parameter.name: parameter
     for parameter in (
-        Parameter(
+        ParameterDefinition(
             "DATA_RETENTION_TIME_IN_DAYS",
             Integer(0, 90),
             1,
             "days for which dropped and changed data is kept",
-            standard_high=1,
+            standard_max=1,
         ),
-        Parameter("MAX_DATA_EXTENSION_TIME_IN_DAYS", Integer(0, 90), 14, "maximum number of days to extend retention"),
-        Parameter("EXTERNAL_VOLUME", Reference("EXTERNAL VOLUME"), "", "default external volume of Iceberg tables"),
-        Parameter(
-            "CATALOG", Reference("INTEGRATION", frozenset({"SNOWFLAKE"})), "", "default catalog of Iceberg tables"
+        ParameterDefinition(
+            "MAX_DATA_EXTENSION_TIME_IN_DAYS", Integer(0, 90), 14, "maximum number of days to extend retention"
         ),
-        Parameter("REPLACE_INVALID_CHARACTERS", Boolean(), False, "replace invalid UTF-8 characters in Iceberg tables"),
-        Parameter("DEFAULT_DDL_COLLATION", Text(), "", "collation used for all new columns"),
-        Parameter(
+        ParameterDefinition(
+            "EXTERNAL_VOLUME", ObjectReference("EXTERNAL VOLUME"), "", "default external volume of Iceberg tables"
+        ),
+        ParameterDefinition(
+            "CATALOG", ObjectReference("INTEGRATION", frozenset({"SNOWFLAKE"})), "", "default catalog of Iceberg tables"
+        ),
+        ParameterDefinition(
+            "REPLACE_INVALID_CHARACTERS", Boolean(), False, "replace invalid UTF-8 characters in Iceberg tables"
+        ),
+        ParameterDefinition("DEFAULT_DDL_COLLATION", Text(), "", "collation used for all new columns"),
+        ParameterDefinition(
             "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU",
-            Reference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
+            ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
             "SYSTEM_COMPUTE_POOL_CPU",
             "preferred CPU compute pool for notebooks",
         ),
-        Parameter(
+        ParameterDefinition(
             "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU",
-            Reference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
+            ObjectReference("COMPUTE POOL", frozenset({"SYSTEM_COMPUTE_POOL_CPU", "SYSTEM_COMPUTE_POOL_GPU"})),
             "SYSTEM_COMPUTE_POOL_GPU",
             "preferred GPU compute pool for notebooks",
         ),
-        Parameter(
+        ParameterDefinition(
             "STORAGE_SERIALIZATION_POLICY",
             choice("COMPATIBLE", "OPTIMIZED"),
             "OPTIMIZED",
             "storage serialization policy of Iceberg tables",
         ),
-        Parameter("FEATURE_RBAC_INHERITED_GRANTS", choice("ENABLED", "DISABLED"), "DISABLED", "inherited grants"),
-        Parameter("LOG_LEVEL", _LOG_LEVELS, "OFF", "level of log messages kept", requires="MODIFY LOG LEVEL"),
-        Parameter("LOG_EVENT_LEVEL", _LOG_LEVELS, "OFF", "level of log events kept", requires="MODIFY LOG LEVEL"),
-        Parameter(
+        ParameterDefinition(
+            "FEATURE_RBAC_INHERITED_GRANTS", choice("ENABLED", "DISABLED"), "DISABLED", "inherited grants"
+        ),
+        ParameterDefinition("LOG_LEVEL", _LOG_LEVELS, "OFF", "level of log messages kept", requires="MODIFY LOG LEVEL"),
+        ParameterDefinition(
+            "LOG_EVENT_LEVEL", _LOG_LEVELS, "OFF", "level of log events kept", requires="MODIFY LOG LEVEL"
+        ),
+        ParameterDefinition(
             "METRIC_LEVEL", choice("ALL", "NONE"), "NONE", "metrics that are collected", requires="MODIFY METRIC LEVEL"
         ),
-        Parameter(
+        ParameterDefinition(
             "TRACE_LEVEL",
             choice("ALWAYS", "ON_EVENT", "PROPAGATE", "OFF"),
             "OFF",
             "trace events that are collected",
             requires="MODIFY TRACE LEVEL",
         ),
-        Parameter(
+        ParameterDefinition(
             "AUTO_EVENT_LOGGING",
             choice("LOGGING", "TRACING", "ALL", "OFF"),
             "OFF",
             "log messages and trace events that Snowflake Scripting adds",
         ),
-        Parameter("SUSPEND_TASK_AFTER_NUM_FAILURES", Integer(0), 10, "failures in a row that suspend a task"),
-        Parameter("TASK_AUTO_RETRY_ATTEMPTS", Integer(0, 30), 0, "automatic retries of a task graph"),
-        Parameter(
-            "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", Choice(SIZES), "Medium", "first size of a serverless task"
+        ParameterDefinition("SUSPEND_TASK_AFTER_NUM_FAILURES", Integer(0), 10, "failures in a row that suspend a task"),
+        ParameterDefinition("TASK_AUTO_RETRY_ATTEMPTS", Integer(0, 30), 0, "automatic retries of a task graph"),
+        ParameterDefinition(
+            "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE",
+            Choice(WAREHOUSE_SIZES),
+            "Medium",
+            "first size of a serverless task",
         ),
-        Parameter("USER_TASK_TIMEOUT_MS", Integer(0, 604_800_000), 3_600_000, "time limit of a task run"),
-        Parameter(
+        ParameterDefinition("USER_TASK_TIMEOUT_MS", Integer(0, 604_800_000), 3_600_000, "time limit of a task run"),
+        ParameterDefinition(
             "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS", Integer(10, 604_800), 30, "shortest time between task runs"
         ),
-        Parameter("QUOTED_IDENTIFIERS_IGNORE_CASE", Boolean(), False, "ignore the case of quoted identifiers"),
-        Parameter("ENABLE_CONSOLE_OUTPUT", Boolean(), False, "write the standard output of procedures to the console"),
-        Parameter("PIPE_EXECUTION_PAUSED", Boolean(), False, "pause all pipes"),
-        Parameter("MAX_CONCURRENCY_LEVEL", Integer(1), 8, "concurrency level of a warehouse's cluster"),
-        Parameter("STATEMENT_QUEUED_TIMEOUT_IN_SECONDS", Integer(0), 0, "time limit of a queued statement"),
-        Parameter("STATEMENT_TIMEOUT_IN_SECONDS", Integer(0, 604_800), 172_800, "time limit of a running statement"),
-        Parameter("FALLBACK_WAREHOUSE", Reference("WAREHOUSE"), "", "warehouse that takes what times out here"),
-        Parameter(
+        ParameterDefinition(
+            "QUOTED_IDENTIFIERS_IGNORE_CASE", Boolean(), False, "ignore the case of quoted identifiers"
+        ),
+        ParameterDefinition(
+            "ENABLE_CONSOLE_OUTPUT", Boolean(), False, "write the standard output of procedures to the console"
+        ),
+        ParameterDefinition("PIPE_EXECUTION_PAUSED", Boolean(), False, "pause all pipes"),
+        ParameterDefinition("MAX_CONCURRENCY_LEVEL", Integer(1), 8, "concurrency level of a warehouse's cluster"),
+        ParameterDefinition("STATEMENT_QUEUED_TIMEOUT_IN_SECONDS", Integer(0), 0, "time limit of a queued statement"),
+        ParameterDefinition(
+            "STATEMENT_TIMEOUT_IN_SECONDS", Integer(0, 604_800), 172_800, "time limit of a running statement"
+        ),
+        ParameterDefinition(
+            "FALLBACK_WAREHOUSE", ObjectReference("WAREHOUSE"), "", "warehouse that takes what times out here"
+        ),
+        ParameterDefinition(
             "NETWORK_POLICY",
-            Reference("NETWORK POLICY", privilege=None),
+            ObjectReference("NETWORK POLICY", privilege=None),
             "",
             "Network policy assigned for the given target.",
         ),
-        Parameter("ABORT_DETACHED_QUERY", Boolean(), False, "end queries whose client has gone"),
-        Parameter("AUTOCOMMIT", Boolean(), True, "commit each statement"),
-        Parameter("CLIENT_SESSION_KEEP_ALIVE", Boolean(), False, "keep the session alive while idle"),
-        Parameter(
+        ParameterDefinition("ABORT_DETACHED_QUERY", Boolean(), False, "end queries whose client has gone"),
+        ParameterDefinition("AUTOCOMMIT", Boolean(), True, "commit each statement"),
+        ParameterDefinition("CLIENT_SESSION_KEEP_ALIVE", Boolean(), False, "keep the session alive while idle"),
+        ParameterDefinition(
             "CLIENT_SESSION_KEEP_ALIVE_HEARTBEAT_FREQUENCY", Integer(900, 3600), 3600, "seconds between heartbeats"
         ),
-        Parameter("CLIENT_TELEMETRY_ENABLED", Boolean(), False, "let the driver send telemetry"),
-        Parameter("DATE_OUTPUT_FORMAT", Text(), "YYYY-MM-DD", "how dates are printed"),
-        Parameter("LOCK_TIMEOUT", Integer(0), 43_200, "time limit of waiting for a lock"),
-        Parameter("MULTI_STATEMENT_COUNT", Integer(0), 1, "number of statements in a request; 0 is any"),
-        Parameter("QUERY_TAG", Text(max_length=2000), "", "text that marks the statements of the session"),
-        Parameter("ROWS_PER_RESULTSET", Integer(0), 0, "maximum number of rows in a result"),
-        Parameter("TIMESTAMP_LTZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_LTZ is printed"),
-        Parameter("TIMESTAMP_NTZ_OUTPUT_FORMAT", Text(), "YYYY-MM-DD HH24:MI:SS.FF3", "how TIMESTAMP_NTZ is printed"),
-        Parameter("TIMESTAMP_OUTPUT_FORMAT", Text(), _TIMESTAMP_FORMAT, "how timestamps are printed"),
-        Parameter("TIMESTAMP_TZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_TZ is printed"),
-        Parameter(
+        ParameterDefinition("CLIENT_TELEMETRY_ENABLED", Boolean(), False, "let the driver send telemetry"),
+        ParameterDefinition("DATE_OUTPUT_FORMAT", Text(), "YYYY-MM-DD", "how dates are printed"),
+        ParameterDefinition("LOCK_TIMEOUT", Integer(0), 43_200, "time limit of waiting for a lock"),
+        ParameterDefinition("MULTI_STATEMENT_COUNT", Integer(0), 1, "number of statements in a request; 0 is any"),
+        ParameterDefinition("QUERY_TAG", Text(max_length=2000), "", "text that marks the statements of the session"),
+        ParameterDefinition("ROWS_PER_RESULTSET", Integer(0), 0, "maximum number of rows in a result"),
+        ParameterDefinition("TIMESTAMP_LTZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_LTZ is printed"),
+        ParameterDefinition(
+            "TIMESTAMP_NTZ_OUTPUT_FORMAT", Text(), "YYYY-MM-DD HH24:MI:SS.FF3", "how TIMESTAMP_NTZ is printed"
+        ),
+        ParameterDefinition("TIMESTAMP_OUTPUT_FORMAT", Text(), _TIMESTAMP_FORMAT, "how timestamps are printed"),
+        ParameterDefinition("TIMESTAMP_TZ_OUTPUT_FORMAT", Text(), "", "how TIMESTAMP_TZ is printed"),
+        ParameterDefinition(
             "TIMEZONE", Text(check=lambda name: name in available_timezones()), "America/Los_Angeles", "time zone"
         ),
-        Parameter("USE_CACHED_RESULT", Boolean(), True, "answer repeated queries from cached results"),
-        Parameter("WEEK_START", Integer(0, 7), 0, "first day of the week"),
-        Parameter("NOORDER_SEQUENCE_AS_DEFAULT", Boolean(), True, "new sequences are NOORDER"),
-        Parameter("SERVERLESS_TASK_MAX_STATEMENT_SIZE", TASK_SIZE, "XXLARGE", "largest size of a serverless task"),
-        Parameter("SERVERLESS_TASK_MIN_STATEMENT_SIZE", TASK_SIZE, "XSMALL", "smallest size of a serverless task"),
-        Parameter("BINARY_INPUT_FORMAT", choice("HEX", "BASE64", "UTF-8", "UTF8"), "HEX", "how binary is read"),
-        Parameter("BINARY_OUTPUT_FORMAT", choice("HEX", "BASE64"), "HEX", "how binary is printed"),
-        Parameter("CLIENT_MEMORY_LIMIT", Integer(0), 1536, "megabytes that a client uses for results"),
-        Parameter(
+        ParameterDefinition("USE_CACHED_RESULT", Boolean(), True, "answer repeated queries from cached results"),
+        ParameterDefinition("WEEK_START", Integer(0, 7), 0, "first day of the week"),
+        ParameterDefinition("NOORDER_SEQUENCE_AS_DEFAULT", Boolean(), True, "new sequences are NOORDER"),
+        ParameterDefinition(
+            "SERVERLESS_TASK_MAX_STATEMENT_SIZE", TASK_SIZE, "XXLARGE", "largest size of a serverless task"
+        ),
+        ParameterDefinition(
+            "SERVERLESS_TASK_MIN_STATEMENT_SIZE", TASK_SIZE, "XSMALL", "smallest size of a serverless task"
+        ),
+        ParameterDefinition(
+            "BINARY_INPUT_FORMAT", choice("HEX", "BASE64", "UTF-8", "UTF8"), "HEX", "how binary is read"
+        ),
+        ParameterDefinition("BINARY_OUTPUT_FORMAT", choice("HEX", "BASE64"), "HEX", "how binary is printed"),
+        ParameterDefinition("CLIENT_MEMORY_LIMIT", Integer(0), 1536, "megabytes that a client uses for results"),
+        ParameterDefinition(
             "CLIENT_METADATA_REQUEST_USE_CONNECTION_CTX", Boolean(), False, "look for metadata in the current schema"
         ),
-        Parameter("CLIENT_PREFETCH_THREADS", Integer(1, 10), 4, "threads of a client that fetch results"),
-        Parameter("CLIENT_RESULT_CHUNK_SIZE", Integer(16, 160), 160, "megabytes of a part of a result"),
-        Parameter("CLIENT_RESULT_COLUMN_CASE_INSENSITIVE", Boolean(), False, "ignore the case of result columns"),
-        Parameter(
+        ParameterDefinition("CLIENT_PREFETCH_THREADS", Integer(1, 10), 4, "threads of a client that fetch results"),
+        ParameterDefinition("CLIENT_RESULT_CHUNK_SIZE", Integer(16, 160), 160, "megabytes of a part of a result"),
+        ParameterDefinition(
+            "CLIENT_RESULT_COLUMN_CASE_INSENSITIVE", Boolean(), False, "ignore the case of result columns"
+        ),
+        ParameterDefinition(
             "CLIENT_TIMESTAMP_TYPE_MAPPING",
             choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ"),
             "TIMESTAMP_LTZ",
             "type of a bound timestamp",
         ),
-        Parameter("DATE_INPUT_FORMAT", Text(), "AUTO", "how dates are read"),
-        Parameter(
+        ParameterDefinition("DATE_INPUT_FORMAT", Text(), "AUTO", "how dates are read"),
+        ParameterDefinition(
             "ENABLE_UNLOAD_PHYSICAL_TYPE_OPTIMIZATION", Boolean(), True, "narrow the types of unloaded Parquet columns"
         ),
-        Parameter("ERROR_ON_NONDETERMINISTIC_MERGE", Boolean(), True, "refuse a MERGE that has no one result"),
-        Parameter("ERROR_ON_NONDETERMINISTIC_UPDATE", Boolean(), False, "refuse an UPDATE that has no one result"),
-        Parameter("GEOGRAPHY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOGRAPHY is printed"),
-        Parameter("GEOMETRY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOMETRY is printed"),
-        Parameter("JDBC_TREAT_DECIMAL_AS_INT", Boolean(), True, "JDBC takes whole decimals for integers"),
-        Parameter("JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC", Boolean(), False, "JDBC takes TIMESTAMP_NTZ for UTC"),
-        Parameter("JDBC_USE_SESSION_TIMEZONE", Boolean(), True, "JDBC uses the time zone of the session"),
-        Parameter("JSON_INDENT", Integer(0, 16), 2, "blanks of indentation in printed JSON"),
-        Parameter("JS_TREAT_INTEGER_AS_BIGINT", Boolean(), False, "Node.js takes integers for BigInt"),
-        Parameter("ODBC_TREAT_DECIMAL_AS_INT", Boolean(), False, "ODBC takes whole decimals for integers"),
-        Parameter("S3_STAGE_VPCE_DNS_NAME", Text(), "", "DNS name of the VPC endpoint of S3 stages"),
-        Parameter("STRICT_JSON_OUTPUT", Boolean(), False, "print JSON by the standard alone"),
-        Parameter("TIMESTAMP_DAY_IS_ALWAYS_24H", Boolean(), False, "a day that is added has 24 hours"),
-        Parameter("TIMESTAMP_INPUT_FORMAT", Text(), "AUTO", "how timestamps are read"),
-        Parameter(
+        ParameterDefinition(
+            "ERROR_ON_NONDETERMINISTIC_MERGE", Boolean(), True, "refuse a MERGE that has no one result"
+        ),
+        ParameterDefinition(
+            "ERROR_ON_NONDETERMINISTIC_UPDATE", Boolean(), False, "refuse an UPDATE that has no one result"
+        ),
+        ParameterDefinition("GEOGRAPHY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOGRAPHY is printed"),
+        ParameterDefinition("GEOMETRY_OUTPUT_FORMAT", _GEO_FORMATS, "GeoJSON", "how GEOMETRY is printed"),
+        ParameterDefinition("JDBC_TREAT_DECIMAL_AS_INT", Boolean(), True, "JDBC takes whole decimals for integers"),
+        ParameterDefinition("JDBC_TREAT_TIMESTAMP_NTZ_AS_UTC", Boolean(), False, "JDBC takes TIMESTAMP_NTZ for UTC"),
+        ParameterDefinition("JDBC_USE_SESSION_TIMEZONE", Boolean(), True, "JDBC uses the time zone of the session"),
+        ParameterDefinition("JSON_INDENT", Integer(0, 16), 2, "blanks of indentation in printed JSON"),
+        ParameterDefinition("JS_TREAT_INTEGER_AS_BIGINT", Boolean(), False, "Node.js takes integers for BigInt"),
+        ParameterDefinition("ODBC_TREAT_DECIMAL_AS_INT", Boolean(), False, "ODBC takes whole decimals for integers"),
+        ParameterDefinition("S3_STAGE_VPCE_DNS_NAME", Text(), "", "DNS name of the VPC endpoint of S3 stages"),
+        ParameterDefinition("STRICT_JSON_OUTPUT", Boolean(), False, "print JSON by the standard alone"),
+        ParameterDefinition("TIMESTAMP_DAY_IS_ALWAYS_24H", Boolean(), False, "a day that is added has 24 hours"),
+        ParameterDefinition("TIMESTAMP_INPUT_FORMAT", Text(), "AUTO", "how timestamps are read"),
+        ParameterDefinition(
             "TIMESTAMP_TYPE_MAPPING",
             choice("TIMESTAMP_LTZ", "TIMESTAMP_NTZ", "TIMESTAMP_TZ"),
             "TIMESTAMP_NTZ",
             "what TIMESTAMP stands for",
         ),
-        Parameter("TIME_INPUT_FORMAT", Text(), "AUTO", "how times are read"),
-        Parameter("TIME_OUTPUT_FORMAT", Text(), "HH24:MI:SS", "how times are printed"),
-        Parameter("TRANSACTION_ABORT_ON_ERROR", Boolean(), False, "a failed statement ends its transaction"),
-        Parameter("TRANSACTION_DEFAULT_ISOLATION_LEVEL", choice("READ COMMITTED"), "READ COMMITTED", "isolation level"),
-        Parameter("TWO_DIGIT_CENTURY_START", Integer(1900, 2100), 1970, "first year of two digits"),
-        Parameter("UNSUPPORTED_DDL_ACTION", choice("IGNORE", "FAIL"), "IGNORE", "what becomes of unsupported DDL"),
-        Parameter("WEEK_OF_YEAR_POLICY", Integer(0, 1), 0, "how the weeks of a year are counted"),
-        Parameter("SEARCH_PATH", Text(), "$current, $public", "where unqualified names are looked for"),
-        Parameter("SIMULATED_DATA_SHARING_CONSUMER", Text(), "", "consumer whose view of shared data is shown"),
-        Parameter(
+        ParameterDefinition("TIME_INPUT_FORMAT", Text(), "AUTO", "how times are read"),
+        ParameterDefinition("TIME_OUTPUT_FORMAT", Text(), "HH24:MI:SS", "how times are printed"),
+        ParameterDefinition("TRANSACTION_ABORT_ON_ERROR", Boolean(), False, "a failed statement ends its transaction"),
+        ParameterDefinition(
+            "TRANSACTION_DEFAULT_ISOLATION_LEVEL", choice("READ COMMITTED"), "READ COMMITTED", "isolation level"
+        ),
+        ParameterDefinition("TWO_DIGIT_CENTURY_START", Integer(1900, 2100), 1970, "first year of two digits"),
+        ParameterDefinition(
+            "UNSUPPORTED_DDL_ACTION", choice("IGNORE", "FAIL"), "IGNORE", "what becomes of unsupported DDL"
+        ),
+        ParameterDefinition("WEEK_OF_YEAR_POLICY", Integer(0, 1), 0, "how the weeks of a year are counted"),
+        ParameterDefinition("SEARCH_PATH", Text(), "$current, $public", "where unqualified names are looked for"),
+        ParameterDefinition(
+            "SIMULATED_DATA_SHARING_CONSUMER", Text(), "", "consumer whose view of shared data is shown"
+        ),
+        ParameterDefinition(
             "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR", Boolean(), False, "show queries that failed", requires="AUDIT"
         ),
-        Parameter(
+        ParameterDefinition(
             "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR", Boolean(), False, "show errors of secure objects", requires="AUDIT"
         ),
-        Parameter(
+        ParameterDefinition(
             "PREVENT_UNLOAD_TO_INLINE_URL", Boolean(), False, "forbid unloading to URLs", only_role="ACCOUNTADMIN"
         ),
-        Parameter(
+        ParameterDefinition(
             "PREVENT_UNLOAD_TO_INTERNAL_STAGES",
             Boolean(),
             False,
             "forbid unloading to internal stages",
             only_role="ACCOUNTADMIN",
         ),
-        Parameter("ALLOW_ID_TOKEN", Boolean(), False, "let clients keep tokens of browser log-ins"),
-        Parameter("CLIENT_ENCRYPTION_KEY_SIZE", Choice({"128": "128", "256": "256"}), "128", "bits of clients' keys"),
-        Parameter("ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", Boolean(), False, "network policies govern stages"),
-        Parameter("PERIODIC_DATA_REKEYING", Boolean(), False, "encrypt old data anew every year"),
-        Parameter("SSO_LOGIN_PAGE", Boolean(), False, "redirect log-ins to the identity provider"),
-        Parameter("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "refuse to grant privileges to users"),
+        ParameterDefinition("ALLOW_ID_TOKEN", Boolean(), False, "let clients keep tokens of browser log-ins"),
+        ParameterDefinition(
+            "CLIENT_ENCRYPTION_KEY_SIZE", Choice({"128": "128", "256": "256"}), "128", "bits of clients' keys"
+        ),
+        ParameterDefinition(
+            "ENFORCE_NETWORK_RULES_FOR_INTERNAL_STAGES", Boolean(), False, "network policies govern stages"
+        ),
+        ParameterDefinition("PERIODIC_DATA_REKEYING", Boolean(), False, "encrypt old data anew every year"),
+        ParameterDefinition("SSO_LOGIN_PAGE", Boolean(), False, "redirect log-ins to the identity provider"),
+        ParameterDefinition("DISABLE_USER_PRIVILEGE_GRANTS", Boolean(), False, "refuse to grant privileges to users"),
     )
 }
 
@@ -313,16 +367,16 @@ STORAGE_PARAMETERS = (
 
 
 @dataclass(frozen=True)
-class InForce:
+class EffectiveValue:
     """A parameter's value and the kind of object it is set on. The level is empty for a default."""
 
     value: Scalar
     level: str
 
 
-def in_force(catalog: Catalog, obj: CatalogObject, name: str) -> InForce:
+def effective_value(catalog: Catalog, obj: CatalogObject, name: str) -> EffectiveValue:
     """Return a parameter's value from the object, else from its nearest container, else the default."""
-    for step in catalog.lineage(obj):
-        if name in step.parameters:
-            return InForce(step.parameters[name], step.kind)
-    return InForce(PARAMETERS[name].default, "")
+    for ancestor in catalog.lineage(obj):
+        if name in ancestor.parameters:
+            return EffectiveValue(ancestor.parameters[name], ancestor.kind)
+    return EffectiveValue(PARAMETERS[name].default, "")

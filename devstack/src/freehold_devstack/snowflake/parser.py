@@ -9,7 +9,7 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 
-MAX_IDENTIFIER = 255
+MAX_IDENTIFIER_LENGTH = 255
 """Maximum identifier length in characters, excluding quotes."""
 
 Name = tuple[str, ...]
@@ -24,23 +24,23 @@ def phrases(text: str) -> tuple[str, ...]:
 
 
 Item = TypeVar("Item")
-Meaning = TypeVar("Meaning")
+Mapped = TypeVar("Mapped")
 
 
-class Vocabulary(Generic[Meaning]):
+class KeywordTable(Generic[Mapped]):
     """A lookup table from phrases of one or more keywords to values.
 
     Args:
         values: Values by space-separated phrase. An empty phrase is ignored.
     """
 
-    def __init__(self, meanings: Mapping[str, Meaning]) -> None:
-        self._by_first: dict[str, list[tuple[tuple[str, ...], Meaning]]] = {}
-        split = [(tuple(phrase.split()), meaning) for phrase, meaning in meanings.items() if phrase]
-        for words, meaning in sorted(split, key=lambda entry: len(entry[0]), reverse=True):
-            self._by_first.setdefault(words[0], []).append((words, meaning))
+    def __init__(self, values: Mapping[str, Mapped]) -> None:
+        self._by_first: dict[str, list[tuple[tuple[str, ...], Mapped]]] = {}
+        split = [(tuple(phrase.split()), value) for phrase, value in values.items() if phrase]
+        for words, value in sorted(split, key=lambda entry: len(entry[0]), reverse=True):
+            self._by_first.setdefault(words[0], []).append((words, value))
 
-    def beginning_with(self, word: str) -> Sequence[tuple[tuple[str, ...], Meaning]]:
+    def starting_with(self, word: str) -> Sequence[tuple[tuple[str, ...], Mapped]]:
         """Return the (words, value) pairs of the phrases that start with this word, longest first."""
         return self._by_first.get(word, ())
 
@@ -79,17 +79,17 @@ class Literal:
     group: tuple[tuple[str, "Literal"], ...] | None = None
 
 
-def print_identifier(part: str) -> str:
+def format_identifier(part: str) -> str:
     """Format an identifier as Snowflake does in qualified names, with quotes only if needed."""
     return part if _BARE.fullmatch(part) else '"' + part.replace('"', '""') + '"'
 
 
-def print_name(parts: Sequence[str]) -> str:
+def format_name(parts: Sequence[str]) -> str:
     """Format a qualified name as Snowflake does."""
-    return ".".join(map(print_identifier, parts))
+    return ".".join(map(format_identifier, parts))
 
 
-def qualified(name: Name, schema: Name) -> Name:
+def qualify(name: Name, schema: Name) -> Name:
     """Return the fully qualified name, taking missing qualifiers from `schema`."""
     return (*schema[: len(schema) + 1 - len(name)], *name)
 
@@ -137,7 +137,7 @@ class Parser:
         """Return whether these keywords or operators come next."""
         return self._matches(self._next, words)
 
-    def ahead(self, *words: str) -> bool:
+    def has_ahead(self, *words: str) -> bool:
         """Return whether this sequence of keywords or operators occurs anywhere in the remaining input."""
         return any(self._matches(index, words) for index in range(self._next, len(self._tokens)))
 
@@ -147,8 +147,10 @@ class Parser:
             return False
         if len(words) == 1:
             return True
-        found = tokens[index : index + len(words)]
-        return len(found) == len(words) and all(token.keyword == word for token, word in zip(found, words, strict=True))
+        window = tokens[index : index + len(words)]
+        return len(window) == len(words) and all(
+            token.keyword == word for token, word in zip(window, words, strict=True)
+        )
 
     def accept(self, *words: str) -> bool:
         """Consume these keywords or operators if they come next, and return whether they did."""
@@ -161,40 +163,40 @@ class Parser:
         """Like `accept`, for space-separated words in one string."""
         return self.accept(*phrase.split())
 
-    def accept_any(self, vocabulary: Vocabulary[Meaning]) -> Meaning | None:
+    def accept_any(self, table: KeywordTable[Mapped]) -> Mapped | None:
         """Consume the longest matching phrase and return its value, or None if no phrase matches."""
-        for words, meaning in vocabulary.beginning_with(self.token.keyword):
+        for words, value in table.starting_with(self.token.keyword):
             if self.accept(*words):
-                return meaning
+                return value
         return None
 
-    def choose_any(self, vocabulary: Vocabulary[Meaning]) -> Meaning:
+    def expect_any(self, table: KeywordTable[Mapped]) -> Mapped:
         """Like `accept_any`, but raise a syntax error if no phrase matches."""
-        meaning = self.accept_any(vocabulary)
-        if meaning is None:
+        value = self.accept_any(table)
+        if value is None:
             raise self.unexpected()
-        return meaning
+        return value
 
-    def at_any(self, vocabulary: Vocabulary[Meaning]) -> bool:
+    def at_any(self, table: KeywordTable[Mapped]) -> bool:
         """Return whether one of the phrases comes next."""
-        return any(self.at(*words) for words, _ in vocabulary.beginning_with(self.token.keyword))
+        return any(self.at(*words) for words, _ in table.starting_with(self.token.keyword))
 
-    def accept_next_of_list(self) -> bool:
+    def accept_list_comma(self) -> bool:
         """Consume a comma, unless two words follow it and so start another clause."""
         ahead = [token.kind for token in self._tokens[self._next + 1 : self._next + 3]]
         return {*ahead} - {TokenKind.WORD, TokenKind.QUOTED} != set() and self.accept(",")
 
-    def list_of(self, take: Callable[[], Item]) -> list[Item]:
+    def list_of(self, parse_item: Callable[[], Item]) -> list[Item]:
         """Parse one or more comma-separated items."""
-        items = [take()]
+        items = [parse_item()]
         while self.accept(","):
-            items.append(take())
+            items.append(parse_item())
         return items
 
-    def bracketed_list_of(self, take: Callable[[], Item]) -> list[Item]:
+    def parenthesized_list_of(self, parse_item: Callable[[], Item]) -> list[Item]:
         """Parse one or more comma-separated items in parentheses."""
         self.expect("(")
-        items = self.list_of(take)
+        items = self.list_of(parse_item)
         self.expect(")")
         return items
 
@@ -204,7 +206,7 @@ class Parser:
             if not self.accept(word):
                 raise self.unexpected()
 
-    def choose(self, *words: str) -> str:
+    def expect_one_of(self, *words: str) -> str:
         """Consume and return one of these words, or raise a syntax error."""
         for word in words:
             if self.accept(word):
@@ -228,7 +230,7 @@ class Parser:
     def _at_string_assignment(self) -> bool:
         return self.token.kind is TokenKind.STRING and self._tokens[self._next + 1].text == "="
 
-    def end(self) -> None:
+    def expect_end(self) -> None:
         """Raise a syntax error unless all input was consumed."""
         if self.token.kind is not TokenKind.END:
             raise self.unexpected()
@@ -252,8 +254,8 @@ class Parser:
             name = token.value.upper() if self._fold_quoted else token.value
         else:
             raise self.unexpected()
-        if len(name) > MAX_IDENTIFIER:
-            raise errors.unnumbered(f"Identifier '{name[:20]}...' is longer than {MAX_IDENTIFIER} characters.")
+        if len(name) > MAX_IDENTIFIER_LENGTH:
+            raise errors.unnumbered(f"Identifier '{name[:20]}...' is longer than {MAX_IDENTIFIER_LENGTH} characters.")
         if "\0" in name:
             raise errors.unnumbered("Identifier contains a NUL character.")
         self.advance()
@@ -323,7 +325,7 @@ class Parser:
             raise self.unexpected()
         return self.slice(first)
 
-    def bracketed(self) -> str:
+    def parenthesized(self) -> str:
         """Consume balanced parentheses and return the source text between the outer pair."""
         self.expect("(")
         first, depth = self.token, 1
@@ -347,7 +349,7 @@ class Parser:
         """
         first = self.token
         if self.accept("("):
-            return self._bracket(first)
+            return self._parenthesized_literal(first)
         sign = "-" if self.accept("-") else ""
         token = self.token
         if token.kind is TokenKind.NUMBER or (token.kind is TokenKind.STRING and not sign):
@@ -360,9 +362,9 @@ class Parser:
             return Literal(token.kind, token.text, value, (value,))
         self._next -= 1
         name = self.name(parts=4)
-        return Literal(token.kind, self.slice(first), print_name(name) if len(name) > 1 else name[0], name)
+        return Literal(token.kind, self.slice(first), format_name(name) if len(name) > 1 else name[0], name)
 
-    def _bracket(self, first: Token) -> Literal:
+    def _parenthesized_literal(self, first: Token) -> Literal:
         items: list[Literal] = []
         group: list[tuple[str, Literal]] = []
         if self.at_assignment() or self._at_string_assignment():
@@ -382,18 +384,18 @@ class Parser:
         return Literal(TokenKind.OPERATOR, self.slice(first), "", items=tuple(items))
 
 
-def parser_of(text: str) -> Parser:
+def parser_for(text: str) -> Parser:
     """Return a parser for SQL stored in a string, such as an object name."""
     return Parser(tokenize(text), source=text)
 
 
-def name_in(text: str, *, parts: int) -> Name:
+def name_from_string(text: str, *, parts: int) -> Name:
     """Parse a string that holds exactly one name with at most `parts` parts.
 
     Raises:
         SqlError: An error of `Parser.name`, or 001003 for trailing input.
     """
-    parser = parser_of(text)
+    parser = parser_for(text)
     name = parser.name(parts=parts)
-    parser.end()
+    parser.expect_end()
     return name

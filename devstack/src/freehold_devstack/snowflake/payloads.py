@@ -20,7 +20,7 @@ class Payload(BaseModel):
     model_config = ConfigDict(**_STRICT, alias_generator=to_camel)
 
 
-class Credentials(BaseModel):
+class LoginData(BaseModel):
     """The `data` object of a login request, with uppercase field names."""
 
     model_config = ConfigDict(**_STRICT, alias_generator=str.upper)
@@ -37,7 +37,7 @@ class Credentials(BaseModel):
 class LoginPayload(Payload):
     """The body of /session/v1/login-request."""
 
-    data: Credentials
+    data: LoginData
 
 
 class QueryPayload(Payload):
@@ -59,13 +59,13 @@ class AbortPayload(Payload):
 _P = TypeVar("_P", bound=Payload)
 
 
-async def read(request: web.Request, payload: type[_P]) -> _P:
+async def read_payload(request: web.Request, model: type[_P]) -> _P:
     """Read and validate a request body.
 
     Raises:
         SqlError: 390142 if the body cannot be decoded, is not JSON, or does not match the model.
     """
     try:
-        return payload.model_validate_json(await request.read())
+        return model.model_validate_json(await request.read())
     except (web.RequestPayloadError, ValidationError):
         raise errors.invalid_payload() from None

@@ -24,8 +24,8 @@ import urllib3
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
 
 from freehold_devstack.pki import private_pem
-from freehold_devstack.snowflake.control_client import ControlClient, RefusedError
-from freehold_devstack.snowflake.endpoint import SnowflakeEndpoint
+from freehold_devstack.snowflake.control_client import ControlApiError, ControlClient
+from freehold_devstack.snowflake.endpoint import SnowflakeEmulator
 from freehold_devstack.snowflake.seed import Seed, SeedAccount, SeedRole, SeedUser, public_key_body
 from freehold_devstack.snowflake.tls import issue
 
@@ -47,13 +47,13 @@ SEED = Seed(
 VOLUME = Path("/var/lib/emulator")
 """An emptyDir: the account and the certificate authority survive a container restart, but not the pod."""
 
-ADMIN = VOLUME / "admin.json"
+CONTROL_CLIENT_FILE = VOLUME / "admin.json"
 """File with the arguments of `ControlClient`. It is the only place where the control API token is stored."""
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 POLL_SECONDS = 0.5
-REQUEST_SECONDS = 15.0
+REQUEST_TIMEOUT_SECONDS = 15.0
 UNINSTALL_SECONDS = 120.0
 
 app = typer.Typer(
@@ -109,12 +109,14 @@ class ApiServer:
 
     @cached_property
     def _connections(self) -> urllib3.PoolManager:
-        trust = ssl.create_default_context(cafile=self.credentials / "ca.crt")
-        trust.verify_flags &= ~ssl.VERIFY_X509_STRICT  # authorities of older clusters lack extensions that it requires
-        return urllib3.PoolManager(ssl_context=trust, retries=False, timeout=REQUEST_SECONDS)
+        ssl_context = ssl.create_default_context(cafile=self.credentials / "ca.crt")
+        ssl_context.verify_flags &= (
+            ~ssl.VERIFY_X509_STRICT
+        )  # authorities of older clusters lack extensions that it requires
+        return urllib3.PoolManager(ssl_context=ssl_context, retries=False, timeout=REQUEST_TIMEOUT_SECONDS)
 
 
-class ProviderConfig:
+class ProviderConfigManager:
     """Manages the emulator's ProviderConfig and Secret. Methods are idempotent, and raise PendingError for a retry.
 
     Args:
@@ -141,36 +143,36 @@ class ProviderConfig:
 
     def apply(self, ca: str) -> None:
         """Create the ProviderConfig with this PEM as `caBundle`, or update that field. Succeed once it is Ready."""
-        found = self._api.request("GET", self._path)
-        if found is None:
+        resource = self._api.request("GET", self._path)
+        if resource is None:
             manifest = {**self._manifest, "spec": self._manifest["spec"] | {"caBundle": ca}}
             # Unlike POST, server-side apply works with an RBAC rule that is restricted to this name.
-            found = self._api.request("PATCH", self._path, manifest)
-        elif not self._is_ours(found):
+            resource = self._api.request("PATCH", self._path, manifest)
+        elif not self._is_ours(resource):
             raise PendingError(
                 f"{self._title} exists and does not point to this emulator: set emulator.providerConfig.name or "
                 "emulator.providerConfig.namespace to another value"
             )
-        elif found["spec"].get("caBundle") != ca:
-            found = self._api.request("PATCH", self._path, {"spec": {"caBundle": ca}})
-        if "deletionTimestamp" in found["metadata"]:
-            raise PendingError(f"{self._title} is being deleted: {_condition(found, 'InUse')['message']}")
-        ready = _condition(found, "Ready")
+        elif resource["spec"].get("caBundle") != ca:
+            resource = self._api.request("PATCH", self._path, {"spec": {"caBundle": ca}})
+        if "deletionTimestamp" in resource["metadata"]:
+            raise PendingError(f"{self._title} is being deleted: {_condition(resource, 'InUse')['message']}")
+        ready = _condition(resource, "Ready")
         if ready["status"] != "True":
             raise PendingError(f"{self._title} is not Ready: {ready['message']}")
 
     def delete(self) -> None:
         """Delete the ProviderConfig and the resources in its namespace that use it. Succeed once it is gone."""
-        found = self._api.request("GET", self._path)
-        if found is None or not self._is_ours(found):
+        resource = self._api.request("GET", self._path)
+        if resource is None or not self._is_ours(resource):
             return
-        if "deletionTimestamp" not in found["metadata"]:
+        if "deletionTimestamp" not in resource["metadata"]:
             # The whole account is discarded, so deletions need not wait for DROP statements.
             abandon = {"metadata": {"annotations": {"freehold.dev/abandon-dependents": "true"}}}
             self._api.request("PATCH", self._path, abandon)
         for path in (*self._dependents(), self._path):
             self._api.request("DELETE", path)
-        raise PendingError(f"{self._title} is being deleted: {_condition(found, 'InUse')['message']}")
+        raise PendingError(f"{self._title} is being deleted: {_condition(resource, 'InUse')['message']}")
 
     def _dependents(self) -> Iterator[str]:
         served = self._api.request("GET", f"/apis/{self._manifest['apiVersion']}")["resources"]
@@ -181,18 +183,18 @@ class ProviderConfig:
                 if uses and plural != "providerconfigs":
                     yield f"{self._collection(plural)}/{each['metadata']['name']}"
 
-    def _is_ours(self, found: Mapping[str, Any]) -> bool:
-        return bool(found["spec"].get("host") == self._manifest["spec"]["host"])
+    def _is_ours(self, resource: Mapping[str, Any]) -> bool:
+        return bool(resource["spec"].get("host") == self._manifest["spec"]["host"])
 
     def _collection(self, plural: str) -> str:
         return f"/apis/{self._manifest['apiVersion']}/namespaces/{self._namespace}/{plural}"
 
 
-def _condition(found: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+def _condition(resource: Mapping[str, Any], name: str) -> Mapping[str, Any]:
     """Return a condition of the current generation, or one with the status Unknown."""
-    for each in found.get("status", {}).get("conditions", ()):
-        if (each["type"], each.get("observedGeneration")) == (name, found["metadata"]["generation"]):
-            return dict(each)
+    for condition in resource.get("status", {}).get("conditions", ()):
+        if (condition["type"], condition.get("observedGeneration")) == (name, resource["metadata"]["generation"]):
+            return dict(condition)
     return {"status": "Unknown", "message": "waiting for the account controller"}
 
 
@@ -208,15 +210,17 @@ async def _serve(manifest: Mapping[str, Any], ready_port: int) -> None:
     # PID 1 of a container ignores signals that have no handler.
     if task := asyncio.current_task():
         asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, task.cancel)
-    spec, config = manifest["spec"], ProviderConfig(ApiServer.in_cluster(), manifest)
+    spec, config = manifest["spec"], ProviderConfigManager(ApiServer.in_cluster(), manifest)
     certificate = issue(VOLUME / "tls", [spec["host"], "localhost"])
     ca = certificate.ca.read_text()
-    emulator = SnowflakeEndpoint(SEED, certificate, host="", port=spec["port"], state=VOLUME / "state")
+    emulator = SnowflakeEmulator(SEED, certificate, host="", port=spec["port"], state=VOLUME / "state")
     # Set the key before the first login, because the controllers do not retry a rejected key.
     key = await _retry(config.public_key)
     emulator.sql(f"ALTER USER FREEHOLD SET RSA_PUBLIC_KEY = '{key}'", role="ACCOUNTADMIN")
-    ADMIN.touch(mode=0o600)
-    ADMIN.write_text(json.dumps({"host": "localhost", "port": spec["port"], "ca": ca, "token": emulator.control_token}))
+    CONTROL_CLIENT_FILE.touch(mode=0o600)
+    CONTROL_CLIENT_FILE.write_text(
+        json.dumps({"host": "localhost", "port": spec["port"], "ca": ca, "token": emulator.control_token})
+    )
     async with emulator:
         await _retry(lambda: config.apply(ca))
         typer.echo("The ProviderConfig is Ready.")
@@ -227,7 +231,7 @@ async def _serve(manifest: Mapping[str, Any], ready_port: int) -> None:
 @app.command()
 def uninstall(provider_config: Manifest) -> None:
     """Delete the ProviderConfig and its resources while the controllers can still remove their finalizers."""
-    config = ProviderConfig(ApiServer.in_cluster(), json.loads(provider_config))
+    config = ProviderConfigManager(ApiServer.in_cluster(), json.loads(provider_config))
     try:
         asyncio.run(_retry(config.delete, UNINSTALL_SECONDS))
     except PendingError as error:
@@ -241,10 +245,10 @@ def sql(
 ) -> None:
     """Run a statement in the account, and print its rows as JSON."""
     try:
-        rows = ControlClient(**json.loads(ADMIN.read_text())).sql(statement, role=role)
+        rows = ControlClient(**json.loads(CONTROL_CLIENT_FILE.read_text())).sql(statement, role=role)
     except (FileNotFoundError, ConnectionError):
         _fail("The emulator is not serving: run this in its pod, once the pod is ready.")
-    except RefusedError as error:
+    except ControlApiError as error:
         _fail(error.explanation(role))
     for row in rows:
         typer.echo(json.dumps(row))

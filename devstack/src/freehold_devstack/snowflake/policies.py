@@ -6,16 +6,16 @@ from typing import Any
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
-from freehold_devstack.snowflake.bodies import Expression, Output, Place, parse_expression
+from freehold_devstack.snowflake.bodies import BodyOrigin, Expression, OutputColumn, parse_expression
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import DataType, data_type, parse_data_type
-from freehold_devstack.snowflake.grammar import Act, Action, Given, Property
-from freehold_devstack.snowflake.object_type import Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.object_type import AccessRules, LifecycleHooks, ObjectType, ShowColumn, ShowGrammar
 from freehold_devstack.snowflake.parser import Name, Parser, phrases
 from freehold_devstack.snowflake.relations.columns import COLUMNS, read_columns
-from freehold_devstack.snowflake.results import Result, text
-from freehold_devstack.snowflake.routines.calls import check_called
+from freehold_devstack.snowflake.results import ResultSet, text
+from freehold_devstack.snowflake.routines.calls import check_function_call
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
     CREATED_ON,
@@ -24,9 +24,9 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    stored,
+    property_getter,
 )
-from freehold_devstack.snowflake.tags import policies_of_tag
+from freehold_devstack.snowflake.tags import tag_policy_ids
 from freehold_devstack.snowflake.tokens import TokenKind
 from freehold_devstack.snowflake.values import Text
 
@@ -37,7 +37,7 @@ ARGUMENTS, RETURNS, BODY = "ARGUMENTS", "RETURNS", "BODY"
 _PROPERTIES = ("COMMENT", "EXEMPT_OTHER_POLICIES")
 """Properties that can follow the body in CREATE."""
 
-_UNFINISHED = frozenset(
+_CONTINUATION_KEYWORDS = frozenset(
     phrases("""
         ALL, AND, ANY, BETWEEN, CASE, COLLATE, DISTINCT, ELSE, ESCAPE, FROM, ILIKE, IN, IS, LIKE, NOT, OR, REGEXP,
         RLIKE, SOME, THEN, WHEN
@@ -45,7 +45,7 @@ _UNFINISHED = frozenset(
 )
 """Keywords that cannot end an expression."""
 
-_OF_POLICIES = frozenset(
+_POLICY_FUNCTIONS = frozenset(
     phrases("""
         INVOKER_ROLE, INVOKER_SHARE, IS_AGENT_ACTIVATED, IS_APPLICATION_ROLE_IN_SESSION,
         IS_DATABASE_ROLE_IN_SESSION, IS_GRANTED_TO_INVOKER_ROLE, IS_INSTANCE_ROLE_IN_SESSION, IS_ROLE_IN_SESSION,
@@ -55,7 +55,7 @@ _OF_POLICIES = frozenset(
 """Built-in functions that policy bodies can call, in addition to those allowed in any expression."""
 
 
-def parse_signature(parser: Parser) -> Given:
+def parse_signature(parser: Parser) -> PropertyValues:
     """Parse `AS (<argument> <type> [, ...]) RETURNS <type> -> <body>`.
 
     Raises:
@@ -71,34 +71,34 @@ def parse_signature(parser: Parser) -> Given:
     parser.expect(")", "RETURNS")
     returns = parse_data_type(parser)
     parser.expect("->")
-    body = _parse_body(parser, _take_body(parser))
+    body = _parse_body(parser, _consume_body(parser))
     if not body.tables:
-        body.type([Output(name, type_) for name, type_ in arguments.items()])
-    listed = tuple({"name": name, "type": str(type_)} for name, type_ in arguments.items())
-    return {ARGUMENTS: listed, RETURNS: str(returns), BODY: body.text}
+        body.type([OutputColumn(name, type_) for name, type_ in arguments.items()])
+    stored_arguments = tuple({"name": name, "type": str(type_)} for name, type_ in arguments.items())
+    return {ARGUMENTS: stored_arguments, RETURNS: str(returns), BODY: body.text}
 
 
-def _take_body(parser: Parser) -> tuple[str, Place]:
+def _consume_body(parser: Parser) -> tuple[str, BodyOrigin]:
     """Consume the body up to the first property after it, and return its source text and location."""
     first, depth, ended = parser.token, 0, False
     while not parser.at_end() and not (ended and not depth and any(parser.at(name, "=") for name in _PROPERTIES)):
         depth += parser.at("(") - parser.at(")")
         token = parser.advance()
-        ended = token.value == ")" if token.kind is TokenKind.OPERATOR else token.value not in _UNFINISHED
+        ended = token.value == ")" if token.kind is TokenKind.OPERATOR else token.value not in _CONTINUATION_KEYWORDS
     if parser.token is first:
         raise parser.unexpected()
-    return parser.slice(first), Place(first.line, first.position)
+    return parser.slice(first), BodyOrigin(first.line, first.position)
 
 
-def _parse_body(parser: Parser, written: tuple[str, Place]) -> Expression:
-    body, place = written
-    return parse_expression(body, place, fold_quoted=parser.fold_quoted)
+def _parse_body(parser: Parser, source: tuple[str, BodyOrigin]) -> Expression:
+    body, location = source
+    return parse_expression(body, location, fold_quoted=parser.fold_quoted)
 
 
-def arguments_of(policy: CatalogObject) -> list[Output]:
+def policy_arguments(policy: CatalogObject) -> list[OutputColumn]:
     """Return the arguments of a policy. A masking policy masks the first one."""
     arguments: Any = policy.properties[ARGUMENTS]
-    return [Output(each["name"], data_type(each["type"])) for each in arguments]
+    return [OutputColumn(each["name"], data_type(each["type"])) for each in arguments]
 
 
 def check_body(context: Context, policy: CatalogObject, body: Expression) -> None:
@@ -109,13 +109,13 @@ def check_body(context: Context, policy: CatalogObject, body: Expression) -> Non
     """
     for function in body.functions:
         _check_function(context, function)
-    found = body.type(arguments_of(policy), read_columns(context, body.tables), _container(context, policy))
+    actual = body.type(policy_arguments(policy), read_columns(context, body.tables), _default_schema(context, policy))
     returns = data_type(str(policy.properties[RETURNS]))
-    if found is not None and not _fits(found, returns):
-        raise errors.body_type(policy.name, str(returns), str(found))
+    if actual is not None and not _is_compatible(actual, returns):
+        raise errors.policy_body_type(policy.name, str(returns), str(actual))
 
 
-def _container(context: Context, policy: CatalogObject) -> Name:
+def _default_schema(context: Context, policy: CatalogObject) -> Name:
     """Return the schema for resolving unqualified tables: the current schema, or else the policy's schema."""
     current = context.current("SCHEMA")
     return context.catalog.path(policy)[:-1] if current is None else context.catalog.path(current)
@@ -123,37 +123,37 @@ def _container(context: Context, policy: CatalogObject) -> Name:
 
 def _check_function(context: Context, function: Name) -> None:
     """Check that the policy's owner can call a function that the body uses."""
-    if function[0] not in _OF_POLICIES or len(function) > 1:
-        check_called(context, function)
+    if function[0] not in _POLICY_FUNCTIONS or len(function) > 1:
+        check_function_call(context, function)
 
 
-_FAMILIES = {"FLOAT": "NUMBER", "DECFLOAT": "NUMBER", "TIMESTAMP_LTZ": "DATE", "TIMESTAMP_NTZ": "DATE"} | {
+_COERCION_GROUPS = {"FLOAT": "NUMBER", "DECFLOAT": "NUMBER", "TIMESTAMP_LTZ": "DATE", "TIMESTAMP_NTZ": "DATE"} | {
     "TIMESTAMP_TZ": "DATE"
 }
 """Maps types that Snowflake coerces into each other to one representative type."""
 
 
-def _fits(found: DataType, returns: DataType) -> bool:
-    bases = [_FAMILIES.get(each.base, each.base) for each in (found, returns)]
+def _is_compatible(actual: DataType, returns: DataType) -> bool:
+    bases = [_COERCION_GROUPS.get(each.base, each.base) for each in (actual, returns)]
     return bases[0] == bases[1] or "VARIANT" in bases
 
 
-def _set_body(parser: Parser) -> Act:
+def _parse_set_body(parser: Parser) -> AlterHandler:
     first = parser.token
-    body = _parse_body(parser, (parser.rest(), Place(first.line, first.position)))
+    body = _parse_body(parser, (parser.rest(), BodyOrigin(first.line, first.position)))
 
-    def act(context: Context, policy: CatalogObject) -> None:
+    def handler(context: Context, policy: CatalogObject) -> None:
         check_body(context, policy, body)
         context.catalog.update(policy, replace(policy, properties={**policy.properties, BODY: body.text}))
 
-    return act
+    return handler
 
 
 # --- Attachments ---
 
 
 @dataclass(frozen=True)
-class Attachment:
+class PolicyAttachment:
     """A policy attached to a table, view or column.
 
     Attributes:
@@ -167,17 +167,17 @@ class Attachment:
     arguments: tuple[str, ...]
 
 
-def attachments(relation: CatalogObject) -> Iterator[Attachment]:
+def attachments(relation: CatalogObject) -> Iterator[PolicyAttachment]:
     """Yield the policies set directly on a table or view: masking policies by column, then the row access policy."""
-    for column in _kept(relation):
+    for column in _raw_columns(relation):
         if (masking := column.get("masking_policy")) is not None:
-            yield Attachment(masking["policy"], column["name"], tuple(masking["using"]))
+            yield PolicyAttachment(masking["policy"], column["name"], tuple(masking["using"]))
     row_access: Any = relation.properties.get("ROW ACCESS POLICY")
     if row_access is not None:
-        yield Attachment(row_access["policy"], "", tuple(row_access["on"]))
+        yield PolicyAttachment(row_access["policy"], "", tuple(row_access["on"]))
 
 
-def _kept(relation: CatalogObject) -> Sequence[Mapping[str, Any]]:
+def _raw_columns(relation: CatalogObject) -> Sequence[Mapping[str, Any]]:
     """Return the raw column records. Parsing their types is unnecessary here and slow for wide tables."""
     columns: Any = relation.properties[COLUMNS]
     return tuple(columns)
@@ -189,15 +189,15 @@ def relations(catalog: Catalog) -> Iterator[CatalogObject]:
         yield from catalog.of_kind(kind)
 
 
-def _uses(catalog: Catalog) -> Iterator[tuple[CatalogObject, int]]:
+def _policy_usages(catalog: Catalog) -> Iterator[tuple[CatalogObject, int]]:
     """Yield (object, policy ID) for each policy on a tag, table or view, set directly or through a tag."""
-    brought = {str(tag.id): held for tag in catalog.of_kind("TAG") if (held := policies_of_tag(tag))}
-    for tag, policies in brought.items():
+    policies_by_tag = {str(tag.id): policy_ids for tag in catalog.of_kind("TAG") if (policy_ids := tag_policy_ids(tag))}
+    for tag, policies in policies_by_tag.items():
         yield from ((catalog[int(tag)], policy) for policy in policies)
     for relation in relations(catalog):
         yield from ((relation, attachment.policy) for attachment in attachments(relation))
-        tags = {*relation.tags}.union(*(column.get("tags", ()) for column in _kept(relation)))
-        yield from ((relation, policy) for tag in tags & brought.keys() for policy in brought[tag])
+        tags = {*relation.tags}.union(*(column.get("tags", ()) for column in _raw_columns(relation)))
+        yield from ((relation, policy) for tag in tags & policies_by_tag.keys() for policy in policies_by_tag[tag])
 
 
 def check_unused(context: Context, policy: CatalogObject) -> None:
@@ -206,7 +206,7 @@ def check_unused(context: Context, policy: CatalogObject) -> None:
     Raises:
         SqlError: 003531.
     """
-    if any(used == policy.id for _, used in _uses(context.catalog)):
+    if any(used == policy.id for _, used in _policy_usages(context.catalog)):
         raise errors.policy_in_use(policy.name)
 
 
@@ -217,41 +217,42 @@ def check_unused_outside(context: Context, container: CatalogObject) -> None:
         SqlError: 003531.
     """
     catalog = context.catalog
-    for holder, policy in _uses(catalog):
-        if catalog.contains(container, catalog[policy]) and not catalog.contains(container, holder):
+    for target, policy in _policy_usages(catalog):
+        if catalog.contains(container, catalog[policy]) and not catalog.contains(container, target):
             raise errors.policy_in_use(catalog[policy].name)
 
 
 # --- Type declaration ---
 
 
-def settled(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def normalize_policy(context: Context, draft: CatalogObject, specified: frozenset[str]) -> CatalogObject:
     """Validate a new policy body. CREATE OR ALTER cannot change the signature."""
-    if BODY not in given:
+    if BODY not in specified:
         return draft
     old = context.catalog.get(draft.id)
-    if old is not None and any(not _same(old, draft, name) for name in (ARGUMENTS, RETURNS)):
+    if old is not None and any(not _is_unchanged(old, draft, name) for name in (ARGUMENTS, RETURNS)):
         raise errors.unsupported(f"CREATE OR ALTER {draft.kind} with another signature")
     fold_quoted = bool(context.session_parameter("QUOTED_IDENTIFIERS_IGNORE_CASE").value)
     check_body(context, draft, parse_expression(str(draft.properties[BODY]), fold_quoted=fold_quoted))
     return draft
 
 
-def _same(old: CatalogObject, new: CatalogObject, name: str) -> bool:
+def _is_unchanged(old: CatalogObject, new: CatalogObject, name: str) -> bool:
     if name == ARGUMENTS:
-        return arguments_of(old) == arguments_of(new)
+        return policy_arguments(old) == policy_arguments(new)
     return old.properties[name] == new.properties[name]
 
 
-def _describe(_context: Context, policy: CatalogObject) -> Result:
+def _describe(_context: Context, policy: CatalogObject) -> ResultSet:
     columns = tuple(map(text, ("name", "signature", "return_type", "body")))
-    signature = ", ".join(f"{each.name} {each.type.bare if each.type else ''}" for each in arguments_of(policy))
-    return Result(
-        columns, [(policy.name, f"({signature})", *(stored(name)(_context, policy) for name in (RETURNS, BODY)))]
+    signature = ", ".join(f"{each.name} {each.type.bare if each.type else ''}" for each in policy_arguments(policy))
+    return ResultSet(
+        columns,
+        [(policy.name, f"({signature})", *(property_getter(name)(_context, policy) for name in (RETURNS, BODY)))],
     )
 
 
-def _columns(options: Callable[[Context, CatalogObject], Scalar]) -> tuple[ShowColumn, ...]:
+def _show_columns(options: Callable[[Context, CatalogObject], Scalar]) -> tuple[ShowColumn, ...]:
     return (
         CREATED_ON,
         NAME,
@@ -268,8 +269,8 @@ def _columns(options: Callable[[Context, CatalogObject], Scalar]) -> tuple[ShowC
 def policy_type(
     kind: str,
     *,
-    settle: Callable[[Context, CatalogObject, frozenset[str]], CatalogObject],
-    properties: tuple[Property, ...] = (),
+    normalize: Callable[[Context, CatalogObject, frozenset[str]], CatalogObject],
+    properties: tuple[ObjectProperty, ...] = (),
     options: Callable[[Context, CatalogObject], Scalar] = lambda *_: "",
 ) -> ObjectType:
     """Return the object type for a policy kind.
@@ -284,20 +285,20 @@ def policy_type(
         container="SCHEMA",
         feature=kind,
         signature=parse_signature,
-        properties=(Property("COMMENT", Text(), default="", unset=""), *properties),
+        properties=(ObjectProperty("COMMENT", Text(), default="", unset=""), *properties),
         or_alter=True,
         tagged_at_creation=False,
-        rights=Rights(
+        access=AccessRules(
             grantable=frozenset({"APPLY"}),
             describe="APPLY",
             implied={f"APPLY {kind}": frozenset({"APPLY"})},
             visible_with=(f"APPLY {kind}",),
         ),
-        actions=(Action("SET BODY ->", _set_body, OWNERSHIP),),
-        show=Show(_columns(options), limit=True, named=True),
+        actions=(AlterAction("SET BODY ->", _parse_set_body, OWNERSHIP),),
+        show=ShowGrammar(_show_columns(options), limit=True, names_missing_scope=True),
         describe=_describe,
-        lifecycle=Lifecycle(
-            settle=settle,
-            dropping=check_unused,
+        lifecycle=LifecycleHooks(
+            normalize=normalize,
+            before_drop=check_unused,
         ),
     )

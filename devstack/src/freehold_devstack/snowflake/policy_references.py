@@ -10,12 +10,12 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.functions import TableFunction
-from freehold_devstack.snowflake.network_access import attached_to, holders
-from freehold_devstack.snowflake.parser import Name, name_in, print_name
-from freehold_devstack.snowflake.policies import arguments_of, attachments, relations
-from freehold_devstack.snowflake.relations.columns import Column, columns_of
-from freehold_devstack.snowflake.relations.other_policies import PROJECTION_POLICY, uses
-from freehold_devstack.snowflake.tags import associations, policies_of_tag
+from freehold_devstack.snowflake.network_access import attached_policy, attachment_targets
+from freehold_devstack.snowflake.parser import Name, format_name, name_from_string
+from freehold_devstack.snowflake.policies import attachments, policy_arguments, relations
+from freehold_devstack.snowflake.relations.columns import RelationColumn, columns_of
+from freehold_devstack.snowflake.relations.other_policies import PROJECTION_POLICY, attached_policies
+from freehold_devstack.snowflake.tags import associations, tag_policy_ids
 
 COLUMNS = (
     "POLICY_DB", "POLICY_SCHEMA", "POLICY_NAME", "POLICY_KIND", "REF_DATABASE_NAME", "REF_SCHEMA_NAME",
@@ -29,7 +29,7 @@ _KINDS = ("MASKING POLICY", "ROW ACCESS POLICY")
 
 
 @dataclass(frozen=True)
-class Reference:
+class PolicyReference:
     """One use of a policy.
 
     Attributes:
@@ -65,7 +65,7 @@ def _three_parts(context: Context, obj: CatalogObject) -> tuple[str | None, ...]
     return (*(None,) * (3 - len(path)), *path)
 
 
-def rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
+def policy_reference_rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
     """Return the rows of POLICY_REFERENCES.
 
     Raises:
@@ -73,62 +73,68 @@ def rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | Non
             can see none of the entity's policies.
     """
     if "POLICY_NAME" in arguments:
-        found = _of_policy(context, arguments)
+        references = _references_by_policy(context, arguments)
     else:
-        found = _of_entity(context, arguments["REF_ENTITY_NAME"], arguments["REF_ENTITY_DOMAIN"].upper())
-    return [reference.row(context) for reference in found]
+        references = _references_by_entity(
+            context, arguments["REF_ENTITY_NAME"], arguments["REF_ENTITY_DOMAIN"].upper()
+        )
+    return [reference.row(context) for reference in references]
 
 
 # --- Lookup by policy ---
 
 
-def _of_policy(context: Context, arguments: Mapping[str, str]) -> list[Reference]:
-    path = name_in(arguments["POLICY_NAME"], parts=3)
+def _references_by_policy(context: Context, arguments: Mapping[str, str]) -> list[PolicyReference]:
+    path = name_from_string(arguments["POLICY_NAME"], parts=3)
     if "POLICY_KIND" in arguments:
         if arguments["POLICY_KIND"].upper() != NETWORK_POLICY.replace(" ", "_"):
             raise errors.unnumbered(f"Invalid policy kind '{arguments['POLICY_KIND']}'.")
         network_policy = context.resolve_reference(NETWORK_POLICY, path, "SELECT")
-        return [Reference(network_policy, holder) for holder in holders(context.catalog, network_policy)]
-    policy = _policy(context, path)
-    everywhere = (*relations(context.catalog), *context.catalog.of_kind("TAG"))
-    found = [
-        reference for entity in everywhere for reference in _references(context, entity) if reference.policy == policy
+        return [
+            PolicyReference(network_policy, target) for target in attachment_targets(context.catalog, network_policy)
+        ]
+    policy = _resolve_policy(context, path)
+    entities = (*relations(context.catalog), *context.catalog.of_kind("TAG"))
+    references = [
+        reference for entity in entities for reference in _references(context, entity) if reference.policy == policy
     ]
-    return [reference for reference in found if _may_know(context, reference)]
+    return [reference for reference in references if _is_visible(context, reference)]
 
 
-def _policy(context: Context, path: Name) -> CatalogObject:
+def _resolve_policy(context: Context, path: Name) -> CatalogObject:
     """Return the masking or row access policy with this name. The role must have APPLY on it."""
     kinds = [context.types[kind] for kind in _KINDS]
     container = context.container(kinds[0], path, "SELECT")
     for kind in kinds:
         policy = context.lookup(kind, path[-1], container)
-        if policy is not None and _holds(context, policy):
+        if policy is not None and _can_apply(context, policy):
             return policy
-    raise context.missing("POLICY", print_name((*context.catalog.path(container), path[-1])))
+    raise context.missing("POLICY", format_name((*context.catalog.path(container), path[-1])))
 
 
 # --- Lookup by entity ---
 
 
-def _of_entity(context: Context, name: str, domain: str) -> list[Reference]:
-    path = name_in(name, parts=3)
-    entity = _entity(context, path, domain)
+def _references_by_entity(context: Context, name: str, domain: str) -> list[PolicyReference]:
+    path = name_from_string(name, parts=3)
+    entity = _resolve_entity(context, path, domain)
     if entity.kind in {"ACCOUNT", "USER"}:
-        policy = attached_to(context.catalog, entity)
-        return [] if policy is None or not context.sees(policy) else [Reference(policy, entity)]
-    found = list(_references(context, entity))
-    known = [reference for reference in found if _may_know(context, reference)]
-    if found and not known:
-        raise errors.unnumbered(f"Insufficient privileges to view policies on {domain} '{context.print_path(entity)}'.")
-    return known
+        policy = attached_policy(context.catalog, entity)
+        return [] if policy is None or not context.can_see(policy) else [PolicyReference(policy, entity)]
+    references = list(_references(context, entity))
+    visible = [reference for reference in references if _is_visible(context, reference)]
+    if references and not visible:
+        raise errors.unnumbered(
+            f"Insufficient privileges to view policies on {domain} '{context.format_path(entity)}'."
+        )
+    return visible
 
 
-def _entity(context: Context, path: Name, domain: str) -> CatalogObject:
+def _resolve_entity(context: Context, path: Name, domain: str) -> CatalogObject:
     """Resolve an entity by name and domain. The name of the account is its locator."""
     if domain == "ACCOUNT":
         if path != (context.identity.locator,):
-            raise errors.unknown_account(print_name(path))
+            raise errors.unknown_account(format_name(path))
         return context.catalog.account
     if domain in {"TABLE", "VIEW"}:
         relation = context.resolve_relation(path, "SELECT", domain)
@@ -142,44 +148,46 @@ def _entity(context: Context, path: Name, domain: str) -> CatalogObject:
     raise errors.unnumbered(f"Unsupported entity domain '{domain}'.")
 
 
-def _references(context: Context, entity: CatalogObject) -> Iterator[Reference]:
+def _references(context: Context, entity: CatalogObject) -> Iterator[PolicyReference]:
     """Yield the policies on a table, view or tag. Tag-based policies come after direct ones."""
-    policy_of: Callable[[int], CatalogObject] = context.catalog.__getitem__
+    policy_by_id: Callable[[int], CatalogObject] = context.catalog.__getitem__
     if entity.kind == "TAG":
-        for policy in policies_of_tag(entity):
-            yield Reference(policy_of(policy), entity, tag=entity)
+        for policy in tag_policy_ids(entity):
+            yield PolicyReference(policy_by_id(policy), entity, tag=entity)
         return
     for attachment in attachments(entity):
         arguments = () if attachment.arguments == (attachment.column,) else attachment.arguments
-        yield Reference(policy_of(attachment.policy), entity, attachment.column or None, arguments)
-    yield from (Reference((words, name), entity, arguments=on) for words, name, on in uses(entity))
+        yield PolicyReference(policy_by_id(attachment.policy), entity, attachment.column or None, arguments)
+    yield from (PolicyReference((words, name), entity, arguments=on) for words, name, on in attached_policies(entity))
     columns = columns_of(entity)
     for column in columns:
         if column.projection_policy:
-            yield Reference((PROJECTION_POLICY, column.projection_policy), entity, column.name)
-        yield from _brought(context, entity, column, columns)
+            yield PolicyReference((PROJECTION_POLICY, column.projection_policy), entity, column.name)
+        yield from _tag_based_references(context, entity, column, columns)
 
 
-def _brought(
-    context: Context, entity: CatalogObject, column: Column, columns: tuple[Column, ...]
-) -> Iterator[Reference]:
+def _tag_based_references(
+    context: Context, entity: CatalogObject, column: RelationColumn, columns: tuple[RelationColumn, ...]
+) -> Iterator[PolicyReference]:
     """Yield the tag-based masking policies that match the column's type. A direct policy overrides them."""
     if column.masking_policy is not None:
         return
-    found = [
-        Reference(policy, entity, column.name, tag=association.tag, status=_status(policy, columns))
+    references = [
+        PolicyReference(policy, entity, column.name, tag=association.tag, status=_status(policy, columns))
         for association in associations(context, entity, column.tags)
-        for policy in map(context.catalog.__getitem__, policies_of_tag(association.tag))
-        if (masked := arguments_of(policy)[0].type) is not None and masked.base == column.type.base
+        for policy in map(context.catalog.__getitem__, tag_policy_ids(association.tag))
+        if (masked := policy_arguments(policy)[0].type) is not None and masked.base == column.type.base
     ]
-    several = "MULTIPLE_MASKING_POLICY_ASSIGNED_TO_THE_COLUMN"
-    yield from found if len(found) < 2 else (replace(reference, status=several) for reference in found)
+    multiple_status = "MULTIPLE_MASKING_POLICY_ASSIGNED_TO_THE_COLUMN"
+    yield from (
+        references if len(references) < 2 else (replace(reference, status=multiple_status) for reference in references)
+    )
 
 
-def _status(policy: CatalogObject, columns: tuple[Column, ...]) -> str:
+def _status(policy: CatalogObject, columns: tuple[RelationColumn, ...]) -> str:
     """Return POLICY_STATUS, based on whether the table has the columns that a conditional policy needs."""
     types = {column.name: column.type for column in columns}
-    for argument in arguments_of(policy)[1:]:
+    for argument in policy_arguments(policy)[1:]:
         if argument.name not in types:
             return "COLUMN_IS_MISSING_FOR_SECONDARY_ARG"
         if argument.type is not None and types[argument.name].base != argument.type.base:
@@ -190,23 +198,25 @@ def _status(policy: CatalogObject, columns: tuple[Column, ...]) -> str:
 # --- Visibility ---
 
 
-def _may_know(context: Context, reference: Reference) -> bool:
+def _is_visible(context: Context, reference: PolicyReference) -> bool:
     """Return whether the role has APPLY on the account, or has APPLY on the policy and owns the entity."""
     if not isinstance(reference.policy, CatalogObject):
-        return context.authority.owns(reference.entity)
-    if context.authority.holds_on_account(f"APPLY {reference.policy.kind}"):
+        return context.authorizer.owns(reference.entity)
+    if context.authorizer.has_account_privilege(f"APPLY {reference.policy.kind}"):
         return True
-    return _holds(context, reference.policy) and context.authority.owns(reference.entity)
+    return _can_apply(context, reference.policy) and context.authorizer.owns(reference.entity)
 
 
-def _holds(context: Context, policy: CatalogObject) -> bool:
-    return context.authority.holds("APPLY", policy) or context.authority.holds_on_account(f"APPLY {policy.kind}")
+def _can_apply(context: Context, policy: CatalogObject) -> bool:
+    return context.authorizer.has_privilege("APPLY", policy) or context.authorizer.has_account_privilege(
+        f"APPLY {policy.kind}"
+    )
 
 
 FUNCTION = TableFunction(
     "POLICY_REFERENCES",
     COLUMNS,
     (("REF_ENTITY_NAME", "REF_ENTITY_DOMAIN"), ("POLICY_NAME",), ("POLICY_NAME", "POLICY_KIND")),
-    rows,
+    policy_reference_rows,
     named=True,
 )

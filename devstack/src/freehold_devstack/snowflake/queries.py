@@ -8,16 +8,16 @@ from dataclasses import dataclass, field
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import Scalar
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.object_type import Form
-from freehold_devstack.snowflake.results import Result
+from freehold_devstack.snowflake.object_type import StatementForm
+from freehold_devstack.snowflake.results import ResultSet
 from freehold_devstack.snowflake.sessions import Session
 
-_REMEMBERED = 10_000
-_REMEMBERED_ROWS = 500_000
+_MAX_QUERIES = 10_000
+_MAX_ROWS = 500_000
 
 
 @dataclass(frozen=True)
-class Request:
+class QueryRequest:
     """A statement and the options that the client sent with it.
 
     Attributes:
@@ -34,7 +34,7 @@ class Request:
     parameters: Mapping[str, Scalar] = field(default_factory=dict)
     asynchronous: bool = False
     describe_only: bool = False
-    refusal: SqlError | None = None
+    error: SqlError | None = None
     delay: float = 0
 
 
@@ -50,20 +50,20 @@ class Query:
 
     id: str
     session: Session
-    request: Request
-    form: Form | None = None
+    request: QueryRequest
+    form: StatementForm | None = None
     task: "asyncio.Task[None] | None" = None
-    result: Result | None = None
+    result: ResultSet | None = None
     error: SqlError | None = None
     children: tuple["Query", ...] = ()
-    listeners: int = 0
+    waiters: int = 0
 
     @property
     def done(self) -> bool:
         return self.result is not None or self.error is not None
 
     @property
-    def rows(self) -> int:
+    def row_count(self) -> int:
         """Number of rows in the result."""
         return 0 if self.result is None else len(self.result.rows)
 
@@ -73,7 +73,7 @@ class Query:
             self.task.cancel()
 
 
-class Queries:
+class QueryHistory:
     """The most recent queries. The oldest are evicted when there are too many queries or result rows."""
 
     def __init__(self) -> None:
@@ -87,19 +87,19 @@ class Queries:
         self._by_id[query.id] = query
         if query.request.id:
             self._by_request[query.session.id, query.request.id] = query
-        self._make_room()
+        self._evict()
 
-    def settle(self, query: Query) -> None:
+    def mark_done(self, query: Query) -> None:
         """Count the rows of a finished query toward the size limit."""
         if query.id in self._by_id:
-            self._rows += query.rows
-            self._make_room()
+            self._rows += query.row_count
+            self._evict()
 
-    def _make_room(self) -> None:
-        while len(self._by_id) > _REMEMBERED or (self._rows > _REMEMBERED_ROWS and len(self._by_id) > 1):
-            _, forgotten = self._by_id.popitem(last=False)
-            self._by_request.pop((forgotten.session.id, forgotten.request.id), None)
-            self._rows -= forgotten.rows
+    def _evict(self) -> None:
+        while len(self._by_id) > _MAX_QUERIES or (self._rows > _MAX_ROWS and len(self._by_id) > 1):
+            _, evicted = self._by_id.popitem(last=False)
+            self._by_request.pop((evicted.session.id, evicted.request.id), None)
+            self._rows -= evicted.row_count
 
     def start(self, query: Query, task: "asyncio.Task[None]") -> None:
         """Track the task that runs a delayed query."""
@@ -118,7 +118,7 @@ class Queries:
             raise errors.unknown_query(query_id)
         return query
 
-    def of_request(self, session: Session, request_id: str) -> Query | None:
+    def find_by_request(self, session: Session, request_id: str) -> Query | None:
         """Return the query that this request ID already started, or None."""
         return self._by_request.get((session.id, request_id))
 

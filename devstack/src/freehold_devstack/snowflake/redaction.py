@@ -2,7 +2,7 @@
 
 import re
 
-SECRETS = frozenset(
+SECRET_PROPERTIES = frozenset(
     {
         "API_KEY",
         "AWS_KEY_ID",
@@ -26,17 +26,17 @@ SECRETS = frozenset(
 )
 """Properties whose values are always redacted. Public keys are included only to keep the output readable."""
 
-HIDDEN = "***"
+REDACTED = "***"
 
-_NAMES = "|".join(sorted(SECRETS))
+_NAMES = "|".join(sorted(SECRET_PROPERTIES))
 _GAP = r"(?:\s|--[^\n]*|//[^\n]*|/\*.*?(?:\*/|\Z))*"
 _STRING = r"""(?:'(?:[^'\\]|\\.|'')*(?:'|\Z)|"(?:[^"]|"")*(?:"|\Z)|\$\$.*?(?:\$\$|\Z))"""
 _BARE = r"[^\s'\"(,;)]+"
-_GIVEN = re.compile(
+_SECRET_ASSIGNMENT = re.compile(
     rf'\b({_NAMES})("?{_GAP}=>?{_GAP})(?:{_STRING}|{_BARE})|\b({_NAMES})({_GAP}){_STRING}', re.IGNORECASE | re.DOTALL
 )
 
 
 def redact(sql: str) -> str:
     """Replace the values of secret properties with `***`. This also works for statements that cannot be parsed."""
-    return _GIVEN.sub(rf"\1\2\3\4'{HIDDEN}'", sql)
+    return _SECRET_ASSIGNMENT.sub(rf"\1\2\3\4'{REDACTED}'", sql)

@@ -9,13 +9,13 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Scalar, Value, texts
+from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Scalar, Value, as_strings
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action
-from freehold_devstack.snowflake.listing import like
-from freehold_devstack.snowflake.object_type import Form, Statement
-from freehold_devstack.snowflake.parser import Name, Parser, print_name
-from freehold_devstack.snowflake.results import Result, boolean, text, timestamp
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler
+from freehold_devstack.snowflake.listing import compile_like
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.parser import Name, Parser, format_name
+from freehold_devstack.snowflake.results import ResultSet, boolean, text, timestamp
 
 PRIMARY = "PRIMARY"
 """Property of a replica with its primary's account and ID. During CREATE, it holds the primary's three-part name."""
@@ -27,9 +27,9 @@ REPLICATION, FAILOVER = "REPLICATION", "FAILOVER"
 _HIGHEST_EDITION = "BUSINESS_CRITICAL"
 
 
-def accounts(database: CatalogObject, what: str) -> list[str]:
+def target_accounts(database: CatalogObject, feature: str) -> list[str]:
     """Return the target accounts of a database for REPLICATION or FAILOVER, as ORGANIZATION.ACCOUNT."""
-    return [account for account in str(database.properties.get(what) or "").split(",") if account]
+    return [account for account in str(database.properties.get(feature) or "").split(",") if account]
 
 
 def is_replica(database: CatalogObject) -> bool:
@@ -40,7 +40,7 @@ def is_replica(database: CatalogObject) -> bool:
 
 
 @dataclass(frozen=True)
-class Primary:
+class PrimaryDatabase:
     """The primary database of a replica.
 
     Attributes:
@@ -54,34 +54,34 @@ class Primary:
 
     @property
     def name(self) -> str:
-        return f"{self.account}.{print_name((self.database.name,))}"
+        return f"{self.account}.{format_name((self.database.name,))}"
 
 
-def replicating(context: Context, draft: CatalogObject) -> CatalogObject:
+def link_replica(context: Context, draft: CatalogObject) -> CatalogObject:
     """Return the record of a new replica, with its primary resolved.
 
     Raises:
         SqlError: 002003 if the primary does not exist or replication to this account is not enabled.
     """
-    organization, account, database = texts(draft.properties[PRIMARY])
+    organization, account, database = as_strings(draft.properties[PRIMARY])
     catalog = context.peers.get(f"{organization}.{account}")
     primary = None if catalog is None else catalog.find("DATABASE", database)
-    if primary is None or context.identity.qualified not in accounts(primary, REPLICATION):
-        raise context.missing("DATABASE", print_name((organization, account, database)))
-    known: Value = {"ACCOUNT": f"{organization}.{account}", "ID": primary.id}
-    return replace(draft, properties={**draft.properties, PRIMARY: known})
+    if primary is None or context.identity.qualified not in target_accounts(primary, REPLICATION):
+        raise context.missing("DATABASE", format_name((organization, account, database)))
+    reference: Value = {"ACCOUNT": f"{organization}.{account}", "ID": primary.id}
+    return replace(draft, properties={**draft.properties, PRIMARY: reference})
 
 
-def primary_of(context: Context, replica: CatalogObject) -> Primary | None:
+def find_primary(context: Context, replica: CatalogObject) -> PrimaryDatabase | None:
     """Return the primary of a replica, or None if the database is not a replica or the primary's account is gone."""
-    known = replica.properties.get(PRIMARY)
-    if not isinstance(known, Mapping):
+    reference = replica.properties.get(PRIMARY)
+    if not isinstance(reference, Mapping):
         return None
-    account, database_id = str(known["ACCOUNT"]), known["ID"]
+    account, database_id = str(reference["ACCOUNT"]), reference["ID"]
     catalog = context.peers.get(account)
     if catalog is None or not isinstance(database_id, int):
         return None
-    return Primary(account, catalog, catalog[database_id])
+    return PrimaryDatabase(account, catalog, catalog[database_id])
 
 
 def check_writable(database: CatalogObject) -> None:
@@ -92,38 +92,38 @@ def check_writable(database: CatalogObject) -> None:
 
 def check_no_replicas(context: Context, database: CatalogObject) -> None:
     """Reject dropping a database that has replicas."""
-    known = {"ACCOUNT": context.identity.qualified, "ID": database.id}
+    reference = {"ACCOUNT": context.identity.qualified, "ID": database.id}
     for account, catalog in context.peers.items():
-        if any(each.properties.get(PRIMARY) == known for each in catalog.members("DATABASE")):
+        if any(each.properties.get(PRIMARY) == reference for each in catalog.members("DATABASE")):
             raise errors.unnumbered(f"Database '{database.name}' has a secondary database in account {account}.")
 
 
-def _refresh(_parser: Parser) -> Act:
-    def act(context: Context, database: CatalogObject) -> None:
-        primary = primary_of(context, database)
+def _parse_refresh(_parser: Parser) -> AlterHandler:
+    def handler(context: Context, database: CatalogObject) -> None:
+        primary = find_primary(context, database)
         if primary is None:
             raise errors.unnumbered(f"Database '{database.name}' is not a secondary database.")
-        offered = accounts(primary.database, REPLICATION)
-        if not primary.catalog.is_live(primary.database) or context.identity.qualified not in offered:
+        targets = target_accounts(primary.database, REPLICATION)
+        if not primary.catalog.is_live(primary.database) or context.identity.qualified not in targets:
             raise errors.unnumbered(f"Database {primary.name} is not replicated to account {context.identity.name}.")
-        _mirror(context, database, primary)
+        _sync_schemas(context, database, primary)
 
-    return act
+    return handler
 
 
-def _mirror(context: Context, replica: CatalogObject, primary: Primary) -> None:
+def _sync_schemas(context: Context, replica: CatalogObject, primary: PrimaryDatabase) -> None:
     """Synchronize the replica's schemas with those of its primary."""
-    theirs = {schema.name: schema for schema in primary.catalog.members("SCHEMA", primary.database.id)}
-    for schema in theirs.values():
+    primary_schemas = {schema.name: schema for schema in primary.catalog.members("SCHEMA", primary.database.id)}
+    for schema in primary_schemas.values():
         if primary.catalog.children(schema.id):
             raise errors.unsupported("REFRESH of a database with objects in its schemas")
-    own = {schema.name: schema for schema in context.catalog.members("SCHEMA", replica.id)}
-    for name in own.keys() - theirs.keys():
-        context.catalog.drop(own[name], context.now)
-    for name, schema in theirs.items():
-        if name in own:
-            mirrored = replace(own[name], properties=schema.properties, parameters=schema.parameters)
-            context.catalog.update(own[name], mirrored)
+    replica_schemas = {schema.name: schema for schema in context.catalog.members("SCHEMA", replica.id)}
+    for name in replica_schemas.keys() - primary_schemas.keys():
+        context.catalog.drop(replica_schemas[name], context.now)
+    for name, schema in primary_schemas.items():
+        if name in replica_schemas:
+            mirrored = replace(replica_schemas[name], properties=schema.properties, parameters=schema.parameters)
+            context.catalog.update(replica_schemas[name], mirrored)
         else:
             added = replace(schema, id=context.catalog.next_id, parent=replica.id, owner=replica.owner, tags={})
             context.catalog.add(replace(added, created_on=context.now))
@@ -132,8 +132,8 @@ def _mirror(context: Context, replica: CatalogObject, primary: Primary) -> None:
 # --- Target accounts ---
 
 
-def _with_accounts(context: Context, database: CatalogObject, changed: Mapping[str, Sequence[str]]) -> None:
-    lists: dict[str, Scalar] = {what: ",".join(sorted(offered)) for what, offered in changed.items()}
+def _set_target_accounts(context: Context, database: CatalogObject, changed: Mapping[str, Sequence[str]]) -> None:
+    lists: dict[str, Scalar] = {feature: ",".join(sorted(targets)) for feature, targets in changed.items()}
     context.catalog.update(database, replace(database, properties={**database.properties, **lists}))
 
 
@@ -150,46 +150,46 @@ def _check_account(context: Context, name: str, *, any_edition: bool) -> None:
         )
 
 
-def _enable(what: str, parser: Parser) -> Act:
-    names = [print_name(account) for account in parser.names(parts=2)]
-    any_edition = what == FAILOVER or parser.accept("IGNORE", "EDITION", "CHECK")
+def _parse_enable(feature: str, parser: Parser) -> AlterHandler:
+    names = [format_name(account) for account in parser.names(parts=2)]
+    any_edition = feature == FAILOVER or parser.accept("IGNORE", "EDITION", "CHECK")
 
-    def act(context: Context, database: CatalogObject) -> None:
+    def handler(context: Context, database: CatalogObject) -> None:
         context.require_role("ACCOUNTADMIN")
-        if what == FAILOVER and context.identity.edition != _HIGHEST_EDITION:
+        if feature == FAILOVER and context.identity.edition != _HIGHEST_EDITION:
             raise errors.unsupported(FAILOVER)
         check_writable(database)
         for name in names:
             _check_account(context, name, any_edition=any_edition)
-        _with_accounts(context, database, {what: sorted({*accounts(database, what), *names})})
+        _set_target_accounts(context, database, {feature: sorted({*target_accounts(database, feature), *names})})
 
-    return act
+    return handler
 
 
-def _disable(what: str, parser: Parser) -> Act:
+def _parse_disable(feature: str, parser: Parser) -> AlterHandler:
     names = None
     if parser.accept("TO", "ACCOUNTS"):
-        names = [print_name(account) for account in parser.names(parts=2)]
+        names = [format_name(account) for account in parser.names(parts=2)]
 
-    def act(context: Context, database: CatalogObject) -> None:
+    def handler(context: Context, database: CatalogObject) -> None:
         context.require_role("ACCOUNTADMIN")
         # Disabling replication to an account also disables failover to it.
-        affected = (REPLICATION, FAILOVER) if what == REPLICATION else (FAILOVER,)
-        kept = {
-            each: [account for account in accounts(database, each) if names is not None and account not in names]
+        affected = (REPLICATION, FAILOVER) if feature == REPLICATION else (FAILOVER,)
+        remaining = {
+            each: [account for account in target_accounts(database, each) if names is not None and account not in names]
             for each in affected
         }
-        _with_accounts(context, database, kept)
+        _set_target_accounts(context, database, remaining)
 
-    return act
+    return handler
 
 
 ACTIONS = (
-    Action("ENABLE REPLICATION TO ACCOUNTS", partial(_enable, REPLICATION)),
-    Action("DISABLE REPLICATION", partial(_disable, REPLICATION)),
-    Action("ENABLE FAILOVER TO ACCOUNTS", partial(_enable, FAILOVER)),
-    Action("DISABLE FAILOVER", partial(_disable, FAILOVER)),
-    Action("REFRESH", _refresh),
+    AlterAction("ENABLE REPLICATION TO ACCOUNTS", partial(_parse_enable, REPLICATION)),
+    AlterAction("DISABLE REPLICATION", partial(_parse_disable, REPLICATION)),
+    AlterAction("ENABLE FAILOVER TO ACCOUNTS", partial(_parse_enable, FAILOVER)),
+    AlterAction("DISABLE FAILOVER", partial(_parse_disable, FAILOVER)),
+    AlterAction("REFRESH", _parse_refresh),
 )
 """The replication forms of ALTER DATABASE."""
 
@@ -204,7 +204,7 @@ _COLUMNS = (
 
 
 @dataclass(frozen=True)
-class _Replicated:
+class _ReplicatedDatabase:
     """A primary or replica database with its account, as ORGANIZATION.ACCOUNT."""
 
     account: str
@@ -214,13 +214,13 @@ class _Replicated:
 
     def row(self) -> tuple[Scalar, ...]:
         organization, _, account = self.account.partition(".")
-        database, known = self.database, self.catalog.account.properties
+        database, account_properties = self.database, self.catalog.account.properties
         is_primary = not is_replica(database)
         lists = [
-            ", ".join((self.account, *accounts(database, what))) if is_primary else ""
-            for what in (REPLICATION, FAILOVER)
+            ", ".join((self.account, *target_accounts(database, feature))) if is_primary else ""
+            for feature in (REPLICATION, FAILOVER)
         ]
-        region, locator = str(known.get("REGION", "")), str(known.get("LOCATOR", ""))
+        region, locator = str(account_properties.get("REGION", "")), str(account_properties.get("LOCATOR", ""))
         name, created_on, comment = database.name, database.created_on, str(database.properties["COMMENT"])
         return (
             "PUBLIC", region, created_on, account, name, comment, is_primary, self.primary, *lists, organization,
@@ -236,42 +236,46 @@ class _ShowReplicationDatabases:
     primary: Name | None
 
     @property
-    def form(self) -> Form:
-        return Form("SHOW", "REPLICATION DATABASES", self.primary or (), self.pattern or "")
+    def form(self) -> StatementForm:
+        return StatementForm("SHOW", "REPLICATION DATABASES", self.primary or (), self.pattern or "")
 
-    def execute(self, context: Context) -> Result:
-        listed = (*_own(context), *_elsewhere(context))
-        return Result(_COLUMNS, [each.row() for each in listed if self._admits(each)])
+    def execute(self, context: Context) -> ResultSet:
+        listed = (*_local_databases(context), *_remote_databases(context))
+        return ResultSet(_COLUMNS, [each.row() for each in listed if self._matches(each)])
 
-    def _admits(self, replicated: _Replicated) -> bool:
-        if self.pattern is not None and not like(self.pattern).fullmatch(replicated.database.name):
+    def _matches(self, replicated: _ReplicatedDatabase) -> bool:
+        if self.pattern is not None and not compile_like(self.pattern).fullmatch(replicated.database.name):
             return False
-        return self.primary is None or replicated.primary == print_name(self.primary)
+        return self.primary is None or replicated.primary == format_name(self.primary)
 
 
-def _own(context: Context) -> Iterator[_Replicated]:
+def _local_databases(context: Context) -> Iterator[_ReplicatedDatabase]:
     """Yield this account's primaries and replicas that are visible to the session."""
-    own = context.identity.qualified
+    this_account = context.identity.qualified
     for database in context.catalog.members("DATABASE"):
-        primary = primary_of(context, database)
+        primary = find_primary(context, database)
         # A database remains listed after its replication is disabled.
         listed = primary is not None or database.properties.get(REPLICATION) is not None
-        if listed and context.sees(database):
-            name = f"{own}.{print_name((database.name,))}" if primary is None else primary.name
-            yield _Replicated(own, context.catalog, database, name)
+        if listed and context.can_see(database):
+            name = f"{this_account}.{format_name((database.name,))}" if primary is None else primary.name
+            yield _ReplicatedDatabase(this_account, context.catalog, database, name)
 
 
-def _elsewhere(context: Context) -> Iterator[_Replicated]:
+def _remote_databases(context: Context) -> Iterator[_ReplicatedDatabase]:
     """Yield the databases in other accounts that replicate to this account or are replicas of its databases."""
-    own = context.identity.qualified
+    this_account = context.identity.qualified
     for account, catalog in sorted(context.peers.items()):
         for database in catalog.members("DATABASE"):
-            known = database.properties.get(PRIMARY)
-            if own in accounts(database, REPLICATION):
-                yield _Replicated(account, catalog, database, f"{account}.{print_name((database.name,))}")
-            elif isinstance(known, Mapping) and known["ACCOUNT"] == own and isinstance(known["ID"], int):
-                name = print_name((context.catalog[known["ID"]].name,))
-                yield _Replicated(account, catalog, database, f"{own}.{name}")
+            reference = database.properties.get(PRIMARY)
+            if this_account in target_accounts(database, REPLICATION):
+                yield _ReplicatedDatabase(account, catalog, database, f"{account}.{format_name((database.name,))}")
+            elif (
+                isinstance(reference, Mapping)
+                and reference["ACCOUNT"] == this_account
+                and isinstance(reference["ID"], int)
+            ):
+                name = format_name((context.catalog[reference["ID"]].name,))
+                yield _ReplicatedDatabase(account, catalog, database, f"{this_account}.{name}")
 
 
 def parse_show(parser: Parser) -> Statement:

@@ -17,12 +17,12 @@ timestamp with a time zone is paired with its offset in minutes. Semi-structured
 _TEXT_LENGTH = 16_777_216
 _BINARY_LENGTH = 8_388_608
 _SCALED = frozenset({"fixed", "time", "timestamp_ltz", "timestamp_ntz", "timestamp_tz"})
-_ZERO_OFFSET = 1440
+_OFFSET_BIAS_MINUTES = 1440
 """Added to the UTC offset of a TIMESTAMP_TZ cell on the wire, in minutes."""
 
 
 @dataclass(frozen=True)
-class Column:
+class ResultColumn:
     """A result column.
 
     Attributes:
@@ -65,7 +65,7 @@ class Column:
             entry |= {"vectorDimension": self.dimension, "fields": [part]}
         return entry
 
-    def cell(self, value: Cell) -> str | None:
+    def encode(self, value: Cell) -> str | None:
         """Encode a value for the wire."""
         match value:
             case None:
@@ -75,15 +75,15 @@ class Column:
             case bytes():
                 return value.hex().upper()
             case (units, offset):
-                return f"{self._seconds(units)} {_ZERO_OFFSET + offset}"
+                return f"{self._format_seconds(units)} {_OFFSET_BIAS_MINUTES + offset}"
             case int() if self.type in _SCALED and self.type != "fixed":
-                return self._seconds(value)
+                return self._format_seconds(value)
             case Decimal():
                 return f"{value:f}" if self.type == "fixed" else str(value)
             case _:
                 return str(value)
 
-    def _seconds(self, units: int) -> str:
+    def _format_seconds(self, units: int) -> str:
         """Format units of the column's scale as seconds."""
         if not self.scale:
             return str(units)
@@ -91,34 +91,34 @@ class Column:
         return f"{'-' if units < 0 else ''}{whole}.{fraction:0{self.scale}d}"
 
 
-def text(name: str) -> Column:
-    return Column(name)
+def text(name: str) -> ResultColumn:
+    return ResultColumn(name)
 
 
-def number(name: str) -> Column:
-    return Column(name, "fixed")
+def number(name: str) -> ResultColumn:
+    return ResultColumn(name, "fixed")
 
 
-def boolean(name: str) -> Column:
-    return Column(name, "boolean")
+def boolean(name: str) -> ResultColumn:
+    return ResultColumn(name, "boolean")
 
 
-def timestamp(name: str) -> Column:
-    return Column(name, "timestamp_ltz", scale=3)
+def timestamp(name: str) -> ResultColumn:
+    return ResultColumn(name, "timestamp_ltz", scale=3)
 
 
 @dataclass(frozen=True)
-class Result:
+class ResultSet:
     """The result set of a statement."""
 
-    columns: tuple[Column, ...]
+    columns: tuple[ResultColumn, ...]
     rows: Sequence[tuple[Cell, ...]]
 
     def rowtype(self) -> list[dict[str, Any]]:
         return [column.rowtype() for column in self.columns]
 
     def rowset(self) -> list[list[str | None]]:
-        return [[column.cell(value) for column, value in zip(self.columns, row, strict=True)] for row in self.rows]
+        return [[column.encode(value) for column, value in zip(self.columns, row, strict=True)] for row in self.rows]
 
     def records(self) -> list[dict[str, Cell]]:
         """Return the rows as dictionaries keyed by column name, for in-process use."""
@@ -126,14 +126,14 @@ class Result:
         return [dict(zip(names, row, strict=True)) for row in self.rows]
 
 
-def status(message: str) -> Result:
+def status(message: str) -> ResultSet:
     """Return the single-cell result of a statement that is not a query."""
-    return Result((text("status"),), [(message,)])
+    return ResultSet((text("status"),), [(message,)])
 
 
 DONE = status("Statement executed successfully.")
 
-MULTIPLE = Result(
-    (Column("multiple statement execution", nullable=False),), [("Multiple statements executed successfully.",)]
+MULTI_STATEMENT_RESULT = ResultSet(
+    (ResultColumn("multiple statement execution", nullable=False),), [("Multiple statements executed successfully.",)]
 )
 """The result of a multi-statement request. Each statement also has its own result."""

@@ -17,13 +17,13 @@ from freehold_devstack.snowflake.access import SYSTEM_ROLE_GRANTS, SYSTEM_ROLES
 from freehold_devstack.snowflake.auth.access_token import TOKENS, hash_secret
 from freehold_devstack.snowflake.auth.oauth import ExternalOAuth
 from freehold_devstack.snowflake.auth.password import hash_password
-from freehold_devstack.snowflake.auth.policies import LoginPolicy, Method, NetworkPolicyEvaluation
+from freehold_devstack.snowflake.auth.policies import AuthMethod, LoginPolicy, NetworkPolicyEvaluation
 from freehold_devstack.snowflake.auth.workload_identity import PROPERTY as WORKLOAD_IDENTITY
 from freehold_devstack.snowflake.catalog import ACCOUNT_ID, Catalog, CatalogObject, Grant, Value
 from freehold_devstack.snowflake.context import AccountIdentity
-from freehold_devstack.snowflake.issuer import Client
+from freehold_devstack.snowflake.issuer import OAuthClient
 from freehold_devstack.snowflake.objects.user import TYPE as USER
-from freehold_devstack.snowflake.parser import name_in
+from freehold_devstack.snowflake.parser import name_from_string
 
 
 class _Model(BaseModel):
@@ -38,7 +38,7 @@ class SeedAccessToken(_Model):
     expires_at: datetime.datetime | None = None
     disabled: bool = False
 
-    def stored(self) -> dict[str, Value]:
+    def to_properties(self) -> dict[str, Value]:
         return {
             "SECRET": hash_secret(self.secret),
             "ROLE_RESTRICTION": self.role_restriction,
@@ -55,15 +55,15 @@ class SeedWorkloadIdentity(_Model):
     audiences: list[str] = []
     """Accepted values of `aud`. Defaults to the audience that Snowflake's drivers request."""
 
-    def stored(self) -> dict[str, Value]:
+    def to_properties(self) -> dict[str, Value]:
         audiences = {"OIDC_AUDIENCE_LIST": tuple(self.audiences)} if self.audiences else {}
         return {"TYPE": "OIDC", "ISSUER": self.issuer, "SUBJECT": self.subject, **audiences}
 
 
-class _Policies(_Model):
+class _SeedPolicies(_Model):
     """Simplified equivalents of authentication policies and network policies."""
 
-    authentication_methods: list[Method] | None = None
+    authentication_methods: list[AuthMethod] | None = None
     """Allowed authentication methods. By default, all are allowed."""
     allowed_ip_list: list[str] | None = None
     """Networks from which logins are allowed, such as 127.0.0.0/8. By default, there is no network policy."""
@@ -76,7 +76,7 @@ class _Policies(_Model):
         return networks
 
 
-class SeedUser(_Policies):
+class SeedUser(_SeedPolicies):
     """A user and its credentials. The user's policies override the account's."""
 
     login_name: str | None = None
@@ -140,7 +140,7 @@ class SeedExternalOAuth(_Model):
 _ACCOUNT_NAME = "^[A-Z][A-Z0-9_]*$"
 
 
-class SeedAccount(_Policies):
+class SeedAccount(_SeedPolicies):
     """An account."""
 
     organization: str = Field(default="FREEHOLD", pattern=_ACCOUNT_NAME)
@@ -171,9 +171,9 @@ class SeedAccount(_Policies):
 
     @model_validator(mode="after")
     def _check_roles(self) -> Self:
-        named = {role for user in self.users.values() for role in user.roles}
-        named.update(each for role in self.roles.values() for each in (role.owner, *role.granted_to))
-        if unknown := named - self.roles.keys() - set(SYSTEM_ROLES):
+        referenced = {role for user in self.users.values() for role in user.roles}
+        referenced.update(each for role in self.roles.values() for each in (role.owner, *role.granted_to))
+        if unknown := referenced - self.roles.keys() - set(SYSTEM_ROLES):
             raise ValueError(f"no such role: {', '.join(sorted(unknown))}")
         return self
 
@@ -187,19 +187,23 @@ class SeedAccount(_Policies):
             peers=frozenset(self.peers),
             listings=tuple(self.listings.items()),
             provided=frozenset(
-                (kind, name_in(name, parts=3)) for kind, names in self.provided.items() for name in names
+                (kind, name_from_string(name, parts=3)) for kind, names in self.provided.items() for name in names
             ),
             hints=self.hints,
         )
 
     def policy(self, user: str) -> LoginPolicy:
         """Return the login policy of a user. The user need not be in the seed."""
-        own: _Policies = self.users.get(user, _Policies())
-        methods = self.authentication_methods if own.authentication_methods is None else own.authentication_methods
-        networks = self.allowed_ip_list if own.allowed_ip_list is None else own.allowed_ip_list
+        user_policies: _SeedPolicies = self.users.get(user, _SeedPolicies())
+        methods = (
+            self.authentication_methods
+            if user_policies.authentication_methods is None
+            else user_policies.authentication_methods
+        )
+        networks = self.allowed_ip_list if user_policies.allowed_ip_list is None else user_policies.allowed_ip_list
         return LoginPolicy(
             methods=frozenset({"ALL"}) if methods is None else frozenset(methods),
-            admits=None if networks is None else partial(_is_in, networks),
+            allows_address=None if networks is None else partial(_is_in_networks, networks),
             access_tokens=self.pat_network_policy_evaluation,
         )
 
@@ -220,8 +224,8 @@ class SeedIssuer(_Model):
     """The value of the `iss` claim."""
     clients: dict[str, SeedClient] = {}
 
-    def clients_by_id(self) -> dict[str, Client]:
-        return {name: Client(each.secret, each.claims, tuple(each.scopes)) for name, each in self.clients.items()}
+    def clients_by_id(self) -> dict[str, OAuthClient]:
+        return {name: OAuthClient(each.secret, each.claims, tuple(each.scopes)) for name, each in self.clients.items()}
 
 
 class SeedKeySet(_Model):
@@ -257,11 +261,11 @@ class Seed(_Model):
         except yaml.YAMLError as error:
             raise ValueError(f"{path} is not YAML: {error}") from error
         except ValidationError as error:
-            wrong = (f"{'.'.join(map(str, each['loc']))}: {each['msg']}" for each in error.errors())
-            raise ValueError("\n".join((f"{path} is no seed", *wrong))) from error
+            problems = (f"{'.'.join(map(str, each['loc']))}: {each['msg']}" for each in error.errors())
+            raise ValueError("\n".join((f"{path} is no seed", *problems))) from error
 
 
-def _is_in(networks: Iterable[str], address: str) -> bool:
+def _is_in_networks(networks: Iterable[str], address: str) -> bool:
     return any(ip_address(address) in ip_network(network) for network in networks)
 
 
@@ -288,13 +292,13 @@ def user_properties(name: str, user: SeedUser) -> dict[str, Value]:
         "DEFAULT_ROLE": user.default_role,
         "DEFAULT_SECONDARY_ROLES": ("ALL",) if user.default_secondary_roles == "ALL" else (),
         "DISABLED": user.disabled,
-        WORKLOAD_IDENTITY: None if user.workload_identity is None else user.workload_identity.stored(),
-        TOKENS: {name: token.stored() for name, token in user.access_tokens.items()},
+        WORKLOAD_IDENTITY: None if user.workload_identity is None else user.workload_identity.to_properties(),
+        TOKENS: {name: token.to_properties() for name, token in user.access_tokens.items()},
         **{key: None if pem is None else public_key_body(pem) for key, pem in keys.items()},
     }
 
 
-class _Planter:
+class _CatalogSeeder:
     """Populates an empty catalog from a seed."""
 
     def __init__(self, catalog: Catalog, now: int) -> None:
@@ -302,31 +306,31 @@ class _Planter:
         self._now = now
         self._roles: dict[str, int] = {}
 
-    def plant(self, account: SeedAccount) -> None:
-        known: dict[str, Value] = {
+    def populate(self, account: SeedAccount) -> None:
+        properties: dict[str, Value] = {
             "LOCATOR": account.locator,
             "REGION": account.region,
             "EDITION": account.edition,
             "BUNDLES": dict(account.bundles),
         }
-        self._add("ACCOUNT", account.name, parent=None, properties=known)
+        self._add("ACCOUNT", account.name, parent=None, properties=properties)
         for name, privileges in SYSTEM_ROLES.items():
-            self._role(name, owner=None, comment="")
+            self._add_role(name, owner=None, comment="")
             for privilege in privileges:
                 self._grant(privilege, ACCOUNT_ID, self._roles[name], by=None)
         for granted, grantee in SYSTEM_ROLE_GRANTS:
             self._grant("USAGE", self._roles[granted], self._roles[grantee], by=None)
         for name, role in account.roles.items():
-            self._role(name, owner=self._roles[role.owner], comment=role.comment)
+            self._add_role(name, owner=self._roles[role.owner], comment=role.comment)
         for name, role in account.roles.items():
             for grantee in role.granted_to:
                 self._grant("USAGE", self._roles[name], self._roles[grantee], by=self._roles[role.owner])
         for name, user in account.users.items():
-            planted = self._add("USER", name, owner=self._roles["USERADMIN"], properties=user_properties(name, user))
+            created = self._add("USER", name, owner=self._roles["USERADMIN"], properties=user_properties(name, user))
             for granted in user.roles:
-                self._grant("USAGE", self._roles[granted], planted.id, by=self._roles["USERADMIN"])
+                self._grant("USAGE", self._roles[granted], created.id, by=self._roles["USERADMIN"])
 
-    def _role(self, name: str, *, owner: int | None, comment: str) -> None:
+    def _add_role(self, name: str, *, owner: int | None, comment: str) -> None:
         self._roles[name] = self._add("ROLE", name, owner=owner, properties={"COMMENT": comment}).id
 
     def _grant(self, privilege: str, on: int, to: int, *, by: int | None) -> None:
@@ -355,6 +359,6 @@ class _Planter:
         )
 
 
-def plant(catalog: Catalog, account: SeedAccount, now: int) -> None:
+def populate_catalog(catalog: Catalog, account: SeedAccount, now: int) -> None:
     """Add the account, its system roles, and the seed's roles and users to an empty catalog."""
-    _Planter(catalog, now).plant(account)
+    _CatalogSeeder(catalog, now).populate(account)

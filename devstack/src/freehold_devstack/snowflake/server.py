@@ -8,19 +8,24 @@ import orjson
 from aiohttp import web
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.accounts import Account
-from freehold_devstack.snowflake.auth.login import Login
-from freehold_devstack.snowflake.catalog import Change
-from freehold_devstack.snowflake.context import CURRENT, Context
+from freehold_devstack.snowflake.accounts import EmulatedAccount
+from freehold_devstack.snowflake.auth.login import LoginAttempt
+from freehold_devstack.snowflake.catalog import RecordChange
+from freehold_devstack.snowflake.context import CURRENT_ATTRIBUTES, Context
 from freehold_devstack.snowflake.engine import Engine
 from freehold_devstack.snowflake.errors import LoginError, SqlError
-from freehold_devstack.snowflake.faults import Fault, Subject
-from freehold_devstack.snowflake.journal import SEVERAL
-from freehold_devstack.snowflake.logins import make_named_current, open_session, refusal, wire_values
-from freehold_devstack.snowflake.object_type import Form
+from freehold_devstack.snowflake.faults import Fault, FaultSubject
+from freehold_devstack.snowflake.journal import MULTI_STATEMENT
+from freehold_devstack.snowflake.logins import (
+    open_session,
+    parse_session_parameters,
+    set_current_objects,
+    to_login_error,
+)
+from freehold_devstack.snowflake.object_type import StatementForm
 from freehold_devstack.snowflake.parameters import PARAMETERS
-from freehold_devstack.snowflake.payloads import AbortPayload, LoginPayload, QueryPayload, read
-from freehold_devstack.snowflake.queries import Query, Request
+from freehold_devstack.snowflake.payloads import AbortPayload, LoginPayload, QueryPayload, read_payload
+from freehold_devstack.snowflake.queries import Query, QueryRequest
 from freehold_devstack.snowflake.redaction import redact
 from freehold_devstack.snowflake.sessions import Session, SessionStore, TokenPair
 
@@ -30,7 +35,7 @@ IN_PROGRESS_ASYNC = "333334"
 _LOGIN_PARAMETERS = ("AUTOCOMMIT", "CLIENT_SESSION_KEEP_ALIVE", "CLIENT_TELEMETRY_ENABLED", "TIMEZONE")
 """Session parameters returned in the login response. The driver sends telemetry unless it is disabled here."""
 
-_STATEMENT_TYPES = {"SELECT": 0x1000, "USE": 0x4300, "SHOW": 0x4400, "DESCRIBE": 0x4500, SEVERAL.verb: 0xA000}
+_STATEMENT_TYPES = {"SELECT": 0x1000, "USE": 0x4300, "SHOW": 0x4400, "DESCRIBE": 0x4500, MULTI_STATEMENT.verb: 0xA000}
 _ALTER_SESSION_TYPE, _DDL_TYPE = 0x4100, 0x6000
 """Statement type IDs for ALTER SESSION and for all verbs that have no entry above."""
 
@@ -41,15 +46,17 @@ _STATUSES = {429: web.HTTPTooManyRequests, 503: web.HTTPServiceUnavailable}
 _Handler = Callable[[web.Request, Session], Awaitable[web.Response]]
 
 
-def _json(body: Mapping[str, Any]) -> web.Response:
+def _json_response(body: Mapping[str, Any]) -> web.Response:
     return web.Response(body=orjson.dumps(body), content_type="application/json")
 
 
-def _refused(error: SqlError, data: Mapping[str, Any] | None = None) -> web.Response:
-    return _json({"data": data, "code": error.code, "message": error.message, "success": False, "headers": None})
+def _error_response(error: SqlError, data: Mapping[str, Any] | None = None) -> web.Response:
+    return _json_response(
+        {"data": data, "code": error.code, "message": error.message, "success": False, "headers": None}
+    )
 
 
-class Server:
+class DriverApi:
     """The routes of the driver protocol.
 
     Args:
@@ -69,14 +76,14 @@ class Server:
         return [
             web.post("/session/v1/login-request", self._login),
             web.post("/session/token-request", self._renew),
-            web.post("/session/heartbeat", self._in_session(self._heartbeat)),
-            web.post("/session", self._in_session(self._close)),
-            web.post("/queries/v1/query-request", self._in_session(self._query)),
-            web.post("/queries/v1/abort-request", self._in_session(self._abort_request)),
-            web.post("/queries/{query}/abort-request", self._in_session(self._abort_query)),
-            web.get("/queries/{query}/result", self._in_session(self._result)),
-            web.get("/monitoring/queries/{query}", self._in_session(self._monitor)),
-            web.get("/monitoring/queries//{query}", self._in_session(self._monitor)),
+            web.post("/session/heartbeat", self._with_session(self._heartbeat)),
+            web.post("/session", self._with_session(self._close)),
+            web.post("/queries/v1/query-request", self._with_session(self._query)),
+            web.post("/queries/v1/abort-request", self._with_session(self._abort_request)),
+            web.post("/queries/{query}/abort-request", self._with_session(self._abort_query)),
+            web.get("/queries/{query}/result", self._with_session(self._result)),
+            web.get("/monitoring/queries/{query}", self._with_session(self._monitor)),
+            web.get("/monitoring/queries//{query}", self._with_session(self._monitor)),
             web.post("/telemetry/send", self._telemetry),
         ]
 
@@ -84,45 +91,47 @@ class Server:
 
     async def _login(self, request: web.Request) -> web.Response:
         try:
-            payload = await read(request, LoginPayload)
+            payload = await read_payload(request, LoginPayload)
         except SqlError as error:
-            return _refused(error)
-        login = Login.parse(payload.data, request.query, request.remote or "")
+            return _error_response(error)
+        login = LoginAttempt.parse(payload.data, request.query, request.remote or "")
         account = self._account(login.account)
         if account is None:
             # In Snowflake, the front end rejects an unknown account before the request reaches the service.
             raise web.HTTPForbidden
         name = account.identity.name
-        await self._engine.faults.thawed(name)
-        changes: list[Change] = []
+        await self._engine.faults.wait_until_thawed(name)
+        changes: list[RecordChange] = []
         try:
-            await self._suffer(request, Subject(f"LOGIN {login.login_name}", name, login.login_name, login.role))
+            await self._inject_login_fault(
+                request, FaultSubject(f"LOGIN {login.login_name}", name, login.login_name, login.role)
+            )
             with account.catalog.transaction() as changes:
-                session = self._open(login, account)
+                session = self._open_session(login, account)
         except SqlError as error:
-            self._engine.record_login(name, login.login_name, None, refusal(error), changes)
-            return _refused(error)
+            self._engine.record_login(name, login.login_name, None, to_login_error(error), changes)
+            return _error_response(error)
         self._engine.record_login(name, login.login_name, session, None, changes)
-        return _json({**_OK, "data": self._login_data(session, self._sessions.open(session))})
+        return _json_response({**_OK, "data": self._login_data(session, self._sessions.open(session))})
 
-    def _account(self, name: str) -> Account | None:
-        return next((account for account in self._engine.accounts.values() if account.is_called(name)), None)
+    def _account(self, name: str) -> EmulatedAccount | None:
+        return next((account for account in self._engine.accounts.values() if account.has_name(name)), None)
 
-    def _open(self, login: Login, account: Account) -> Session:
+    def _open_session(self, login: LoginAttempt, account: EmulatedAccount) -> Session:
         proof = account.authenticator.authenticate(login, self._clock())
         session = open_session(login, account, proof, self._sessions.next_id())
-        make_named_current(login, self._engine.context(session))
+        set_current_objects(login, self._engine.context(session))
         return session
 
-    async def _suffer(self, request: web.Request, subject: Subject) -> None:
+    async def _inject_login_fault(self, request: web.Request, subject: FaultSubject) -> None:
         """Apply a matching fault to a login, if there is one."""
         fault = self._engine.faults.take(subject, "error", "delay", "hang", "drop-before", "drop-after", "http")
         if fault is None:
             return
         if fault.action in {"error", "delay", "hang"}:
-            await fault.happen()
+            await fault.trigger()
         else:
-            raise _instead(request, fault)
+            raise _fault_exception(request, fault)
 
     def _login_data(self, session: Session, tokens: TokenPair) -> dict[str, Any]:
         parameters = {name: PARAMETERS[name].default for name in _LOGIN_PARAMETERS} | session.parameters
@@ -133,15 +142,15 @@ class Server:
             "masterValidityInSeconds": int(self._sessions.master_validity),
             "sessionId": session.id,
             "parameters": [{"name": name, "value": value} for name, value in parameters.items()],
-            "sessionInfo": _currents(self._engine.context(session)),
+            "sessionInfo": _current_names(self._engine.context(session)),
         }
 
     async def _renew(self, request: web.Request) -> web.Response:
         try:
-            tokens = self._sessions.renew(_token(request))
+            tokens = self._sessions.renew(_session_token(request))
         except LoginError as error:
-            return _refused(error)
-        await self._engine.faults.thawed(tokens.session.account)
+            return _error_response(error)
+        await self._engine.faults.wait_until_thawed(tokens.session.account)
         data = {
             "sessionToken": tokens.token,
             "validityInSecondsST": int(self._sessions.validity),
@@ -149,66 +158,66 @@ class Server:
             "validityInSecondsMT": int(self._sessions.master_validity),
             "sessionId": tokens.session.id,
         }
-        return _json({**_OK, "data": data})
+        return _json_response({**_OK, "data": data})
 
     async def _close(self, request: web.Request, session: Session) -> web.Response:
         if request.query.get("delete") != "true":
             raise web.HTTPBadRequest
         self._sessions.end(session)
         self._engine.close_session(session)
-        return _json(_OK)
+        return _json_response(_OK)
 
     async def _heartbeat(self, _request: web.Request, _session: Session) -> web.Response:
-        return _json(_OK)
+        return _json_response(_OK)
 
     async def _telemetry(self, _request: web.Request) -> web.Response:
-        return _json(_OK)
+        return _json_response(_OK)
 
-    def _in_session(self, handler: _Handler) -> Callable[[web.Request], Awaitable[web.Response]]:
+    def _with_session(self, handler: _Handler) -> Callable[[web.Request], Awaitable[web.Response]]:
         """Wrap a handler so that it requires a valid session token."""
 
         async def handle(request: web.Request) -> web.Response:
             try:
-                token = _token(request)
-                await self._engine.faults.thawed(self._sessions.session(token).account)
+                token = _session_token(request)
+                await self._engine.faults.wait_until_thawed(self._sessions.session(token).account)
                 # Look up the session again, because it may have ended while the account was frozen.
                 return await handler(request, self._sessions.session(token))
             except SqlError as error:
-                return _refused(error)
+                return _error_response(error)
 
         return handle
 
     # --- Queries ---
 
     async def _query(self, request: web.Request, session: Session) -> web.Response:
-        payload = await read(request, QueryPayload)
+        payload = await read_payload(request, QueryPayload)
         self._engine.accounts[session.account].authenticator.check_session(session)
-        subject = self._engine.subject(session, payload.sql_text)
-        self._disturb(request, session, subject)
-        during = self._engine.faults.take(subject, "drop-during")
-        after = self._engine.faults.take(subject, "drop-after")
+        subject = self._engine.fault_subject(session, payload.sql_text)
+        self._inject_request_fault(request, session, subject)
+        drop_during = self._engine.faults.take(subject, "drop-during")
+        drop_after = self._engine.faults.take(subject, "drop-after")
         query = self._engine.submit(
             session,
-            Request(
+            QueryRequest(
                 payload.sql_text,
                 request.query.get("requestId", ""),
-                parameters=wire_values(payload.parameters or {}),
+                parameters=parse_session_parameters(payload.parameters or {}),
                 asynchronous=payload.async_exec,
                 describe_only=payload.describe_only,
-                refusal=errors.unsupported("BIND VARIABLES") if payload.bindings else None,
-                delay=0 if during is None else during.latency(),
+                error=errors.unsupported("BIND VARIABLES") if payload.bindings else None,
+                delay=0 if drop_during is None else drop_during.next_delay(),
             ),
         )
-        if during is not None:
-            raise _cut(request)
-        if query.request.asynchronous and after is None:
-            return _in_progress(query, IN_PROGRESS_ASYNC)
-        response = await self._answer(query)
-        if after is not None:
-            raise _cut(request)
+        if drop_during is not None:
+            raise _drop_connection(request)
+        if query.request.asynchronous and drop_after is None:
+            return _in_progress_response(query, IN_PROGRESS_ASYNC)
+        response = await self._query_response(query)
+        if drop_after is not None:
+            raise _drop_connection(request)
         return response
 
-    def _disturb(self, request: web.Request, session: Session, subject: Subject) -> None:
+    def _inject_request_fault(self, request: web.Request, session: Session, subject: FaultSubject) -> None:
         """Apply a matching fault that takes effect before the statement is submitted.
 
         Raises:
@@ -226,31 +235,31 @@ class Server:
                 self._sessions.end(session)
                 raise errors.session_lost()
             case _:
-                raise _instead(request, fault)
+                raise _fault_exception(request, fault)
 
-    async def _answer(self, query: Query) -> web.Response:
+    async def _query_response(self, query: Query) -> web.Response:
         """Return the query's result or error, or an "in progress" response."""
         if query.task is not None and not query.done:
-            await self._listen(query, query.task)
+            await self._wait_for_query(query, query.task)
         if query.error is not None:
-            return _failed(query, query.error)
+            return _query_error_response(query, query.error)
         if query.result is None:
-            return _in_progress(query, IN_PROGRESS)
-        return _json({**_OK, "data": self._data(query)})
+            return _in_progress_response(query, IN_PROGRESS)
+        return _json_response({**_OK, "data": self._result_data(query)})
 
-    async def _listen(self, query: Query, task: "asyncio.Task[None]") -> None:
+    async def _wait_for_query(self, query: Query, task: "asyncio.Task[None]") -> None:
         """Wait for a query. It does not count as detached while a request is waiting."""
-        query.listeners += 1
+        query.waiters += 1
         try:
             await asyncio.wait({task}, timeout=self._answer_within)
         finally:
-            query.listeners -= 1
+            query.waiters -= 1
             query.session.active_at = self._clock()
 
-    def _data(self, query: Query) -> dict[str, Any]:
+    def _result_data(self, query: Query) -> dict[str, Any]:
         assert query.result is not None  # noqa: S101 - checked by the caller
-        currents = _currents(self._engine.context(query.session))
-        finals = {f"final{name[0].upper()}{name[1:]}": value for name, value in currents.items()}
+        current_names = _current_names(self._engine.context(query.session))
+        final_names = {f"final{name[0].upper()}{name[1:]}": value for name, value in current_names.items()}
         children = {
             "resultIds": ",".join(child.id for child in query.children),
             "resultTypes": ",".join(str(_statement_type(child)) for child in query.children),
@@ -264,53 +273,53 @@ class Server:
             "queryId": query.id,
             "statementTypeId": _statement_type(query),
             "queryResultFormat": "json",
-            **finals,
+            **final_names,
             **(children if query.children else {}),
         }
 
     async def _result(self, request: web.Request, session: Session) -> web.Response:
-        return await self._answer(self._engine.queries.get(session, request.match_info["query"]))
+        return await self._query_response(self._engine.queries.get(session, request.match_info["query"]))
 
     async def _monitor(self, request: web.Request, session: Session) -> web.Response:
         query = self._engine.queries.get(session, request.match_info["query"])
         status = "FAILED_WITH_ERROR" if query.error else "SUCCESS" if query.done else "RUNNING"
         details = {"errorCode": query.error.code, "errorMessage": query.error.message} if query.error else {}
-        told = {"id": query.id, "status": status, "sqlText": redact(query.request.text), **details}
-        return _json({**_OK, "data": {"queries": [told]}})
+        summary = {"id": query.id, "status": status, "sqlText": redact(query.request.text), **details}
+        return _json_response({**_OK, "data": {"queries": [summary]}})
 
     async def _abort_request(self, request: web.Request, session: Session) -> web.Response:
-        payload = await read(request, AbortPayload)
-        return self._abort(self._engine.queries.of_request(session, payload.request_id))
+        payload = await read_payload(request, AbortPayload)
+        return self._abort(self._engine.queries.find_by_request(session, payload.request_id))
 
     async def _abort_query(self, request: web.Request, session: Session) -> web.Response:
         return self._abort(self._engine.queries.get(session, request.match_info["query"]))
 
     def _abort(self, query: Query | None) -> web.Response:
         if query is None or query.done:
-            return _refused(errors.not_executing())
+            return _error_response(errors.not_executing())
         query.cancel()
-        return _json(_OK)
+        return _json_response(_OK)
 
 
-def _token(request: web.Request) -> str:
+def _session_token(request: web.Request) -> str:
     """Return the token from the `Authorization: Snowflake Token="..."` header."""
     scheme, _, token = request.headers.get("Authorization", "").partition("=")
     return token.strip('"') if scheme == "Snowflake Token" else ""
 
 
-def _currents(context: Context) -> dict[str, str | None]:
+def _current_names(context: Context) -> dict[str, str | None]:
     """Return the names of the session's current objects, keyed by their protocol field names."""
-    return {f"{kind.lower()}Name": context.current_name(kind) for kind in CURRENT}
+    return {f"{kind.lower()}Name": context.current_name(kind) for kind in CURRENT_ATTRIBUTES}
 
 
 def _statement_type(query: Query) -> int:
-    form = query.form or Form("")
+    form = query.form or StatementForm("")
     if (form.verb, form.kind) == ("ALTER", "SESSION"):
         return _ALTER_SESSION_TYPE
     return _STATEMENT_TYPES.get(form.verb, _DDL_TYPE)
 
 
-def _failed(query: Query, error: SqlError) -> web.Response:
+def _query_error_response(query: Query, error: SqlError) -> web.Response:
     data = {
         "internalError": False,
         "unredactedFromSecureObject": False,
@@ -322,23 +331,23 @@ def _failed(query: Query, error: SqlError) -> web.Response:
         "pos": error.position,
         "type": "COMPILATION" if error.message.startswith(errors.COMPILATION) else "EXECUTION",
     }
-    return _refused(error, data)
+    return _error_response(error, data)
 
 
-def _in_progress(query: Query, code: str) -> web.Response:
+def _in_progress_response(query: Query, code: str) -> web.Response:
     data = {"queryId": query.id, "getResultUrl": f"/queries/{query.id}/result", "queryAbortsAfterSecs": 300}
-    return _json({"data": data, "code": code, "message": "Query execution in progress.", "success": True})
+    return _json_response({"data": data, "code": code, "message": "Query execution in progress.", "success": True})
 
 
-def _instead(request: web.Request, fault: Fault) -> Exception:
+def _fault_exception(request: web.Request, fault: Fault) -> Exception:
     """Return the exception that replaces the response: an HTTP error status, or a closed connection."""
     if fault.action != "http":
-        return _cut(request)
+        return _drop_connection(request)
     headers = {} if fault.retry_after is None else {"Retry-After": str(fault.retry_after)}
     return _STATUSES[fault.status](headers=headers)
 
 
-def _cut(request: web.Request) -> Exception:
+def _drop_connection(request: web.Request) -> Exception:
     """Abort the request's connection. The returned exception only ends the handler and never reaches the client."""
     if request.transport is not None:
         request.transport.abort()

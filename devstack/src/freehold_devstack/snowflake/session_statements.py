@@ -5,17 +5,17 @@ from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake import attachments, errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
-from freehold_devstack.snowflake.context import CURRENT, Context
-from freehold_devstack.snowflake.ddl import parse_assignments, parse_name, parse_unset, read, scalars
+from freehold_devstack.snowflake.context import CURRENT_ATTRIBUTES, Context
+from freehold_devstack.snowflake.ddl import parse_assignments, parse_name, parse_unset, read_settings, scalars
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.network_access import PARAMETER as NETWORK_POLICY
+from freehold_devstack.snowflake.network_access import NETWORK_POLICY_PARAMETER as NETWORK_POLICY
 from freehold_devstack.snowflake.network_access import check_activation
-from freehold_devstack.snowflake.object_type import Form, ObjectType, Statement
-from freehold_devstack.snowflake.object_types import Types
+from freehold_devstack.snowflake.object_type import ObjectType, Statement, StatementForm
+from freehold_devstack.snowflake.object_types import TypeRegistry
 from freehold_devstack.snowflake.parameters import PARAMETERS, SESSION_PARAMETERS
 from freehold_devstack.snowflake.parser import Literal, Name, Parser
-from freehold_devstack.snowflake.results import DONE, Result
-from freehold_devstack.snowflake.sessions import Secondary
+from freehold_devstack.snowflake.results import DONE, ResultSet
+from freehold_devstack.snowflake.sessions import SecondaryRoles
 
 # --- USE ---
 
@@ -28,10 +28,10 @@ class UseObject:
     name: Name
 
     @property
-    def form(self) -> Form:
-        return Form("USE", self.object_type.kind, self.name)
+    def form(self) -> StatementForm:
+        return StatementForm("USE", self.object_type.kind, self.name)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         try:
             obj = context.resolve(self.object_type, self.name, "USE")
         except SqlError as error:
@@ -44,19 +44,19 @@ class UseObject:
 def make_current(context: Context, obj: CatalogObject) -> None:
     """Make an object current. A database also selects its PUBLIC schema, and a schema selects its database."""
     session = context.session
-    setattr(session, CURRENT[obj.kind], obj.id)
+    setattr(session, CURRENT_ATTRIBUTES[obj.kind], obj.id)
     if obj.kind == "DATABASE":
         public = context.catalog.find("SCHEMA", "PUBLIC", obj.id)
-        session.schema = public.id if public is not None and context.sees(public) else None
+        session.schema = public.id if public is not None and context.can_see(public) else None
     if obj.kind == "SCHEMA":
         session.database = obj.parent
 
 
-def _may_use(context: Context, role: CatalogObject) -> bool:
+def _can_use_role(context: Context, role: CatalogObject) -> bool:
     """Return whether the role is granted to the session's user and allowed by the session's credentials."""
     session = context.session
-    held = session.user is None or role.id in context.catalog.inherited_roles(session.user)
-    return held and (session.roles is None or role.id in session.roles)
+    is_granted = session.user is None or role.id in context.catalog.inherited_roles(session.user)
+    return is_granted and (session.roles is None or role.id in session.roles)
 
 
 @dataclass(frozen=True)
@@ -66,14 +66,14 @@ class UseRole:
     name: str
 
     @property
-    def form(self) -> Form:
-        return Form("USE", "ROLE", (self.name,))
+    def form(self) -> StatementForm:
+        return StatementForm("USE", "ROLE", (self.name,))
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         role = context.catalog.find("ROLE", self.name)
         if role is None:
             raise errors.cannot_be_performed()
-        if not _may_use(context, role):
+        if not _can_use_role(context, role):
             raise errors.role_not_assigned(role.name)
         context.session.role = role.id
         return DONE
@@ -86,14 +86,16 @@ class UseSecondaryRoles:
     roles: Sequence[str] | str
 
     @property
-    def form(self) -> Form:
-        return Form("USE", "SECONDARY ROLES", (), self.roles if isinstance(self.roles, str) else ", ".join(self.roles))
+    def form(self) -> StatementForm:
+        return StatementForm(
+            "USE", "SECONDARY ROLES", (), self.roles if isinstance(self.roles, str) else ", ".join(self.roles)
+        )
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         context.session.secondary = self._secondary(context)
         return DONE
 
-    def _secondary(self, context: Context) -> Secondary:
+    def _secondary(self, context: Context) -> SecondaryRoles:
         if self.roles == "ALL" or self.roles == "NONE":
             return "ALL" if self.roles == "ALL" else "NONE"
         ids = []
@@ -101,13 +103,13 @@ class UseSecondaryRoles:
             role = context.catalog.find("ROLE", name)
             if role is None:
                 raise errors.cannot_be_performed()
-            if context.session.user is None or not _may_use(context, role):
+            if context.session.user is None or not _can_use_role(context, role):
                 raise errors.role_not_assigned(name)
             ids.append(role.id)
         return tuple(ids)
 
 
-def parse_use(parser: Parser, types: Types) -> Statement:
+def parse_use(parser: Parser, types: TypeRegistry) -> Statement:
     if parser.accept("ROLE"):
         return UseRole(parser.identifier())
     if parser.accept("SECONDARY", "ROLES"):
@@ -133,37 +135,37 @@ class SetParameters:
     values: Mapping[str, Literal | None]
 
     @property
-    def form(self) -> Form:
-        return Form("ALTER", self.target, (), ", ".join(self.values))
+    def form(self) -> StatementForm:
+        return StatementForm("ALTER", self.target, (), ", ".join(self.values))
 
-    def execute(self, context: Context) -> Result:
-        known = SESSION_PARAMETERS if self.target == "SESSION" else PARAMETERS
+    def execute(self, context: Context) -> ResultSet:
+        allowed = SESSION_PARAMETERS if self.target == "SESSION" else PARAMETERS
         for name in self.values:
-            if name not in known:
+            if name not in allowed:
                 raise errors.invalid_property(name, self.target)
         if self.target == "ACCOUNT":
-            self._check_rights(context)
-        given = {name: literal for name, literal in self.values.items() if literal is not None}
+            self._check_privileges(context)
+        literals = {name: literal for name, literal in self.values.items() if literal is not None}
         # The account privileges required to set logging levels on objects do not apply here.
-        settings = {name: replace(PARAMETERS[name], requires=None) for name in given}
-        read_values = scalars(read(context, settings, given))
+        settings = {name: replace(PARAMETERS[name], requires=None) for name in literals}
+        new_values = scalars(read_settings(context, settings, literals))
         if self.target == "SESSION":
-            context.session.parameters = self._changed(context.session.parameters, read_values)
+            context.session.parameters = self._merge(context.session.parameters, new_values)
         else:
             account = context.catalog.account
-            if policy := read_values.get(NETWORK_POLICY):
+            if policy := new_values.get(NETWORK_POLICY):
                 attached = context.resolve(context.types["NETWORK POLICY"], (str(policy),), "ALTER")
                 check_activation(context, account, attached)
-            context.catalog.update(account, replace(account, parameters=self._changed(account.parameters, read_values)))
+            context.catalog.update(account, replace(account, parameters=self._merge(account.parameters, new_values)))
         return DONE
 
-    def _check_rights(self, context: Context) -> None:
+    def _check_privileges(self, context: Context) -> None:
         """Require ACCOUNTADMIN. SECURITYADMIN or ATTACH POLICY suffices to change only the network policy."""
-        attaches = context.has_role("SECURITYADMIN") or context.authority.holds_on_account("ATTACH POLICY")
-        if self.values.keys() != {NETWORK_POLICY} or not attaches:
+        can_attach = context.has_role("SECURITYADMIN") or context.authorizer.has_account_privilege("ATTACH POLICY")
+        if self.values.keys() != {NETWORK_POLICY} or not can_attach:
             context.require_role("ACCOUNTADMIN")
 
-    def _changed(self, old: Mapping[str, Scalar], new: Mapping[str, Scalar]) -> dict[str, Scalar]:
+    def _merge(self, old: Mapping[str, Scalar], new: Mapping[str, Scalar]) -> dict[str, Scalar]:
         return {name: value for name, value in old.items() if name not in self.values} | dict(new)
 
 
@@ -174,10 +176,10 @@ class SetResourceMonitor:
     monitor: str | None
 
     @property
-    def form(self) -> Form:
-        return Form("ALTER", "ACCOUNT", (), "RESOURCE_MONITOR")
+    def form(self) -> StatementForm:
+        return StatementForm("ALTER", "ACCOUNT", (), "RESOURCE_MONITOR")
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         context.require_role("ACCOUNTADMIN")
         if self.monitor is not None:
             monitor = context.resolve(context.types["RESOURCE MONITOR"], (self.monitor,), "ALTER")
@@ -197,10 +199,10 @@ class AttachPolicy:
     policy: Name = ()
 
     @property
-    def form(self) -> Form:
-        return Form("ALTER", "ACCOUNT", (), self.kind)
+    def form(self) -> StatementForm:
+        return StatementForm("ALTER", "ACCOUNT", (), self.kind)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         if self.policy:
             attachments.attach(context, context.catalog.account, self.kind, self.policy)
         else:
@@ -209,9 +211,9 @@ class AttachPolicy:
 
 
 def parse_parameters(parser: Parser, target: str) -> Statement:
-    if target == "ACCOUNT" and (special := _parse_special(parser)):
-        return special
-    if parser.choose("SET", "UNSET") == "SET":
+    if target == "ACCOUNT" and (attachment := _parse_account_attachment(parser)):
+        return attachment
+    if parser.expect_one_of("SET", "UNSET") == "SET":
         values = parse_assignments(parser, commas=True)
         if not values:
             raise parser.unexpected()
@@ -219,13 +221,13 @@ def parse_parameters(parser: Parser, target: str) -> Statement:
     return SetParameters(target, parse_unset(parser))
 
 
-def _parse_special(parser: Parser) -> Statement | None:
+def _parse_account_attachment(parser: Parser) -> Statement | None:
     """Parse the resource monitor and policy forms of ALTER ACCOUNT, or return None."""
     if parser.accept("SET", "RESOURCE_MONITOR", "="):
         return SetResourceMonitor(parser.identifier())
     if parser.accept("UNSET", "RESOURCE_MONITOR"):
         return SetResourceMonitor(None)
-    for kind in attachments.KINDS:
+    for kind in attachments.POLICY_KINDS:
         if parser.accept_phrase(f"SET {kind}"):
             policy = parser.name(parts=3)
             parser.accept("FORCE")

@@ -11,7 +11,7 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import Scalar
 from freehold_devstack.snowflake.errors import LoginError
 
-Secondary = Literal["ALL", "NONE"] | tuple[int, ...]
+SecondaryRoles = Literal["ALL", "NONE"] | tuple[int, ...]
 """The active secondary roles: ALL (resolved for each statement), NONE, or specific role IDs."""
 
 
@@ -34,7 +34,7 @@ class Session:
     account: str
     user: int | None
     role: int
-    secondary: Secondary = "ALL"
+    secondary: SecondaryRoles = "ALL"
     roles: frozenset[int] | None = None
     database: int | None = None
     schema: int | None = None
@@ -51,7 +51,7 @@ class TokenPair:
 
     session: Session
     token: str
-    token_ends: float
+    expires_at: float
     master: str
 
 
@@ -64,7 +64,7 @@ class SessionStore:
         master_validity: Idle timeout of a master token, in seconds.
     """
 
-    _SHAPE = "ver:1-hint:"
+    _TOKEN_PREFIX = "ver:1-hint:"
 
     def __init__(self, clock: Callable[[], float], *, validity: float = 3600, master_validity: float = 14400) -> None:
         self._clock = clock
@@ -80,11 +80,11 @@ class SessionStore:
 
     def open(self, session: Session) -> TokenPair:
         """Issue new tokens for a session."""
-        pair = TokenPair(session, self._token(session), self._clock() + self.validity, self._token(session))
+        pair = TokenPair(session, self._new_token(session), self._clock() + self.validity, self._new_token(session))
         self._by_token[pair.token] = self._by_master[pair.master] = pair
         self._by_id.setdefault(session.id, []).append(pair)
-        self._heard(session)
-        self._forget_idle()
+        self._touch(session)
+        self._evict_idle()
         return pair
 
     def session(self, token: str) -> Session:
@@ -95,13 +95,13 @@ class SessionStore:
         """
         pair = self._by_token.get(token)
         if pair is None:
-            if token.startswith(self._SHAPE):
+            if token.startswith(self._TOKEN_PREFIX):
                 raise errors.session_lost()
             raise LoginError(390104, "User must login again to access the service.")
         now = self._clock()
-        if pair.token_ends <= now or self._idle(pair, now):
+        if pair.expires_at <= now or self._is_idle(pair, now):
             raise errors.session_expired()
-        self._heard(pair.session)
+        self._touch(pair.session)
         return pair.session
 
     def by_id(self, session_id: int) -> Session:
@@ -121,16 +121,16 @@ class SessionStore:
         pair = self._by_master.get(master)
         if pair is None:
             raise LoginError(390113, "Master token not found.")
-        if self._idle(pair, self._clock()):
+        if self._is_idle(pair, self._clock()):
             raise LoginError(390114, "Authentication token has expired. The user must authenticate again.")
-        pair.token_ends = self._clock()
+        pair.expires_at = self._clock()
         del self._by_master[master]
         return self.open(pair.session)
 
     def expire(self, session: Session) -> None:
         """Expire a session's token early. It can still be renewed."""
         for pair in self._by_id.get(session.id, []):
-            pair.token_ends = self._clock()
+            pair.expires_at = self._clock()
 
     def end(self, session: Session) -> None:
         """End a session and invalidate all of its tokens. Do nothing if it has already ended."""
@@ -138,19 +138,19 @@ class SessionStore:
             self._by_token.pop(pair.token)
             self._by_master.pop(pair.master, None)
 
-    def _heard(self, session: Session) -> None:
+    def _touch(self, session: Session) -> None:
         """Record client activity, and keep the sessions ordered from least to most recently active."""
         session.active_at = self._clock()
         self._by_id.move_to_end(session.id)
 
-    def _forget_idle(self) -> None:
+    def _evict_idle(self) -> None:
         """End the sessions that have been idle for twice the idle timeout."""
-        forgotten = self._clock() - 2 * self.master_validity
-        while (session := next(iter(self._by_id.values()))[0].session).active_at < forgotten:
+        cutoff = self._clock() - 2 * self.master_validity
+        while (session := next(iter(self._by_id.values()))[0].session).active_at < cutoff:
             self.end(session)
 
-    def _idle(self, pair: TokenPair, now: float) -> bool:
+    def _is_idle(self, pair: TokenPair, now: float) -> bool:
         return pair.session.active_at + self.master_validity <= now
 
-    def _token(self, session: Session) -> str:
-        return f"{self._SHAPE}{session.id}-{secrets.token_urlsafe(48)}"
+    def _new_token(self, session: Session) -> str:
+        return f"{self._TOKEN_PREFIX}{session.id}-{secrets.token_urlsafe(48)}"

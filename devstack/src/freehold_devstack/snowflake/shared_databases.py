@@ -10,14 +10,14 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.grants.shares import ORIGIN, is_imported
-from freehold_devstack.snowflake.objects.share import accounts
-from freehold_devstack.snowflake.parser import Parser, print_name
+from freehold_devstack.snowflake.objects.share import consumer_accounts
+from freehold_devstack.snowflake.parser import Parser, format_name
 
 LISTING = "LISTING"
 """The property that holds the global name of a listing."""
-_OLDER = 2
+_LEGACY_NAME_PARTS = 2
 """Number of parts in the legacy name LOCATOR.SHARE."""
-_WITHOUT_EFFECT = ("TRANSIENT", "DATA_RETENTION_TIME_IN_DAYS", "MAX_DATA_EXTENSION_TIME_IN_DAYS")
+_INAPPLICABLE_SETTINGS = ("TRANSIENT", "DATA_RETENTION_TIME_IN_DAYS", "MAX_DATA_EXTENSION_TIME_IN_DAYS")
 
 
 def parse_share(parser: Parser) -> str:
@@ -28,11 +28,11 @@ def parse_share(parser: Parser) -> str:
     """
     start = parser.token
     name = parser.name(parts=3)
-    if len(name) == _OLDER:
+    if len(name) == _LEGACY_NAME_PARTS:
         raise errors.unsupported("FROM SHARE with the locator of an account")
-    if len(name) < _OLDER:
+    if len(name) < _LEGACY_NAME_PARTS:
         raise parser.unexpected(start)
-    return print_name(name)
+    return format_name(name)
 
 
 def from_listing(context: Context, draft: CatalogObject) -> CatalogObject:
@@ -59,9 +59,9 @@ def check_import(context: Context, draft: CatalogObject, privilege: str = "IMPOR
     """
     context.require(privilege, context.catalog.account, primary_only=True)
     share = str(draft.properties[ORIGIN])
-    if not _is_offered(context, share):
+    if not _is_shared_with_account(context, share):
         raise context.missing("SHARE", share)
-    for name in _WITHOUT_EFFECT:
+    for name in _INAPPLICABLE_SETTINGS:
         if draft.properties.get(name) or name in draft.parameters:
             raise errors.unsupported(f"{name} of a database from a share")
     for database in context.catalog.members("DATABASE"):
@@ -69,9 +69,9 @@ def check_import(context: Context, draft: CatalogObject, privilege: str = "IMPOR
             raise errors.unnumbered(f"Share '{share}' is already imported as database '{database.name}'.")
 
 
-def check_alterable(database: CatalogObject, given: frozenset[str]) -> None:
+def check_alterable(database: CatalogObject, specified: frozenset[str]) -> None:
     """Reject setting anything except the comment on an imported database."""
-    if is_imported(database) and given - {"COMMENT"}:
+    if is_imported(database) and specified - {"COMMENT"}:
         raise errors.unnumbered(f"Database '{database.name}' is imported from a share: only its comment can be set.")
 
 
@@ -84,13 +84,13 @@ def check_writable(context: Context, database: CatalogObject) -> None:
 def origin(context: Context, database: CatalogObject) -> str:
     """Return the `origin` column of SHOW DATABASES."""
     share = str(database.properties.get(ORIGIN) or "")
-    return "<revoked>" if share and not _is_offered(context, share) else share
+    return "<revoked>" if share and not _is_shared_with_account(context, share) else share
 
 
-def _is_offered(context: Context, name: str) -> bool:
-    own = context.identity.qualified
+def _is_shared_with_account(context: Context, name: str) -> bool:
+    this_account = context.identity.qualified
     return any(
-        f"{account}.{print_name((share.name,))}" == name and own in accounts(share)
+        f"{account}.{format_name((share.name,))}" == name and this_account in consumer_accounts(share)
         for account, catalog in context.peers.items()
         for share in catalog.members("SHARE")
     )

@@ -6,38 +6,38 @@ from datetime import UTC, datetime, tzinfo
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import MILLISECONDS_PER_MINUTE, Context
 from freehold_devstack.snowflake.object_type import Describer, ShowColumn
-from freehold_devstack.snowflake.results import Result, text, timestamp
+from freehold_devstack.snowflake.results import ResultSet, text, timestamp
 
 
-def tabulate(context: Context, columns: Iterable[ShowColumn], objects: Iterable[CatalogObject]) -> Result:
+def tabulate(context: Context, columns: Iterable[ShowColumn], objects: Iterable[CatalogObject]) -> ResultSet:
     """Return one row per object, omitting columns that the edition does not support."""
-    shown = [column for column in columns if context.enabled(column.feature)]
+    shown = [column for column in columns if context.has_feature(column.feature)]
     rows = [tuple(column.value(context, obj) for column in shown) for obj in objects]
-    return Result(tuple(column.column for column in shown), rows)
+    return ResultSet(tuple(column.column for column in shown), rows)
 
 
-def describe_as_shown(columns: Sequence[ShowColumn]) -> Describer:
+def describe_from_show(columns: Sequence[ShowColumn]) -> Describer:
     """Return a DESCRIBE implementation that prints the object's SHOW row."""
     return lambda context, obj: tabulate(context, columns, [obj])
 
 
-def stored(name: str) -> Callable[[Context, CatalogObject], Scalar]:
+def property_getter(name: str) -> Callable[[Context, CatalogObject], Scalar]:
     """Return a column getter for a property. Values that are not scalars become NULL."""
 
     def value(_context: Context, obj: CatalogObject) -> Scalar:
-        kept = obj.properties.get(name)
-        return kept if isinstance(kept, str | int) else None
+        stored_value = obj.properties.get(name)
+        return stored_value if isinstance(stored_value, str | int) else None
 
     return value
 
 
-def printed_time(milliseconds: int, zone: tzinfo | None = None) -> str:
+def format_time(milliseconds: int, zone: tzinfo | None = None) -> str:
     """Format a timestamp in the given zone with its offset, or in UTC without an offset."""
     local = datetime.fromtimestamp(milliseconds / 1000, zone or UTC)
     return f"{local:%Y-%m-%d %H:%M:%S}.{milliseconds % 1000:03d}" + (f" {local:%z}" if zone else "")
 
 
-def _part(level: int) -> Callable[[Context, CatalogObject], Scalar]:
+def _name_part(level: int) -> Callable[[Context, CatalogObject], Scalar]:
     """Return a column getter for one part of the fully qualified name. Level 0 is the database."""
     return lambda context, obj: context.catalog.path(obj)[level]
 
@@ -49,16 +49,16 @@ def _owner_role_type(context: Context, obj: CatalogObject) -> Scalar:
     return "" if obj.owner is None else context.catalog[obj.owner].kind.replace(" ", "_")
 
 
-def figure(context: Context, table: CatalogObject, what: str) -> int:
+def simulated_size(context: Context, table: CatalogObject, metric: str) -> int:
     """Return a table's simulated "rows" or "bytes": 0 in its first minute, then a number that varies."""
     is_new = context.now - table.created_on < MILLISECONDS_PER_MINUTE
-    return 0 if is_new else context.fluctuation(table, what, 1_000_000)
+    return 0 if is_new else context.simulated_metric(table, metric, 1_000_000)
 
 
 CREATED_ON = ShowColumn(timestamp("created_on"), lambda _, obj: obj.created_on)
 NAME = ShowColumn(text("name"), lambda _, obj: obj.name)
-DATABASE_NAME = ShowColumn(text("database_name"), _part(0))
-SCHEMA_NAME = ShowColumn(text("schema_name"), _part(1))
+DATABASE_NAME = ShowColumn(text("database_name"), _name_part(0))
+SCHEMA_NAME = ShowColumn(text("schema_name"), _name_part(1))
 OWNER = ShowColumn(text("owner"), lambda context, obj: context.owner_name(obj))
-COMMENT = ShowColumn(text("comment"), stored("COMMENT"))
+COMMENT = ShowColumn(text("comment"), property_getter("COMMENT"))
 OWNER_ROLE_TYPE = ShowColumn(text("owner_role_type"), _owner_role_type)

@@ -11,22 +11,22 @@ from typing import Any
 
 import orjson
 
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Change, Grant
-from freehold_devstack.snowflake.journal import Entry, entry_facts, read_entry
+from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Grant, RecordChange
+from freehold_devstack.snowflake.journal import JournalEntry, entry_from_dict, entry_to_dict
 
 
 @dataclass(frozen=True)
-class Line:
+class StateLine:
     """One line of the state file, with the final state of the records that a statement changed."""
 
     account: str
-    entry: Entry | None
+    entry: JournalEntry | None
     objects: list[CatalogObject] = field(default_factory=list)
     grants: list[Grant] = field(default_factory=list)
     revoked: list[Grant] = field(default_factory=list)
 
     @classmethod
-    def of(cls, account: str, entry: Entry | None, changes: Iterable[Change]) -> "Line":
+    def from_changes(cls, account: str, entry: JournalEntry | None, changes: Iterable[RecordChange]) -> "StateLine":
         """Build the line for a statement's net changes."""
         line = cls(account, entry)
         for change in changes:
@@ -40,20 +40,20 @@ class Line:
         return line
 
     @classmethod
-    def parse(cls, text: bytes) -> "Line":
-        data: dict[str, Any] = _tuples(orjson.loads(text))
+    def parse(cls, text: bytes) -> "StateLine":
+        data: dict[str, Any] = _lists_to_tuples(orjson.loads(text))
         return cls(
             account=data["account"],
-            entry=None if data["entry"] is None else read_entry(data["entry"]),
+            entry=None if data["entry"] is None else entry_from_dict(data["entry"]),
             objects=[CatalogObject(**record) for record in data["objects"]],
             grants=[Grant(**record) for record in data["grants"]],
             revoked=[Grant(**record) for record in data["revoked"]],
         )
 
-    def print(self) -> bytes:
+    def serialize(self) -> bytes:
         body = {
             "account": self.account,
-            "entry": None if self.entry is None else entry_facts(self.entry),
+            "entry": None if self.entry is None else entry_to_dict(self.entry),
             "objects": self.objects,
             "grants": self.grants,
             "revoked": self.revoked,
@@ -63,23 +63,23 @@ class Line:
     def apply(self, catalog: Catalog) -> None:
         """Apply the recorded changes to a catalog."""
         for record in self.objects:
-            known = catalog.get(record.id)
-            if known is None:
+            existing = catalog.get(record.id)
+            if existing is None:
                 catalog.add(record)
             else:
-                catalog.update(known, record)
+                catalog.update(existing, record)
         for grant in self.revoked:
             catalog.revoke(grant)
         for grant in self.grants:
             catalog.grant(grant)
 
 
-def _tuples(value: Any) -> Any:
+def _lists_to_tuples(value: Any) -> Any:
     """Recursively convert JSON lists to tuples, which the catalog's records use."""
     if isinstance(value, list):
-        return tuple(map(_tuples, value))
+        return tuple(map(_lists_to_tuples, value))
     if isinstance(value, dict):
-        return {name: _tuples(each) for name, each in value.items()}
+        return {name: _lists_to_tuples(each) for name, each in value.items()}
     return value
 
 
@@ -92,7 +92,7 @@ class StateFile:
         self._path = path
         self._file = path.open("r+b")
 
-    def replay(self, apply: Callable[[Line], None]) -> None:
+    def replay(self, apply: Callable[[StateLine], None]) -> None:
         """Call `apply` for each complete line, and truncate an incomplete last line left by a crash.
 
         Raises:
@@ -104,7 +104,7 @@ class StateFile:
             if not text.endswith(b"\n"):
                 break
             try:
-                line = Line.parse(text)
+                line = StateLine.parse(text)
             except (ValueError, TypeError, KeyError) as error:
                 raise ValueError(f"{self._path}, line {number}: no endpoint has written this: {error!r}") from error
             apply(line)
@@ -112,8 +112,8 @@ class StateFile:
         self._file.seek(end)
         self._file.truncate()
 
-    def append(self, line: Line) -> None:
-        self._file.write(line.print())
+    def append(self, line: StateLine) -> None:
+        self._file.write(line.serialize())
         self._file.flush()
 
     def close(self) -> None:

@@ -11,10 +11,10 @@ from freehold_devstack.snowflake.create import parse_create
 from freehold_devstack.snowflake.drop import parse_describe, parse_drop, parse_undrop
 from freehold_devstack.snowflake.grants import parse_grant, parse_revoke, parse_show_future_grants, parse_show_grants
 from freehold_devstack.snowflake.object_type import Statement
-from freehold_devstack.snowflake.object_types import Types
+from freehold_devstack.snowflake.object_types import TypeRegistry
 from freehold_devstack.snowflake.parser import Parser, phrases
-from freehold_devstack.snowflake.results import Result
-from freehold_devstack.snowflake.scripting import Blocks
+from freehold_devstack.snowflake.results import ResultSet
+from freehold_devstack.snowflake.scripting import BlockTracker
 from freehold_devstack.snowflake.select import parse_select
 from freehold_devstack.snowflake.session_statements import parse_parameters, parse_use
 from freehold_devstack.snowflake.show import parse_show, parse_show_parameters
@@ -22,7 +22,7 @@ from freehold_devstack.snowflake.stages.listing import parse_list
 from freehold_devstack.snowflake.tags import parse_account_tags
 from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 
-_NOT_BUILT = frozenset(
+_UNSUPPORTED_VERBS = frozenset(
     phrases("""
         BEGIN, CALL, COMMIT, COPY, DECLARE, DELETE, EXECUTE, EXPLAIN, GET, INSERT, MERGE, PUT, REMOVE, RM, ROLLBACK,
         SET, TRUNCATE, UNSET, UPDATE, WITH
@@ -31,25 +31,25 @@ _NOT_BUILT = frozenset(
 """Verbs of Snowflake statements that the emulator does not implement."""
 
 
-def split(sql: str) -> list[list[Token]]:
+def split_tokens(sql: str) -> list[list[Token]]:
     """Return the tokens of each non-empty statement in a request. Each list ends with END."""
     statements: list[list[Token]] = [[]]
-    blocks = Blocks()
+    blocks = BlockTracker()
     tokens = tokenize(sql)
     for token, following in pairwise([*tokens, tokens[-1]]):
         if token.kind is TokenKind.END or (token.text == ";" and not blocks.inside):
             end = Token(TokenKind.END, "<EOF>", "", token.line, token.position, token.start)
             statements[-1].append(end)
             statements.append([])
-            blocks = Blocks()
+            blocks = BlockTracker()
         else:
             statements[-1].append(token)
-            blocks.take(token, following)
+            blocks.feed(token, following)
     return [tokens for tokens in statements if len(tokens) > 1]
 
 
 @dataclass(frozen=True)
-class Piece:
+class StatementText:
     """The text of one statement and its location in the request."""
 
     text: str
@@ -57,14 +57,14 @@ class Piece:
     position: int
 
 
-MAX_TEXT = 1024**2
+MAX_REQUEST_LENGTH = 1024**2
 """Maximum request length in characters.
 
 Snowflake only recommends this limit: https://docs.snowflake.com/en/user-guide/query-size-limits
 """
 
 
-def divide(sql: str, count: int) -> list[Piece]:
+def split_request(sql: str, count: int) -> list[StatementText]:
     """Split a request into its statements. An empty request is not an error here.
 
     Args:
@@ -73,43 +73,46 @@ def divide(sql: str, count: int) -> list[Piece]:
     Raises:
         SqlError: 000008 for a different number of statements, 999999 if the text is too long.
     """
-    if len(sql) > MAX_TEXT:
-        raise errors.too_long(MAX_TEXT)
+    if len(sql) > MAX_REQUEST_LENGTH:
+        raise errors.too_long(MAX_REQUEST_LENGTH)
     if count == 1 and ";" not in sql:
-        return [Piece(sql, 1, 0)]
-    statements = split(sql)
-    found = [Piece(sql[first.start : end.start].rstrip(), first.line, first.position) for first, *_, end in statements]
-    if count and found and len(found) != count:
-        raise errors.statement_count(len(found), count)
-    return found
+        return [StatementText(sql, 1, 0)]
+    statements = split_tokens(sql)
+    texts = [
+        StatementText(sql[first.start : end.start].rstrip(), first.line, first.position)
+        for first, *_, end in statements
+    ]
+    if count and texts and len(texts) != count:
+        raise errors.statement_count(len(texts), count)
+    return texts
 
 
-def parse(sql: str, types: Types, *, fold_quoted: bool = False) -> Statement:
+def parse(sql: str, types: TypeRegistry, *, fold_quoted: bool = False) -> Statement:
     """Parse a request that must hold exactly one statement.
 
     Raises:
         SqlError: 000900 for no statement, 000008 for several, 001003 for a syntax error, 000002 for unsupported syntax.
     """
-    statements = split(sql)
+    statements = split_tokens(sql)
     if not statements:
         raise errors.empty_statement()
     if len(statements) > 1:
         raise errors.statement_count(len(statements), 1)
     parser = Parser(statements[0], source=sql, fold_quoted=fold_quoted)
     statement = _parse_statement(parser, types)
-    parser.end()
+    parser.expect_end()
     return statement
 
 
-def _alter(parser: Parser, types: Types) -> Statement:
+def _dispatch_alter(parser: Parser, types: TypeRegistry) -> Statement:
     for target in ("SESSION", "ACCOUNT"):
         if parser.accept(target):
-            tags = target == "ACCOUNT" and (parser.ahead("SET", "TAG") or parser.ahead("UNSET", "TAG"))
+            tags = target == "ACCOUNT" and (parser.has_ahead("SET", "TAG") or parser.has_ahead("UNSET", "TAG"))
             return parse_account_tags(parser) if tags else parse_parameters(parser, target)
     return parse_alter(parser, types)
 
 
-def _show(parser: Parser, types: Types) -> Statement:
+def _dispatch_show(parser: Parser, types: TypeRegistry) -> Statement:
     if parser.accept("GRANTS"):
         return parse_show_grants(parser, types)
     if parser.accept("FUTURE", "GRANTS"):
@@ -119,12 +122,12 @@ def _show(parser: Parser, types: Types) -> Statement:
     return parse_show(parser, types)
 
 
-def _select(parser: Parser, _types: Types) -> Statement:
+def _dispatch_select(parser: Parser, _types: TypeRegistry) -> Statement:
     return parse_select(parser)
 
 
-_GRAMMAR: Mapping[str, Callable[[Parser, Types], Statement]] = {
-    "ALTER": _alter,
+_PARSERS: Mapping[str, Callable[[Parser, TypeRegistry], Statement]] = {
+    "ALTER": _dispatch_alter,
     "COMMENT": parse_comment,
     "CREATE": parse_create,
     "DESC": parse_describe,
@@ -134,33 +137,33 @@ _GRAMMAR: Mapping[str, Callable[[Parser, Types], Statement]] = {
     "LIST": parse_list,
     "LS": parse_list,
     "REVOKE": parse_revoke,
-    "SELECT": _select,
-    "SHOW": _show,
+    "SELECT": _dispatch_select,
+    "SHOW": _dispatch_show,
     "UNDROP": parse_undrop,
     "USE": parse_use,
 }
 
 
-def _parse_statement(parser: Parser, types: Types) -> Statement:
+def _parse_statement(parser: Parser, types: TypeRegistry) -> Statement:
     verb = parser.token.value if parser.token.kind is TokenKind.WORD else ""
-    if verb in _NOT_BUILT:
+    if verb in _UNSUPPORTED_VERBS:
         raise errors.unsupported(verb)
-    if verb not in _GRAMMAR:
+    if verb not in _PARSERS:
         raise parser.unexpected()
     parser.advance()
-    return _GRAMMAR[verb](parser, types)
+    return _PARSERS[verb](parser, types)
 
 
-def parse_in(context: Context, sql: str) -> Statement:
+def parse_in_session(context: Context, sql: str) -> Statement:
     """Like `parse`, using the session's parameters."""
     fold_quoted = bool(context.session_parameter("QUOTED_IDENTIFIERS_IGNORE_CASE").value)
     return parse(sql, context.types, fold_quoted=fold_quoted)
 
 
-def execute(sql: str, context: Context) -> Result:
+def execute(sql: str, context: Context) -> ResultSet:
     """Parse and run one statement. The caller holds a catalog transaction.
 
     Raises:
         SqlError: The statement failed.
     """
-    return parse_in(context, sql).execute(context)
+    return parse_in_session(context, sql).execute(context)

@@ -11,20 +11,20 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import Scalar
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.functions import TABLE_FUNCTIONS, TableFunction
-from freehold_devstack.snowflake.object_type import Form, Statement
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
 from freehold_devstack.snowflake.parser import Name, Parser
-from freehold_devstack.snowflake.results import Column, Result, text
+from freehold_devstack.snowflake.results import ResultColumn, ResultSet, text
 from freehold_devstack.snowflake.tokens import Token, TokenKind
 
 INFORMATION_SCHEMA = "INFORMATION_SCHEMA"
-_SHARED = "SNOWFLAKE"
+_SNOWFLAKE_DATABASE = "SNOWFLAKE"
 """The shared database that exists in every account."""
 
 # --- Execution ---
 
 
 @dataclass(frozen=True)
-class Item:
+class ColumnRef:
     """A column reference in the statement.
 
     Attributes:
@@ -34,19 +34,19 @@ class Item:
     """
 
     column: str | None
-    called: str
+    alias: str
     token: Token
 
 
 @dataclass(frozen=True)
-class Condition:
+class RowFilter:
     """A WHERE condition: equality with `value`, or IS [NOT] NULL if `value` is None."""
 
-    item: Item
+    item: ColumnRef
     value: str | None
     negated: bool = False
 
-    def holds(self, cell: Scalar) -> bool:
+    def matches(self, cell: Scalar) -> bool:
         return (cell is not None and cell == self.value) if self.value is not None else (cell is None) != self.negated
 
 
@@ -54,53 +54,53 @@ class Condition:
 class SelectFromFunction:
     """SELECT ... FROM TABLE(<function>(...)) [WHERE ...] [ORDER BY ...]. A None argument is CURRENT_ACCOUNT()."""
 
-    items: Sequence[Item]
+    items: Sequence[ColumnRef]
     function: Name
     arguments: Mapping[str, str | None]
-    conditions: Sequence[Condition] = ()
-    order: Sequence[tuple[Item, bool]] = ()
+    conditions: Sequence[RowFilter] = ()
+    order: Sequence[tuple[ColumnRef, bool]] = ()
 
     @property
-    def form(self) -> Form:
-        given = ("CURRENT_ACCOUNT()" if each is None else each for each in self.arguments.values())
-        return Form("SELECT", self.function[-1], self.function, ", ".join(given))
+    def form(self) -> StatementForm:
+        arguments = ("CURRENT_ACCOUNT()" if each is None else each for each in self.arguments.values())
+        return StatementForm("SELECT", self.function[-1], self.function, ", ".join(arguments))
 
-    def execute(self, context: Context) -> Result:
-        self._check_place(context)
+    def execute(self, context: Context) -> ResultSet:
+        self._check_schema(context)
         function = TABLE_FUNCTIONS[self.function[-1]]
-        tests = [(_index(function, condition.item), condition) for condition in self.conditions]
-        keys = [(_index(function, item), descending) for item, descending in self.order]
-        picked = [column for item in self.items for column in _picked(function, item)]
+        filters = [(_column_index(function, condition.item), condition) for condition in self.conditions]
+        keys = [(_column_index(function, item), descending) for item, descending in self.order]
+        selected = [column for item in self.items for column in _selected_columns(function, item)]
         if context.current("WAREHOUSE") is None:
             raise errors.no_warehouse()
-        given = {name: context.identity.locator if each is None else each for name, each in self.arguments.items()}
+        arguments = {name: context.identity.locator if each is None else each for name, each in self.arguments.items()}
         rows = [
             row
-            for row in function.rows(context, given)
-            if all(condition.holds(row[index]) for index, condition in tests)
+            for row in function.rows(context, arguments)
+            if all(condition.matches(row[index]) for index, condition in filters)
         ]
         for index, descending in reversed(keys):
             rows.sort(key=lambda row: (row[index] is None, str(row[index] or "")), reverse=descending)
-        columns = tuple(column for _, column in picked)
-        return Result(columns, [tuple(row[index] for index, _ in picked) for row in rows])
+        columns = tuple(column for _, column in selected)
+        return ResultSet(columns, [tuple(row[index] for index, _ in selected) for row in rows])
 
-    def _check_place(self, context: Context) -> None:
+    def _check_schema(self, context: Context) -> None:
         """Check that the function's name resolves to an INFORMATION_SCHEMA, explicitly or through the session."""
         if len(self.function) == 1:
             current = context.current("SCHEMA")
             if current is None or current.name != INFORMATION_SCHEMA:
                 raise errors.unknown_table_function(self.function[-1])
-        elif self.function[0] != _SHARED:
+        elif self.function[0] != _SNOWFLAKE_DATABASE:
             context.resolve(context.types["SCHEMA"], self.function[:-1], "SELECT")
 
 
-def _picked(function: TableFunction, item: Item) -> Iterable[tuple[int, Column]]:
+def _selected_columns(function: TableFunction, item: ColumnRef) -> Iterable[tuple[int, ResultColumn]]:
     if item.column is None:
         return [(index, text(name)) for index, name in enumerate(function.columns)]
-    return [(_index(function, item), text(item.called))]
+    return [(_column_index(function, item), text(item.alias))]
 
 
-def _index(function: TableFunction, item: Item) -> int:
+def _column_index(function: TableFunction, item: ColumnRef) -> int:
     if item.column not in function.columns:
         raise errors.invalid_identifier(item.token.text, item.token.line, item.token.position)
     return function.columns.index(item.column)
@@ -128,39 +128,39 @@ def parse_select_from_function(parser: Parser) -> Statement:
     return SelectFromFunction(items, name, arguments, conditions, order)
 
 
-def _parse_column(parser: Parser) -> Item:
+def _parse_column(parser: Parser) -> ColumnRef:
     token = parser.token
     name = parser.identifier()
-    return Item(name, name, token)
+    return ColumnRef(name, name, token)
 
 
-def _parse_item(parser: Parser) -> Item:
+def _parse_item(parser: Parser) -> ColumnRef:
     token = parser.token
     if parser.accept("*"):
-        return Item(None, "*", token)
+        return ColumnRef(None, "*", token)
     item = _parse_column(parser)
     if parser.accept("AS") or not (parser.at(",") or parser.at("FROM")):
-        return Item(item.column, parser.identifier(), token)
+        return ColumnRef(item.column, parser.identifier(), token)
     return item
 
 
 def _parse_arguments(parser: Parser, name: str) -> dict[str, str | None]:
     function = TABLE_FUNCTIONS[name]
     parser.expect("(")
-    given: list[tuple[str, str | None]] = []
+    arguments: list[tuple[str, str | None]] = []
     while not parser.accept(")"):
-        if given:
+        if arguments:
             parser.expect(",")
         word = ""
         if function.named:
             word = parser.word()
             parser.expect("=>")
-        given.append((word, _parse_constant(parser)))
+        arguments.append((word, _parse_constant(parser)))
     for signature in function.signatures:
-        if {word for word, _ in given} == {*signature} and len(given) == len(signature):
-            return dict(given)
-        if not function.named and len(given) == len(signature):
-            return dict(zip(signature, (value for _, value in given), strict=True))
+        if {word for word, _ in arguments} == {*signature} and len(arguments) == len(signature):
+            return dict(arguments)
+        if not function.named and len(arguments) == len(signature):
+            return dict(zip(signature, (value for _, value in arguments), strict=True))
     expected = " or ".join(f"({', '.join(signature)})" for signature in function.signatures)
     raise errors.unnumbered(f"Invalid arguments of table function {name}, expected {expected}.")
 
@@ -169,26 +169,26 @@ def _parse_constant(parser: Parser) -> str | None:
     if parser.accept("CURRENT_ACCOUNT", "(", ")"):
         return None
     if parser.token.kind is not TokenKind.STRING:
-        raise errors.variable_argument(parser.token.text)
+        raise errors.non_constant_argument(parser.token.text)
     return parser.string()
 
 
-def _parse_conditions(parser: Parser) -> list[Condition]:
-    conditions: list[Condition] = []
+def _parse_conditions(parser: Parser) -> list[RowFilter]:
+    conditions: list[RowFilter] = []
     while not conditions or parser.accept("AND"):
         column = _parse_column(parser)
         if parser.accept("IS"):
             negated = parser.accept("NOT")
             parser.expect("NULL")
-            conditions.append(Condition(column, None, negated))
+            conditions.append(RowFilter(column, None, negated))
         else:
             parser.expect("=")
-            conditions.append(Condition(column, parser.string()))
+            conditions.append(RowFilter(column, parser.string()))
     return conditions
 
 
-def _parse_order(parser: Parser) -> list[tuple[Item, bool]]:
-    def take() -> tuple[Item, bool]:
+def _parse_order(parser: Parser) -> list[tuple[ColumnRef, bool]]:
+    def parse_sort_key() -> tuple[ColumnRef, bool]:
         return _parse_column(parser), not parser.accept("ASC") and parser.accept("DESC")
 
-    return parser.list_of(take)
+    return parser.list_of(parse_sort_key)

@@ -5,18 +5,18 @@ from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog import CatalogObject, texts
+from freehold_devstack.snowflake.catalog import CatalogObject, as_strings
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.object_type import Form, Statement
-from freehold_devstack.snowflake.parser import Name, Parser, print_name
-from freehold_devstack.snowflake.results import DONE, Result
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.parser import Name, Parser, format_name
+from freehold_devstack.snowflake.results import DONE, ResultSet
 
 MAX_TAGS = 50
 """Maximum number of tags on one object, and separately on all of its columns together.
 
 https://docs.snowflake.com/en/user-guide/object-tagging/introduction
 """
-MAX_VALUE = 256
+MAX_VALUE_LENGTH = 256
 """Maximum length of a tag value, in characters."""
 
 ALLOWED_VALUES, TAG_POLICIES = "ALLOWED_VALUES", "MASKING POLICIES"
@@ -30,7 +30,7 @@ TagValues = Sequence[tuple[Name, str]]
 def parse_tags(parser: Parser) -> TagValues:
     """Parse `tag = 'value' [, ...]`."""
     tags: dict[Name, str] = {}
-    while not tags or parser.accept_next_of_list():
+    while not tags or parser.accept_list_comma():
         name = parser.name(parts=3)
         if name in tags:
             raise errors.duplicate_property(name[-1])
@@ -42,7 +42,7 @@ def parse_tags(parser: Parser) -> TagValues:
 # --- Setting tags ---
 
 
-def tagged(
+def add_tag_values(
     context: Context, owner: CatalogObject, old: Mapping[str, str], tags: TagValues, others: Iterable[str] = ()
 ) -> dict[str, str]:
     """Return the tag values of an object or column with these tags set.
@@ -58,45 +58,47 @@ def tagged(
     """
     new = dict(old)
     for name, value in tags:
-        tag = _applicable(context, owner, name)
+        tag = _resolve_applicable_tag(context, owner, name)
         check_value(value, tag.name)
         if (allowed := allowed_values(tag)) is not None and value not in allowed:
             raise errors.unnumbered(f"Tag value '{value}' is not an allowed value of tag '{tag.name}'.")
         new[str(tag.id)] = value
-    if len(_live(context, {*new, *others})) > MAX_TAGS:
+    if len(_live_tags(context, {*new, *others})) > MAX_TAGS:
         raise errors.unnumbered(f"An object can have at most {MAX_TAGS} tags.")
     return new
 
 
-def untagged(context: Context, owner: CatalogObject, old: Mapping[str, str], names: Iterable[Name]) -> dict[str, str]:
+def remove_tag_values(
+    context: Context, owner: CatalogObject, old: Mapping[str, str], names: Iterable[Name]
+) -> dict[str, str]:
     """Like `add_tag_values`, but remove these tags. Removing a tag that is not set is not an error."""
-    gone = {str(_applicable(context, owner, name).id) for name in names}
-    return {tag: value for tag, value in old.items() if tag not in gone}
+    removed = {str(_resolve_applicable_tag(context, owner, name).id) for name in names}
+    return {tag: value for tag, value in old.items() if tag not in removed}
 
 
 def set_tags(context: Context, obj: CatalogObject, tags: TagValues) -> CatalogObject:
     """Return a copy of the record with these tags set."""
-    return replace(obj, tags=tagged(context, obj, obj.tags, tags))
+    return replace(obj, tags=add_tag_values(context, obj, obj.tags, tags))
 
 
 def unset_tags(context: Context, obj: CatalogObject, names: Iterable[Name]) -> CatalogObject:
     """Return a copy of the record without these tags."""
-    return replace(obj, tags=untagged(context, obj, obj.tags, names))
+    return replace(obj, tags=remove_tag_values(context, obj, obj.tags, names))
 
 
 def check_value(value: str, tag: str) -> None:
     """Raise 999999 if a tag value is too long."""
-    if len(value) > MAX_VALUE:
-        raise errors.unnumbered(f"A value of tag '{tag}' can have at most {MAX_VALUE} characters.")
+    if len(value) > MAX_VALUE_LENGTH:
+        raise errors.unnumbered(f"A value of tag '{tag}' can have at most {MAX_VALUE_LENGTH} characters.")
 
 
-def _applicable(context: Context, owner: CatalogObject, name: Name) -> CatalogObject:
+def _resolve_applicable_tag(context: Context, owner: CatalogObject, name: Name) -> CatalogObject:
     """Resolve a tag, and check that the session can apply it to `owner` or its columns."""
     tag = context.resolve_reference("TAG", name, "ALTER")
-    if not context.authority.holds_on_account("APPLY TAG"):
+    if not context.authorizer.has_account_privilege("APPLY TAG"):
         context.require("APPLY", tag)
         context.require(OWNERSHIP, owner)
-    if owner.kind in {"DATABASE", "SCHEMA"} and policies_of_tag(tag):
+    if owner.kind in {"DATABASE", "SCHEMA"} and tag_policy_ids(tag):
         context.require(APPLY_MASKING_POLICY, context.catalog.account)
     return tag
 
@@ -107,19 +109,19 @@ def _applicable(context: Context, owner: CatalogObject, name: Name) -> CatalogOb
 def allowed_values(tag: CatalogObject) -> tuple[str, ...] | None:
     """Return a tag's allowed values in order, or None if any value is allowed."""
     values = tag.properties[ALLOWED_VALUES]
-    return None if values is None else texts(values)
+    return None if values is None else as_strings(values)
 
 
-def policies_of_tag(tag: CatalogObject) -> tuple[int, ...]:
+def tag_policy_ids(tag: CatalogObject) -> tuple[int, ...]:
     """Return the IDs of the masking policies set on a tag."""
-    return tuple(map(int, texts(tag.properties.get(TAG_POLICIES))))
+    return tuple(map(int, as_strings(tag.properties.get(TAG_POLICIES))))
 
 
 # --- Tag inheritance ---
 
 
 @dataclass(frozen=True)
-class Association:
+class TagAssociation:
     """A tag and its value on an object or column.
 
     Attributes:
@@ -133,7 +135,7 @@ class Association:
     inherited: bool
 
 
-def domain_of(context: Context, kind: str) -> str:
+def tag_domain(context: Context, kind: str) -> str:
     """Return the tag domain of an object kind."""
     object_type = context.types.get(kind)
     if object_type is not None and object_type.relation:
@@ -141,17 +143,17 @@ def domain_of(context: Context, kind: str) -> str:
     return "INTEGRATION" if kind.endswith(" INTEGRATION") else kind
 
 
-def associations(context: Context, obj: CatalogObject, column: Mapping[str, str] | None = None) -> list[Association]:
+def associations(context: Context, obj: CatalogObject, column: Mapping[str, str] | None = None) -> list[TagAssociation]:
     """Return the direct and inherited tags of an object, sorted by tag name.
 
     Args:
         column: To get a column's tags instead, the tag values set directly on that column.
     """
-    found: dict[int, Association] = {}
+    by_tag: dict[int, TagAssociation] = {}
     for depth, (level, tags) in enumerate(_levels(context, obj, column)):
-        for tag in _live(context, tags):
-            found.setdefault(tag.id, Association(tag, tags[str(tag.id)], level, inherited=depth > 0))
-    return sorted(found.values(), key=lambda association: context.catalog.path(association.tag))
+        for tag in _live_tags(context, tags):
+            by_tag.setdefault(tag.id, TagAssociation(tag, tags[str(tag.id)], level, inherited=depth > 0))
+    return sorted(by_tag.values(), key=lambda association: context.catalog.path(association.tag))
 
 
 def _levels(
@@ -159,11 +161,11 @@ def _levels(
 ) -> Iterator[tuple[str, Mapping[str, str]]]:
     if column is not None:
         yield "COLUMN", column
-    for step in context.catalog.lineage(obj):
-        yield domain_of(context, step.kind), step.tags
+    for ancestor in context.catalog.lineage(obj):
+        yield tag_domain(context, ancestor.kind), ancestor.tags
 
 
-def _live(context: Context, tags: Iterable[str]) -> list[CatalogObject]:
+def _live_tags(context: Context, tags: Iterable[str]) -> list[CatalogObject]:
     """Return the live tags among these IDs. Objects keep the IDs of dropped tags, because UNDROP can restore them."""
     return [tag for tag in (context.catalog[int(each)] for each in tags) if context.catalog.is_live(tag)]
 
@@ -172,7 +174,7 @@ def _live(context: Context, tags: Iterable[str]) -> list[CatalogObject]:
 
 
 @dataclass(frozen=True)
-class TagAccount:
+class AlterAccountTags:
     """ALTER ACCOUNT [<name>] { SET TAG <tag> = '<value>' [, …] | UNSET TAG <tag> [, …] }."""
 
     account: str | None
@@ -180,11 +182,11 @@ class TagAccount:
     unset: Sequence[Name] = ()
 
     @property
-    def form(self) -> Form:
-        detail = f"UNSET TAG {', '.join(map(print_name, self.unset))}" if self.unset else "SET TAG"
-        return Form("ALTER", "ACCOUNT", () if self.account is None else (self.account,), detail)
+    def form(self) -> StatementForm:
+        detail = f"UNSET TAG {', '.join(map(format_name, self.unset))}" if self.unset else "SET TAG"
+        return StatementForm("ALTER", "ACCOUNT", () if self.account is None else (self.account,), detail)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         identity, account = context.identity, context.catalog.account
         if self.account not in {None, identity.name, identity.locator}:
             raise errors.unknown_account(str(self.account))
@@ -196,8 +198,8 @@ class TagAccount:
 def parse_account_tags(parser: Parser) -> Statement:
     """Parse the input after ALTER ACCOUNT."""
     account = None if parser.at("SET", "TAG") or parser.at("UNSET", "TAG") else parser.identifier()
-    if parser.choose("SET", "UNSET") == "SET":
+    if parser.expect_one_of("SET", "UNSET") == "SET":
         parser.expect("TAG")
-        return TagAccount(account, parse_tags(parser))
+        return AlterAccountTags(account, parse_tags(parser))
     parser.expect("TAG")
-    return TagAccount(account, (), parser.names(parts=3))
+    return AlterAccountTags(account, (), parser.names(parts=3))

@@ -52,7 +52,7 @@ _LEXEMES = re.compile(
     """,
     re.VERBOSE | re.DOTALL | re.ASCII,
 )
-_LONGEST_NUMBER = 255
+_MAX_NUMBER_LENGTH = 255
 _OPENERS = ("'", '"', "$$", "/*")
 _KINDS = {
     "string": TokenKind.STRING,
@@ -65,7 +65,7 @@ _KINDS = {
 }
 _KEYWORDS = frozenset({"word", "operator"})
 _ESCAPE = re.compile(r"''|\\(?:([0-3]?[0-7]{1,2})|x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|(.))", re.DOTALL)
-_HALF = re.compile("[\ud800-\udfff]")
+_SURROGATE = re.compile("[\ud800-\udfff]")
 _NAMED_ESCAPES = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
 
 
@@ -85,10 +85,10 @@ def tokenize(sql: str) -> list[Token]:
                 raise errors.unterminated(line, position)
             raise errors.syntax(sql[offset], line, position)
         group, text = str(lexeme.lastgroup), lexeme[0]
-        if group == "number" and len(text) > _LONGEST_NUMBER:
-            raise errors.syntax(text[:_LONGEST_NUMBER], line, position)
+        if group == "number" and len(text) > _MAX_NUMBER_LENGTH:
+            raise errors.syntax(text[:_MAX_NUMBER_LENGTH], line, position)
         if group != "space":
-            value = _value(group, text)
+            value = _token_value(group, text)
             keyword = value if group in _KEYWORDS else ""
             tokens.append(Token(_KINDS[group], text, value, line, position, offset, keyword))
         offset = lexeme.end()
@@ -99,10 +99,10 @@ def tokenize(sql: str) -> list[Token]:
     return tokens
 
 
-def _value(group: str, text: str) -> str:
+def _token_value(group: str, text: str) -> str:
     match group:
         case "string":
-            return _paired(_ESCAPE.sub(_unescape, text[1:-1]))
+            return _combine_surrogates(_ESCAPE.sub(_unescape, text[1:-1]))
         case "dollar":
             return text[2:-2]
         case "quoted":
@@ -113,10 +113,10 @@ def _value(group: str, text: str) -> str:
             return text
 
 
-def _paired(text: str) -> str:
+def _combine_surrogates(text: str) -> str:
     """Combine escaped UTF-16 surrogate pairs into single characters."""
     try:
-        return text.encode("utf-16", "surrogatepass").decode("utf-16") if _HALF.search(text) else text
+        return text.encode("utf-16", "surrogatepass").decode("utf-16") if _SURROGATE.search(text) else text
     except UnicodeDecodeError:
         raise errors.unnumbered("A string has a half of a surrogate pair without the other.") from None
 

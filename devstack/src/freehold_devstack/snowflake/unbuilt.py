@@ -10,7 +10,7 @@ from freehold_devstack.snowflake.parser import phrases
 
 
 @dataclass(frozen=True)
-class UnbuiltType:
+class UnimplementedType:
     """An object type that the emulator supports only in grants.
 
     Attributes:
@@ -71,8 +71,8 @@ _GRANTED_AS = {
     "MODEL MONITOR": "QUALITY_MONITOR",
 }
 
-UNBUILT = {
-    kind: UnbuiltType(kind, frozenset(phrases(privileges)), _GRANTED_AS.get(kind, ""))
+UNIMPLEMENTED_TYPES = {
+    kind: UnimplementedType(kind, frozenset(phrases(privileges)), _GRANTED_AS.get(kind, ""))
     for kinds, privileges in _GRANTABLE.items()
     for kind in phrases(kinds)
 }

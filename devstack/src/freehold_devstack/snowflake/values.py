@@ -8,34 +8,34 @@ from typing import Protocol
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import Scalar, Value
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.parser import Literal, name_in
+from freehold_devstack.snowflake.parser import Literal, name_from_string
 from freehold_devstack.snowflake.tokens import TokenKind
 
-_WHOLE = re.compile(r"-?\d{1,38}")
+_INTEGER_PATTERN = re.compile(r"-?\d{1,38}")
 
 
 class InvalidValueError(Exception):
     """The literal is out of range or not one of the allowed values."""
 
-    def refusal(self, name: str, literal: Literal) -> SqlError:
+    def to_sql_error(self, name: str, literal: Literal) -> SqlError:
         """Return the SQL error for assigning this literal to the property."""
-        whole = literal.kind is TokenKind.NUMBER and _WHOLE.fullmatch(literal.value)
-        shown = f"{int(literal.value):,}" if whole else literal.value or literal.text
+        is_integer = literal.kind is TokenKind.NUMBER and _INTEGER_PATTERN.fullmatch(literal.value)
+        shown = f"{int(literal.value):,}" if is_integer else literal.value or literal.text
         return errors.invalid_property_value(shown, name)
 
 
-class InvalidFormError(InvalidValueError):
+class LiteralTypeError(InvalidValueError):
     """The literal has the wrong type. This is reported before the object is resolved."""
 
-    def refusal(self, name: str, literal: Literal) -> SqlError:
-        written = ", ".join(item.text for item in literal.items) or literal.text
-        return errors.invalid_parameter_value(written, name)
+    def to_sql_error(self, name: str, literal: Literal) -> SqlError:
+        text = ", ".join(item.text for item in literal.items) or literal.text
+        return errors.invalid_parameter_value(text, name)
 
 
-class NoListError(InvalidFormError):
+class ListRequiredError(LiteralTypeError):
     """The literal is not a list, but a list is required."""
 
-    def refusal(self, name: str, literal: Literal) -> SqlError:
+    def to_sql_error(self, name: str, literal: Literal) -> SqlError:
         return errors.invalid_property_type(literal.text, name)
 
 
@@ -63,15 +63,15 @@ def read_value(name: str, type_: ValueType, literal: Literal) -> Value:
     try:
         return type_.read(literal)
     except InvalidValueError as error:
-        raise error.refusal(name, literal) from None
+        raise error.to_sql_error(name, literal) from None
 
 
-def check_form(name: str, type_: ValueType, literal: Literal) -> None:
+def check_literal_type(name: str, type_: ValueType, literal: Literal) -> None:
     """Raise the error of `read_value` for a literal of the wrong type, but ignore other invalid values."""
     try:
         type_.read(literal)
-    except InvalidFormError as error:
-        raise error.refusal(name, literal) from None
+    except LiteralTypeError as error:
+        raise error.to_sql_error(name, literal) from None
     except InvalidValueError:
         pass
 
@@ -83,14 +83,14 @@ class ScalarType(ValueType, Protocol):
         """Return the scalar to store for a literal. See `ValueType.read`."""
 
 
-def whole_number(literal: Literal) -> int:
+def read_integer(literal: Literal) -> int:
     """Return the value of an integer literal with at most 38 digits.
 
     Raises:
         LiteralTypeError: The literal is not such an integer.
     """
-    if literal.kind is not TokenKind.NUMBER or not _WHOLE.fullmatch(literal.value):
-        raise InvalidFormError
+    if literal.kind is not TokenKind.NUMBER or not _INTEGER_PATTERN.fullmatch(literal.value):
+        raise LiteralTypeError
     return int(literal.value)
 
 
@@ -107,7 +107,7 @@ class Integer:
     def read(self, literal: Literal) -> Scalar:
         if self.null and literal.kind is TokenKind.WORD and literal.value == "NULL":
             return None
-        number = whole_number(literal)
+        number = read_integer(literal)
         if not self.low <= number <= self.high:
             raise InvalidValueError
         return number
@@ -121,7 +121,7 @@ class Boolean:
 
     def read(self, literal: Literal) -> Scalar:
         if literal.kind is not TokenKind.WORD or literal.value not in {"TRUE", "FALSE"}:
-            raise InvalidFormError
+            raise LiteralTypeError
         return literal.value == "TRUE"
 
 
@@ -135,7 +135,7 @@ class Text:
 
     def read(self, literal: Literal) -> Scalar:
         if literal.kind is not TokenKind.STRING:
-            raise InvalidFormError
+            raise LiteralTypeError
         if self.max_length is not None and len(literal.value) > self.max_length:
             raise InvalidValueError
         if not self.check(literal.value):
@@ -156,7 +156,7 @@ class Choice:
 
     def read(self, literal: Literal) -> Scalar:
         if literal.kind not in {TokenKind.WORD, TokenKind.STRING, TokenKind.NUMBER} or len(literal.name) > 1:
-            raise InvalidFormError
+            raise LiteralTypeError
         try:
             return self.spellings[literal.value.upper()]
         except KeyError:
@@ -169,7 +169,7 @@ def choice(*words: str) -> Choice:
 
 
 @dataclass(frozen=True)
-class Reference:
+class ObjectReference:
     """The name of an account-level object, as an identifier or a string.
 
     Attributes:
@@ -187,24 +187,24 @@ class Reference:
 
     def read(self, literal: Literal) -> Scalar:
         if literal.kind is TokenKind.STRING:
-            return name_in(literal.value, parts=1)[0]
+            return name_from_string(literal.value, parts=1)[0]
         is_null = literal.kind is TokenKind.WORD and literal.value == "NULL"
         if len(literal.name) != 1 or (is_null and not self.null):
-            raise InvalidFormError
+            raise LiteralTypeError
         return None if is_null else literal.value
 
 
 @dataclass(frozen=True)
-class Names:
+class QualifiedName:
     """The name of a schema object, as an identifier or a string. It is stored as the parts that were written."""
 
     sql_name: str = "STRING"
 
     def read(self, literal: Literal) -> Value:
         if literal.kind is TokenKind.STRING:
-            return name_in(literal.value, parts=3)
+            return name_from_string(literal.value, parts=3)
         if not literal.name or (literal.kind is TokenKind.WORD and literal.value == "NULL"):
-            raise InvalidFormError
+            raise LiteralTypeError
         return literal.name
 
 
@@ -226,10 +226,10 @@ class ListOf:
     def read(self, literal: Literal) -> Value:
         if literal.kind is not TokenKind.OPERATOR:
             if not self.single:
-                raise NoListError
+                raise ListRequiredError
             return (self.item.read(literal),)
         if literal.group is not None:
-            raise NoListError
+            raise ListRequiredError
         if len(literal.items) < self.low:
             raise InvalidValueError
         if self.high is not None and len(literal.items) > self.high:
@@ -238,7 +238,7 @@ class ListOf:
 
 
 @dataclass(frozen=True)
-class Group:
+class AssignmentGroup:
     """Assignments in parentheses: `(NAME = value ...)`."""
 
     fields: Mapping[str, ValueType]
@@ -251,14 +251,14 @@ class Group:
         Raises:
             SqlError: 001420 for an unknown name, 002029 for a missing required name, or an error of `read_value`.
         """
-        given = dict(literal.group or ())
+        literals = dict(literal.group or ())
         if literal.kind is not TokenKind.OPERATOR or literal.items:
-            raise InvalidFormError
-        for name in given.keys() - self.fields.keys():
+            raise LiteralTypeError
+        for name in literals.keys() - self.fields.keys():
             raise errors.invalid_property(name, "options")
-        if missing := sorted(self.required - given.keys()):
+        if missing := sorted(self.required - literals.keys()):
             raise errors.missing_options(missing)
-        return {name: read_value(name, self.fields[name], value) for name, value in given.items()}
+        return {name: read_value(name, self.fields[name], value) for name, value in literals.items()}
 
 
 def _warehouse_sizes() -> dict[str, str]:
@@ -269,8 +269,8 @@ def _warehouse_sizes() -> dict[str, str]:
     return sizes
 
 
-SIZES = _warehouse_sizes()
+WAREHOUSE_SIZES = _warehouse_sizes()
 """Maps accepted warehouse size spellings to the form that SHOW prints. Spellings such as 2XLARGE are invalid."""
 
-SIZE_ORDER = tuple(dict.fromkeys(SIZES.values()))
+SIZE_ORDER = tuple(dict.fromkeys(WAREHOUSE_SIZES.values()))
 """The printed warehouse sizes, in ascending order."""

@@ -11,32 +11,32 @@ from typing import Annotated
 
 import typer
 
-from freehold.claim_liveness import judge
-from freehold.claim_rules import GRACE, Liveness
+from freehold.claim_liveness import check_liveness
+from freehold.claim_rules import GRACE_PERIOD, Liveness
 from freehold.claim_store import ClaimStore
 from freehold.claims import Claim, ClaimSpec
 from freehold.cli import console
-from freehold.cli.cluster import Context, Snapshot, ask
-from freehold.cli.console import FAILED, USAGE, Format, Output
-from freehold.cli.explanation import Explanation, Subject, explanation
-from freehold.cli.kinds import kind_of
-from freehold.cli.manifests import ManifestError, load, namespace_of
-from freehold.cli.objects import Account, Class, Sought, in_account, seek
-from freehold.cli.register import Entry, judged, search, show_entries
+from freehold.cli.cluster import ContextOption, ListCache, run_in_cluster
+from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE, OutputFormat, OutputOption
+from freehold.cli.explanation import ExplainRequest, Explanation, explain_resource
+from freehold.cli.kinds import find_kind
+from freehold.cli.manifests import ManifestError, load_manifests, manifest_namespace
+from freehold.cli.objects import AccountOption, ClassOption, ObjectQuery, is_in_account, parse_object_query
+from freehold.cli.register import ClaimEntry, print_claims, search_claims, with_liveness
 from freehold.identity import HASH_LENGTH
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import Conflict
 
 app = typer.Typer(
     name="claims", help="Who owns what, and why a resource is refused; see docs/guides/cli.md.", no_args_is_help=True
 )
 
-_HASH = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
+_CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 
 
-class Proof(StrEnum):
+class OriginFilter(StrEnum):
     """Values of --evidence: how the holder came to own the object."""
 
     CREATED = "created"
@@ -44,63 +44,67 @@ class Proof(StrEnum):
     NONE = "none"
 
 
-Which = Annotated[str, typer.Argument(metavar="CLAIM", help="Name of the claim, or of its object: DB.SCHEMA.TABLE.")]
+ClaimArgument = Annotated[
+    str, typer.Argument(metavar="CLAIM", help="Name of the claim, or of its object: DB.SCHEMA.TABLE.")
+]
 
 
 @app.command("list")
 def list_(
     kind: Annotated[str | None, typer.Option(help="Only of holders of this kind; short names do.")] = None,
     namespace: Annotated[str | None, typer.Option("--namespace", "-n", help="Only of holders in it.")] = None,
-    account: Account = None,
-    evidence: Annotated[Proof | None, typer.Option(help="Only with this proof of ownership, or with none.")] = None,
+    account: AccountOption = None,
+    evidence: Annotated[
+        OriginFilter | None, typer.Option(help="Only with this proof of ownership, or with none.")
+    ] = None,
     liveness: Annotated[
         list[Liveness] | None,
         typer.Option(help="Only those that are so, told by looking at every holder; may be given several times."),
     ] = None,
-    output: Output = Format.TABLE,
-    context: Context = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
 ) -> None:
     """List claims: whose resource owns which object."""
-    holder_kind = _kind(kind).name if kind else None
+    holder_kind = _parse_kind(kind).name if kind else None
 
-    def wanted(spec: ClaimSpec) -> bool:
-        proof = spec.evidence.how if spec.evidence else Proof.NONE
+    def matches(spec: ClaimSpec) -> bool:
+        origin = spec.evidence.how if spec.evidence else OriginFilter.NONE
         return (
             holder_kind in (None, spec.holder.kind)
             and namespace in (None, spec.holder.namespace)
-            and in_account(spec.identity, account)
-            and evidence in (None, proof)
+            and is_in_account(spec.identity, account)
+            and evidence in (None, origin)
         )
 
-    async def question(kube: Kube) -> tuple[list[Entry], datetime]:
-        store = ClaimStore(kube, get=Snapshot(kube).get)
-        found = await search(store, wanted)
+    async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
+        store = ClaimStore(kube, get=ListCache(kube).get)
+        claims = await search_claims(store, matches)
         if liveness:
-            entries = [each for each in await judged(store, found) if each.liveness in liveness]
+            entries = [each for each in await with_liveness(store, claims) if each.liveness in liveness]
         else:
-            entries = [Entry(claim) for claim in found]
+            entries = [ClaimEntry(claim) for claim in claims]
         return entries, store.now()
 
-    entries, now = ask(question, context)
-    show_entries(entries, now, output)
+    entries, now = run_in_cluster(fetch, context)
+    print_claims(entries, now, output)
     if not entries:
         raise console.fail("no claim matches")
 
 
 @app.command()
 def show(
-    which: Which,
-    account: Account = None,
-    namespace_class: Class = None,
-    output: Output = Format.TABLE,
-    context: Context = None,
+    which: ClaimArgument,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
 ) -> None:
     """Show one claim whole, and whether it still binds."""
-    entry = _entry(_which(which, account, namespace_class), context)
-    if output is Format.JSON:
-        console.json(entry.document())
+    entry = _load_entry(_parse_claim_argument(which, account, namespace_class), context)
+    if output is OutputFormat.JSON:
+        console.print_json(entry.to_json())
     else:
-        console.facts(_facts(entry))
+        console.print_fields(_claim_details(entry))
 
 
 @app.command()
@@ -110,129 +114,129 @@ def explain(
     file: Annotated[
         Path | None, typer.Option("--filename", "-f", help="Manifests in place of a resource; - reads standard input.")
     ] = None,
-    output: Output = Format.TABLE,
-    context: Context = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
 ) -> None:
     """Explain why a resource is refused, or would be: what admission checks, on live reads. Nothing is written."""
     if file is not None and kind is None:
-        subjects = _manifests(file)
+        requests = _requests_from_file(file)
     elif file is None and kind is not None and name is not None:
-        subjects = [_subject(kind, name)]
+        requests = [_request_from_arguments(kind, name)]
     else:
-        raise console.fail("name a KIND and a [NAMESPACE/]NAME, or a file of manifests with --filename", USAGE)
+        raise console.fail("name a KIND and a [NAMESPACE/]NAME, or a file of manifests with --filename", EXIT_USAGE)
 
-    async def question(kube: Kube) -> list[Explanation]:
+    async def fetch(kube: KubeClient) -> list[Explanation]:
         store = ClaimStore(kube)
-        return [await explanation(store, each) for each in subjects]
+        return [await explain_resource(store, each) for each in requests]
 
-    explanations = ask(question, context)
-    if output is Format.JSON:
-        console.json([each.document() for each in explanations])
+    explanations = run_in_cluster(fetch, context)
+    if output is OutputFormat.JSON:
+        console.print_json([each.to_json() for each in explanations])
     else:
-        rows = [(str(each.subject), line.verdict, line.why) for each in explanations for line in each.findings]
-        console.table(("RESOURCE", "VERDICT", "WHY"), rows)
-    raise typer.Exit(0 if all(each.accepted for each in explanations) else FAILED)
+        rows = [(str(each.request), line.verdict, line.why) for each in explanations for line in each.findings]
+        console.print_table(("RESOURCE", "VERDICT", "WHY"), rows)
+    raise typer.Exit(0 if all(each.accepted for each in explanations) else EXIT_FAILURE)
 
 
 @app.command()
 def release(
-    which: Which,
-    account: Account = None,
-    namespace_class: Class = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Don't ask for the object's name.")] = False,
+    which: ClaimArgument,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Don't run_in_cluster for the object's name.")] = False,
     force: Annotated[bool, typer.Option("--force", help="Even though its holder lives, or may.")] = False,
-    context: Context = None,
+    context: ContextOption = None,
 ) -> None:
     """Release a claim whose holder is gone. The object stays as it is, and is nobody's: the next owner adopts it."""
-    entry = _entry(_which(which, account, namespace_class), context)
+    entry = _load_entry(_parse_claim_argument(which, account, namespace_class), context)
     if entry.liveness is not Liveness.FREE and not force:
-        raise console.fail(_bound(entry))
-    console.facts(_facts(entry))
-    for each in _losses(entry):
+        raise console.fail(_format_release_denial(entry))
+    console.print_fields(_claim_details(entry))
+    for each in _release_warnings(entry):
         console.warning(each)
-    fqn = console.printable(entry.claim.spec.identity.fqn)
+    fqn = console.escape_unprintable(entry.claim.spec.identity.fqn)
     if not yes and typer.prompt(f"Type {fqn} to release it") != fqn:
         raise console.fail("that is another name: nothing is released")
 
-    async def deletion(kube: Kube) -> None:
+    async def delete_claim(kube: KubeClient) -> None:
         # The delete is conditional on the version we read, so a claim that was taken over or updated survives.
         await ClaimStore(kube).delete(entry.claim)
 
     try:
-        ask(deletion, context, passing=Conflict)
+        run_in_cluster(delete_claim, context, reraise=Conflict)
     except Conflict as error:
         raise console.fail("the claim was taken or changed meanwhile: nothing is released, look at it again") from error
     console.out.print(f"released {fqn}", markup=False)
 
 
-def _kind(word: str) -> Kind:
-    found = kind_of(word)
-    if found is None:
-        raise console.fail(f"there is no kind {word!r}: it is one of {', '.join(KINDS)}", USAGE)
-    return found
+def _parse_kind(name: str) -> Kind:
+    kind = find_kind(name)
+    if kind is None:
+        raise console.fail(f"there is no kind {name!r}: it is one of {', '.join(KINDS)}", EXIT_USAGE)
+    return kind
 
 
-def _which(text: str, account: str | None, namespace_class: str | None) -> str | Sought:
+def _parse_claim_argument(text: str, account: str | None, namespace_class: str | None) -> str | ObjectQuery:
     """Parse the CLAIM argument into a claim name or an object query."""
-    return text if _HASH.fullmatch(text) else seek(text, account, namespace_class)
+    return text if _CLAIM_NAME_PATTERN.fullmatch(text) else parse_object_query(text, account, namespace_class)
 
 
-def _entry(wanted: str | Sought, context: str | None) -> Entry:
+def _load_entry(query: str | ObjectQuery, context: str | None) -> ClaimEntry:
     """Find the one matching claim and check its liveness with live reads."""
 
-    async def question(kube: Kube) -> Entry:
+    async def fetch(kube: KubeClient) -> ClaimEntry:
         store = ClaimStore(kube)
-        claim = await _the(store, wanted)
-        return Entry(claim, await judge(store, claim))
+        claim = await _find_one_claim(store, query)
+        return ClaimEntry(claim, await check_liveness(store, claim))
 
-    return ask(question, context)
+    return run_in_cluster(fetch, context)
 
 
-async def _the(store: ClaimStore, wanted: str | Sought) -> Claim:
-    if isinstance(wanted, str):
-        claim = await store.read(wanted)
-        found = [claim] if claim else []
+async def _find_one_claim(store: ClaimStore, query: str | ObjectQuery) -> Claim:
+    if isinstance(query, str):
+        claim = await store.read(query)
+        claims = [claim] if claim else []
     else:
-        found = await search(store, lambda spec: wanted.is_(spec.identity))
-    if not found:
+        claims = await search_claims(store, lambda spec: query.matches(spec.identity))
+    if not claims:
         raise console.fail("there is no such claim: freehold claims list shows those there are")
-    if len(found) > 1:
-        objects = (claim.spec.identity for claim in found)
-        listed = ", ".join(f"{each.namespace_class} {each.fqn} in {each.account.name}" for each in objects)
+    if len(claims) > 1:
+        identities = (claim.spec.identity for claim in claims)
+        listed = ", ".join(f"{each.namespace_class} {each.fqn} in {each.account.name}" for each in identities)
         remedy = "say which by --account, --class or argument types"
-        raise console.fail(f"several claims are of that name, {remedy}: {listed}", USAGE)
-    return found[0]
+        raise console.fail(f"several claims are of that name, {remedy}: {listed}", EXIT_USAGE)
+    return claims[0]
 
 
-def _manifests(file: Path) -> list[Subject]:
+def _requests_from_file(file: Path) -> list[ExplainRequest]:
     try:
-        found = load([file])
+        manifests = load_manifests([file])
     except ManifestError as error:
-        raise console.fail(str(error), USAGE) from error
-    if not found:
-        raise console.fail(f"{file}: no manifest is of a kind that has an object ({', '.join(KINDS)})", USAGE)
+        raise console.fail(str(error), EXIT_USAGE) from error
+    if not manifests:
+        raise console.fail(f"{file}: no manifest is of a kind that has an object ({', '.join(KINDS)})", EXIT_USAGE)
     return [
-        Subject(
+        ExplainRequest(
             KINDS[each["kind"]],
-            namespace_of(each),
+            manifest_namespace(each),
             each["metadata"]["name"],
             each.get("spec") or {},
             each["metadata"].get("annotations") or {},
         )
-        for each in found
+        for each in manifests
     ]
 
 
-def _subject(kind: str, place: str) -> Subject:
-    namespace, _, name = place.rpartition("/")
-    return Subject(_kind(kind), namespace or "default", name)
+def _request_from_arguments(kind: str, qualified_name: str) -> ExplainRequest:
+    namespace, _, name = qualified_name.rpartition("/")
+    return ExplainRequest(_parse_kind(kind), namespace or "default", name)
 
 
-def _facts(entry: Entry) -> list[tuple[str, str]]:
+def _claim_details(entry: ClaimEntry) -> list[tuple[str, str]]:
     """Return the details of a claim as (label, value) pairs."""
     spec = entry.claim.spec
-    identity, evidence, mark = spec.identity, spec.evidence, spec.mark
-    facts = [
+    identity, evidence, attempt = spec.identity, spec.evidence, spec.mark
+    details = [
         ("claim", entry.claim.name),
         ("object", identity.fqn),
         ("class", identity.namespace_class),
@@ -243,22 +247,22 @@ def _facts(entry: Entry) -> list[tuple[str, str]]:
         ("evidence", f"{evidence.how} at {evidence.time} by role {evidence.role}" if evidence else "none"),
     ]
     if evidence:
-        facts.append(("created on", str(evidence.created_on)))
-    if mark:
-        unknown = f", outcome unknown since {mark.since}" if mark.since else ""
-        facts.append(("attempts", f"{mark.attempt}, the last one {mark.outcome}{unknown}"))
+        details.append(("created on", str(evidence.created_on)))
+    if attempt:
+        unknown = f", outcome unknown since {attempt.since}" if attempt.since else ""
+        details.append(("attempts", f"{attempt.attempt}, the last one {attempt.outcome}{unknown}"))
     if spec.intent:
-        facts.append(("intent", f"{spec.intent.statement} of the object created on {spec.intent.created_on}"))
-    return facts
+        details.append(("intent", f"{spec.intent.statement} of the object created on {spec.intent.created_on}"))
+    return details
 
 
-def _bound(entry: Entry) -> str:
+def _format_release_denial(entry: ClaimEntry) -> str:
     """Format the reason that a claim cannot be released without --force."""
     holder = entry.claim.spec.holder
     if entry.liveness is Liveness.LIVE:
         return (
             f"the claim is live: delete {holder}, whose deletionPolicy says what becomes of the object, or say "
-            f"--force. Where that resource is gone already, try again {GRACE.seconds} s after the claim was taken: "
+            f"--force. Where that resource is gone already, try again {GRACE_PERIOD.seconds} s after the claim was taken: "
             "until then it may be on its way"
         )
     return (
@@ -267,12 +271,12 @@ def _bound(entry: Entry) -> str:
     )
 
 
-def _losses(entry: Entry) -> Iterator[str]:
+def _release_warnings(entry: ClaimEntry) -> Iterator[str]:
     """Yield warnings about the consequences of releasing a claim."""
     spec = entry.claim.spec
     if entry.liveness is not Liveness.FREE:
         yield f"{spec.holder} loses the object, and has to adopt it to have it back"
     if spec.evidence:
         yield "the proof of ownership goes: the object stays in Snowflake, and whoever applies it next has to adopt it"
-    if spec.unsettled:
+    if spec.in_flight:
         yield "a statement about the object is under way, or its outcome isn't known: look at the object yourself"

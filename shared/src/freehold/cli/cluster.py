@@ -11,14 +11,14 @@ from kubernetes_asyncio.config import ConfigException
 from pydantic import ValidationError
 
 from freehold.cli import console
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unauthorized
 from freehold.kube.objects import Object
 
 T = TypeVar("T")
 
-Context = Annotated[str | None, typer.Option(help="Context of the kubeconfig; by default its current one.")]
+ContextOption = Annotated[str | None, typer.Option(help="Context of the kubeconfig; by default its current one.")]
 
 _REMEDIES: tuple[tuple[type[ApiError], str], ...] = (
     (
@@ -34,12 +34,12 @@ _REMEDIES: tuple[tuple[type[ApiError], str], ...] = (
 )
 
 
-def ask(
-    question: Callable[[Kube], Coroutine[Any, Any, T]],
+def run_in_cluster(
+    operation: Callable[[KubeClient], Coroutine[Any, Any, T]],
     context: str | None,
     *,
-    passing: type[ApiError] | tuple[()] = (),
-    code: int = console.USAGE,
+    reraise: type[ApiError] | tuple[()] = (),
+    exit_code: int = console.EXIT_USAGE,
 ) -> T:
     """Connect to the cluster, run `operation` and return its result.
 
@@ -52,41 +52,41 @@ def ask(
         Exit: The operation failed. The error has already been printed.
     """
 
-    async def session() -> T:
-        async with Kube.from_environment(context) as kube:
-            return await question(kube)
+    async def run() -> T:
+        async with KubeClient.from_environment(context) as kube:
+            return await operation(kube)
 
     try:
-        return asyncio.run(session())
-    except passing:
+        return asyncio.run(run())
+    except reraise:
         raise
     except ConfigException as error:
-        raise console.fail(f"{error}: set $KUBECONFIG, or name a --context that it has", code) from error
+        raise console.fail(f"{error}: set $KUBECONFIG, or name a --context that it has", exit_code) from error
     except ApiError as error:
-        remedy = next(remedy for kind, remedy in _REMEDIES if isinstance(error, kind))
-        raise console.fail(f"{error}: {remedy}", code) from error
+        remedy = next(remedy for error_type, remedy in _REMEDIES if isinstance(error, error_type))
+        raise console.fail(f"{error}: {remedy}", exit_code) from error
     except ValidationError as error:
         raise console.fail(
-            "this release can't read the claims of a newer one: use that of the cluster", code
+            "this release can't read the claims of a newer one: use that of the cluster", exit_code
         ) from error
 
 
-class Snapshot:
+class ListCache:
     """Serves GETs from one LIST per resource type and namespace.
 
     The lists are taken at different times. Use the results for display only, never for decisions.
     """
 
-    def __init__(self, kube: Kube) -> None:
+    def __init__(self, kube: KubeClient) -> None:
         self._kube = kube
-        self._lists: dict[tuple[GroupResource, str], asyncio.Task[dict[str, Object]]] = {}
+        self._lists: dict[tuple[ResourceType, str], asyncio.Task[dict[str, Object]]] = {}
 
-    async def get(self, path: GroupResource, namespace: str, name: str) -> Object | None:
-        """Return a resource, or None if it does not exist. Implements `Get`."""
+    async def get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
+        """Return a resource, or None if it does not exist. Implements `ResourceGetter`."""
         key = path, namespace
         if key not in self._lists:
             self._lists[key] = asyncio.create_task(self._list(*key))
         return (await self._lists[key]).get(name)
 
-    async def _list(self, path: GroupResource, namespace: str) -> dict[str, Object]:
+    async def _list(self, path: ResourceType, namespace: str) -> dict[str, Object]:
         return {each.name: each for each in await self._kube.list_all(path, namespace)}

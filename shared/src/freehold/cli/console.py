@@ -16,10 +16,10 @@ from rich.text import Text
 out = Console(highlight=False, soft_wrap=True)
 err = Console(highlight=False, soft_wrap=True, stderr=True)
 
-FAILED, USAGE = 1, 2
+EXIT_FAILURE, EXIT_USAGE = 1, 2
 """Exit codes: 1 for a negative result, 2 for a usage error or a failed request to the cluster."""
 
-LONG = 1000
+MAX_STYLED_ROWS = 1000
 """Longer tables are printed without color, which costs about a millisecond per row."""
 
 _STYLES = {
@@ -30,61 +30,63 @@ _STYLES = {
 }
 
 
-class Format(StrEnum):
+class OutputFormat(StrEnum):
     """Output format."""
 
     TABLE = "table"
     JSON = "json"
 
 
-Output = Annotated[Format, typer.Option("--output", "-o", help="For people, or for programs.")]
+OutputOption = Annotated[OutputFormat, typer.Option("--output", "-o", help="For people, or for programs.")]
 
 
-def table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
+def print_table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
     """Print a table. Cells wrap to fit a terminal. Otherwise each row is printed on one line."""
-    cells = [[printable(cell) for cell in row] for row in rows]
-    if not out.is_terminal or len(cells) > LONG:
+    cells = [[escape_unprintable(cell) for cell in row] for row in rows]
+    if not out.is_terminal or len(cells) > MAX_STYLED_ROWS:
         widths = [max(map(len, column)) for column in zip_longest(headings, *cells, fillvalue="")]
         for line in (headings, *cells):
             padded = (cell.ljust(width) for cell, width in zip(line, widths, strict=True))
             typer.echo("   ".join(padded).rstrip())
         return
-    drawn = Table(box=None, header_style="bold", pad_edge=False, padding=(0, 3, 0, 0))
+    rich_table = Table(box=None, header_style="bold", pad_edge=False, padding=(0, 3, 0, 0))
     for heading in headings:
-        drawn.add_column(heading, overflow="fold")
+        rich_table.add_column(heading, overflow="fold")
     for row in cells:
-        drawn.add_row(*(Text(cell, _STYLES.get(cell, "")) for cell in row))
-    out.print(drawn, soft_wrap=False)
+        rich_table.add_row(*(Text(cell, _STYLES.get(cell, "")) for cell in row))
+    out.print(rich_table, soft_wrap=False)
 
 
-def facts(pairs: Sequence[tuple[str, str]]) -> None:
+def print_fields(pairs: Sequence[tuple[str, str]]) -> None:
     """Print one name and value per line."""
     width = max(len(name) for name, _ in pairs)
     for name, value in pairs:
-        out.print(Text.assemble((name.ljust(width), "bold"), "   ", (printable(value), _STYLES.get(value, ""))))
+        out.print(
+            Text.assemble((name.ljust(width), "bold"), "   ", (escape_unprintable(value), _STYLES.get(value, "")))
+        )
 
 
-def json(document: Any) -> None:
+def print_json(document: Any) -> None:
     """Print a document as indented JSON."""
     typer.echo(orjson.dumps(document, option=orjson.OPT_INDENT_2))
 
 
 def error(message: str) -> None:
     """Print a one-line error to standard error."""
-    err.print(Text.assemble(("error: ", "red"), printable(" ".join(message.split()))))
+    err.print(Text.assemble(("error: ", "red"), escape_unprintable(" ".join(message.split()))))
 
 
 def warning(message: str) -> None:
     """Print a one-line warning to standard error."""
-    err.print(Text.assemble(("warning: ", "yellow"), printable(" ".join(message.split()))))
+    err.print(Text.assemble(("warning: ", "yellow"), escape_unprintable(" ".join(message.split()))))
 
 
-def fail(message: str, code: int = FAILED) -> typer.Exit:
+def fail(message: str, code: int = EXIT_FAILURE) -> typer.Exit:
     """Print an error and return an Exit for the caller to raise."""
     error(message)
     return typer.Exit(code)
 
 
-def printable(text: str) -> str:
+def escape_unprintable(text: str) -> str:
     """Escape unprintable characters. Object names can contain terminal control sequences."""
     return "".join(each if each.isprintable() else repr(each)[1:-1] for each in text)

@@ -20,13 +20,13 @@ def kinds() -> None:
         )
         for kind in KINDS.values()
     ]
-    console.table(("KIND", "SHORT", "OBJECT", "INSIDE", "CONTROLLER", "HOLDS DATA"), rows)
+    console.print_table(("KIND", "SHORT", "OBJECT", "INSIDE", "CONTROLLER", "HOLDS DATA"), rows)
 
 
-def kind_of(word: str) -> Kind | None:
+def find_kind(query: str) -> Kind | None:
     """Find a kind by name, plural or short name, ignoring case like kubectl. Return None if there is no match."""
     for kind in KINDS.values():
         names = (kind.name, kind.resource.path.plural, *kind.resource.short_names)
-        if word.lower() in (name.lower() for name in names):
+        if query.lower() in (name.lower() for name in names):
             return kind
     return None

@@ -9,17 +9,17 @@ import typer
 
 from freehold.claims import ClaimedIdentity
 from freehold.cli import console
-from freehold.cli.kinds import kind_of
+from freehold.cli.kinds import find_kind
 from freehold.datatypes import InvalidDataType, signature
 from freehold.identifiers import InvalidName, split
-from freehold.identity import Identity, Name, Slot, split_arguments
+from freehold.identity import Binding, Identity, Name, split_arguments
 
-_CALL = re.compile(r'((?:"(?:[^"]|"")++"|[^"(])++)(\(.*\))?')
+_NAME_AND_ARGUMENTS = re.compile(r'((?:"(?:[^"]|"")++"|[^"(])++)(\(.*\))?')
 
-Account = Annotated[
+AccountOption = Annotated[
     str | None, typer.Option(help="Only in this account: ORGANIZATION.ACCOUNT, or REGION.LOCATOR as claims have it.")
 ]
-Class = Annotated[
+ClassOption = Annotated[
     str | None,
     typer.Option(
         "--class", "--kind", help="Only in this name space: a class such as TABLE, or a kind that lives in it."
@@ -28,7 +28,7 @@ Class = Annotated[
 
 
 @dataclass(frozen=True, slots=True)
-class Sought:
+class ObjectQuery:
     """Criteria for finding claims by the name of their object.
 
     Attributes:
@@ -37,27 +37,27 @@ class Sought:
         namespace_class: None matches all classes.
     """
 
-    name: Name | Slot
+    name: Name | Binding
     account: str | None = None
     namespace_class: str | None = None
 
-    def is_(self, claimed: ClaimedIdentity) -> bool:
+    def matches(self, claimed: ClaimedIdentity) -> bool:
         """Return True if the claimed object matches the query."""
-        return self._narrows_to(claimed) and self._names(claimed.fqn, str(self.name))
+        return self._matches_filters(claimed) and self._matches_name(claimed.fqn, str(self.name))
 
-    def is_nearly(self, claimed: ClaimedIdentity) -> bool:
+    def matches_ignoring_case(self, claimed: ClaimedIdentity) -> bool:
         """Return True if the claimed object matches the query when the case of the name is ignored."""
-        return self._narrows_to(claimed) and self._names(claimed.fqn.casefold(), str(self.name).casefold())
+        return self._matches_filters(claimed) and self._matches_name(claimed.fqn.casefold(), str(self.name).casefold())
 
-    def _narrows_to(self, claimed: ClaimedIdentity) -> bool:
-        return in_account(claimed, self.account) and self.namespace_class in (None, claimed.namespace_class)
+    def _matches_filters(self, claimed: ClaimedIdentity) -> bool:
+        return is_in_account(claimed, self.account) and self.namespace_class in (None, claimed.namespace_class)
 
     @staticmethod
-    def _names(fqn: str, name: str) -> bool:
+    def _matches_name(fqn: str, name: str) -> bool:
         return fqn == name or fqn.startswith(f"{name}(")
 
 
-def seek(text: str, account: str | None, namespace_class: str | None) -> Sought:
+def parse_object_query(text: str, account: str | None, namespace_class: str | None) -> ObjectQuery:
     """Build a query from command-line arguments.
 
     Args:
@@ -69,33 +69,33 @@ def seek(text: str, account: str | None, namespace_class: str | None) -> Sought:
     Raises:
         Exit: `text` is invalid. The error has already been printed.
     """
-    kind = kind_of(namespace_class) if namespace_class else None
-    wanted = kind.object_class if kind else namespace_class and namespace_class.upper()
+    kind = find_kind(namespace_class) if namespace_class else None
+    object_class = kind.object_class if kind else namespace_class and namespace_class.upper()
     try:
-        return Sought(_name(text.strip()), account, wanted)
+        return ObjectQuery(_parse_name(text.strip()), account, object_class)
     except InvalidName as error:
         remedy = "write DB.SCHEMA.NAME, and in double quotes what isn't stored in upper case"
-        raise console.fail(f"{error}: {remedy}", console.USAGE) from error
+        raise console.fail(f"{error}: {remedy}", console.EXIT_USAGE) from error
 
 
-def in_account(claimed: ClaimedIdentity, account: str | None) -> bool:
+def is_in_account(claimed: ClaimedIdentity, account: str | None) -> bool:
     """Return True if the object is in the account with this key or name. The client form ORG-ACCOUNT also matches."""
-    wanted = account and account.replace("-", ".").casefold()
-    return not wanted or wanted in (claimed.account.key.casefold(), claimed.account.name.casefold())
+    normalized = account and account.replace("-", ".").casefold()
+    return not normalized or normalized in (claimed.account.key.casefold(), claimed.account.name.casefold())
 
 
-def _name(text: str) -> Name | Slot:
+def _parse_name(text: str) -> Name | Binding:
     with suppress(InvalidName):
-        printed = Identity.parse("", "", text).name
-        if isinstance(printed, Slot) and " " in text:
-            return printed
-    call = _CALL.fullmatch(text)
-    if call is None:
+        parsed = Identity.parse("", "", text).name
+        if isinstance(parsed, Binding) and " " in text:
+            return parsed
+    name_match = _NAME_AND_ARGUMENTS.fullmatch(text)
+    if name_match is None:
         raise InvalidName(f"not the name of an object: {text!r}")
-    parts = split(call[1].strip())
-    if call[2] is None:
+    parts = split(name_match[1].strip())
+    if name_match[2] is None:
         return Name(parts)
     try:
-        return Name(parts, signature(split_arguments(call[2][1:-1])))
+        return Name(parts, signature(split_arguments(name_match[2][1:-1])))
     except InvalidDataType as error:
         raise InvalidName(str(error)) from error

@@ -8,8 +8,8 @@ import typer
 
 from freehold import role_script as script
 from freehold.cli import console
-from freehold.cli.kinds import kind_of
-from freehold.identifiers import InvalidName, check, split, split_in_database
+from freehold.cli.kinds import find_kind
+from freehold.identifiers import InvalidName, split, split_in_database, validate_name
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
 
@@ -18,9 +18,9 @@ def role_script(
     role: Annotated[str, typer.Option(help="The role's stored name.")] = "FREEHOLD",
     user: Annotated[str | None, typer.Option(help="Stored name of the user that Freehold logs in as.")] = None,
     absence: Annotated[
-        script.Absence,
+        script.AbsenceProof,
         typer.Option(help="How the role proves that an object is gone; the script says what each costs."),
-    ] = script.Absence.RESOLVE_ALL,
+    ] = script.AbsenceProof.RESOLVE_ALL,
     kind: Annotated[list[str] | None, typer.Option(help="A kind that it is to work on; by default all.")] = None,
     database: Annotated[
         list[str] | None, typer.Option(help="A database of another role that it is to create schemas in.")
@@ -32,26 +32,26 @@ def role_script(
 ) -> None:
     """Print the script that makes the role which Freehold works as, with the least privileges that do."""
     try:
-        named = check(role)
+        role_name = validate_name(role)
         databases = [split(each)[0] for each in database or ()]
         schemas = [split_in_database(each) for each in schema or ()]
-        used = None if warehouse is None else split(warehouse)[0]
+        warehouse_name = None if warehouse is None else split(warehouse)[0]
     except InvalidName as error:
-        raise console.fail(str(error), console.USAGE) from error
-    statements = script.grants(
-        [_kind(each) for each in kind] if kind else KINDS.values(),
-        named,
+        raise console.fail(str(error), console.EXIT_USAGE) from error
+    statements = script.required_grants(
+        [_parse_kind(each) for each in kind] if kind else KINDS.values(),
+        role_name,
         absence,
         databases=databases,
         schemas=[(outer, inner) for outer, inner in schemas],
-        warehouse=used,
+        warehouse=warehouse_name,
     )
-    for line in script.text(statements, named, absence, user):
+    for line in script.render_script(statements, role_name, absence, user):
         console.out.print(line, markup=False)
 
 
-def _kind(word: str) -> Kind:
-    found = kind_of(word)
-    if found is None:
-        raise console.fail(f"there is no kind {word!r}: freehold kinds lists them", console.USAGE)
-    return found
+def _parse_kind(name: str) -> Kind:
+    kind = find_kind(name)
+    if kind is None:
+        raise console.fail(f"there is no kind {name!r}: freehold kinds lists them", console.EXIT_USAGE)
+    return kind

@@ -10,11 +10,11 @@ import typer
 
 from freehold.claim_store import ClaimStore
 from freehold.cli import console
-from freehold.cli.cluster import Context, ask
-from freehold.cli.console import Format, Output
-from freehold.cli.objects import Account, Class, Sought, seek
-from freehold.cli.register import Entry, judged, search, show_entries
-from freehold.kube.client import Kube
+from freehold.cli.cluster import ContextOption, run_in_cluster
+from freehold.cli.console import OutputFormat, OutputOption
+from freehold.cli.objects import AccountOption, ClassOption, ObjectQuery, parse_object_query
+from freehold.cli.register import ClaimEntry, print_claims, search_claims, with_liveness
+from freehold.kube.client import KubeClient
 
 
 def whoowns(
@@ -25,30 +25,30 @@ def whoowns(
             help="'DB.SCHEMA.TABLE'; bare parts mean upper case, as in SQL. A function: 'DB.S.F(INT)'.",
         ),
     ],
-    account: Account = None,
-    namespace_class: Class = None,
-    output: Output = Format.TABLE,
-    context: Context = None,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
 ) -> None:
     """Tell whose resource owns an object, in every account and class that has one of that name."""
-    wanted = seek(name, account, namespace_class)
+    query = parse_object_query(name, account, namespace_class)
 
-    async def question(kube: Kube) -> tuple[list[Entry], datetime]:
+    async def fetch(kube: KubeClient) -> tuple[list[ClaimEntry], datetime]:
         store = ClaimStore(kube)
-        found = await search(store, lambda spec: wanted.is_nearly(spec.identity))
-        return await judged(store, found), store.now()
+        claims = await search_claims(store, lambda spec: query.matches_ignoring_case(spec.identity))
+        return await with_liveness(store, claims), store.now()
 
-    near, now = ask(question, context)
-    entries = [each for each in near if wanted.is_(each.claim.spec.identity)]
-    show_entries(entries, now, output)
+    candidates, now = run_in_cluster(fetch, context)
+    entries = [each for each in candidates if query.matches(each.claim.spec.identity)]
+    print_claims(entries, now, output)
     if not entries:
-        raise console.fail(_nobody(wanted, near))
+        raise console.fail(_format_no_owner(query, candidates))
     if len(entries) > 1:
         console.warning(f"{len(entries)} objects have that name: narrow by --account, --class or argument types")
     raise typer.Exit
 
 
-def _nobody(wanted: Sought, near: Sequence[Entry]) -> str:
-    spellings = ", ".join(dict.fromkeys(each.claim.spec.identity.fqn for each in near))
-    hint = f"; but there is {spellings}: put in double quotes what isn't stored in upper case" if near else ""
-    return f"no resource of this cluster owns {wanted.name}{hint}"
+def _format_no_owner(query: ObjectQuery, candidates: Sequence[ClaimEntry]) -> str:
+    spellings = ", ".join(dict.fromkeys(each.claim.spec.identity.fqn for each in candidates))
+    hint = f"; but there is {spellings}: put in double quotes what isn't stored in upper case" if candidates else ""
+    return f"no resource of this cluster owns {query.name}{hint}"

@@ -12,18 +12,18 @@ from freehold.generate import chart, commands, crd, dashboards, errors, metrics,
 from freehold.generate.values import Crds, Values
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.model import Model
-from freehold.kinds.resources import DECLARED, RESOURCES
+from freehold.kinds.resources import DECLARED_KINDS, RESOURCES
 
 HEADER = "# Generated from the kind declarations by `make generate`; never edited by hand.\n"
 _VALUES_HEADER = "# Generated from shared/src/freehold/generate/values.py by `make generate`; never edited by hand.\n"
 
 _CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold/charts/freehold-crds"): Crds}
 
-_OWN = (Path("crds"), Path("docs/reference/kinds"))
+_GENERATED_DIRS = (Path("crds"), Path("docs/reference/kinds"))
 """Directories that contain only generated files."""
 
 
-class _WithoutAliases(yaml.SafeDumper):
+class _NoAliasDumper(yaml.SafeDumper):
     """YAML dumper that repeats values instead of using aliases, which not every consumer of the chart resolves."""
 
     def ignore_aliases(self, _data: object) -> bool:
@@ -37,19 +37,19 @@ def outputs(samples: Path) -> dict[Path, str]:
         samples: Directory with one `<kind>.yaml` manifest per kind.
     """
     files: dict[Path, str] = {}
-    for each in RESOURCES:
-        text = yaml.dump(crd.definition(each), Dumper=_WithoutAliases, sort_keys=False, width=120, allow_unicode=True)
-        files[Path(f"crds/{each.path.group}_{each.path.plural}.yaml")] = HEADER + text
-        sample = samples / f"{each.kind.lower()}.yaml"
-        files[Path(f"docs/reference/kinds/{each.kind.lower()}.md")] = reference.page(
-            each, sample.read_text() if sample.exists() else None
+    for resource in RESOURCES:
+        text = yaml.dump(crd.build_crd(resource), Dumper=_NoAliasDumper, sort_keys=False, width=120, allow_unicode=True)
+        files[Path(f"crds/{resource.path.group}_{resource.path.plural}.yaml")] = HEADER + text
+        sample = samples / f"{resource.kind.lower()}.yaml"
+        files[Path(f"docs/reference/kinds/{resource.kind.lower()}.md")] = reference.page(
+            resource, sample.read_text() if sample.exists() else None
         )
     files[Path("docs/reference/kinds/README.md")] = reference.index(RESOURCES)
-    files[Path("docs/reference/errors.md")] = errors.page()
-    files[Path("docs/reference/cli.md")] = commands.page()
-    files[Path("docs/reference/reasons.md")] = reasons.page()
-    files[Path("docs/reference/metrics.md")] = metrics.page()
-    permissions = rbac.permissions(DECLARED.values(), PROVIDER_CONFIG)
+    files[Path("docs/reference/errors.md")] = errors.errors_page()
+    files[Path("docs/reference/cli.md")] = commands.cli_page()
+    files[Path("docs/reference/reasons.md")] = reasons.reasons_page()
+    files[Path("docs/reference/metrics.md")] = metrics.metrics_page()
+    permissions = rbac.render_permissions(DECLARED_KINDS.values(), PROVIDER_CONFIG)
     files[Path("charts/freehold/files/permissions.yaml")] = HEADER + permissions
     for folder, values in _CHARTS.items():
         files[folder / "values.yaml"] = _VALUES_HEADER + chart.defaults(values())
@@ -66,21 +66,21 @@ def generate(
     check: Annotated[bool, typer.Option(help="Write nothing; fail when a file is stale.")] = False,
 ) -> None:
     """Generate the CRDs, reference pages, chart values, permissions, dashboards and the README's table of kinds."""
-    wanted = {root / path: text for path, text in outputs(root / "docs/samples").items()}
-    wanted[root / "README.md"] = reference.overview((root / "README.md").read_text())
-    surplus = {path for folder in _OWN for path in (root / folder).glob("*") if path not in wanted}
-    stale = {path for path, text in wanted.items() if not path.exists() or path.read_text() != text} | surplus
+    expected = {root / path: text for path, text in outputs(root / "docs/samples").items()}
+    expected[root / "README.md"] = reference.update_readme((root / "README.md").read_text())
+    obsolete = {path for folder in _GENERATED_DIRS for path in (root / folder).glob("*") if path not in expected}
+    stale = {path for path, text in expected.items() if not path.exists() or path.read_text() != text} | obsolete
     if check:
         for path in sorted(stale):
             typer.echo(f"stale: {path}; run `make generate`", err=True)
         raise typer.Exit(1 if stale else 0)
     for path in sorted(stale):
-        if path in surplus:
+        if path in obsolete:
             path.unlink()
         else:
             path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(wanted[path])
-        typer.echo(f"{'removed' if path in surplus else 'wrote'} {path}")
+            path.write_text(expected[path])
+        typer.echo(f"{'removed' if path in obsolete else 'wrote'} {path}")
 
 
 if __name__ == "__main__":

@@ -13,18 +13,18 @@ from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue
 from pydantic_core import core_schema, to_jsonable_python
 
 from freehold.generate.values import Values
-from freehold.kinds.model import Model, description_of
+from freehold.kinds.model import Model, field_description
 
-_WIDTH = 120
+_LINE_WIDTH = 120
 _PREFACE = """# Values of the chart
 
 Only `image.registry` has to be given. A key that isn't listed here is refused, and so is a value of the wrong type.
 `<release>` stands for what the names of a release's objects begin with: `freehold` where it is called so.
 """
-_TABLE = "\n| value | default | means |\n| --- | --- | --- |\n"
+_TABLE_HEADER = "\n| value | default | means |\n| --- | --- | --- |\n"
 
 
-class Value(NamedTuple):
+class ChartValue(NamedTuple):
     """One key in the chart values.
 
     Attributes:
@@ -40,12 +40,12 @@ class Value(NamedTuple):
     group: bool
 
 
-def walk(group: Model, above: tuple[str, ...] = ()) -> Iterator[Value]:
+def walk(group: Model, prefix: tuple[str, ...] = ()) -> Iterator[ChartValue]:
     """Yield all values in a group recursively, each group before its children. `prefix` is the group's path."""
     for name, field in type(group).model_fields.items():
-        path, default = (*above, field.alias or name), getattr(group, name)
-        description = " ".join(description_of(type(group), name).split()) + _choices(field.annotation)
-        yield Value(path, to_jsonable_python(default), description, isinstance(default, Model))
+        path, default = (*prefix, field.alias or name), getattr(group, name)
+        description = " ".join(field_description(type(group), name).split()) + _choices(field.annotation)
+        yield ChartValue(path, to_jsonable_python(default), description, isinstance(default, Model))
         if isinstance(default, Model):
             yield from walk(default, path)
 
@@ -64,15 +64,15 @@ def defaults(values: Model) -> str:
     """Return a chart's values.yaml, with each value's description above it."""
     parts = []
     for value in walk(values):
-        *above, key = value.path
-        indent = "  " * len(above)
-        comment = textwrap.indent(textwrap.fill(value.description, _WIDTH - len(indent) - 2), "# ")
+        *prefix, key = value.path
+        indent = "  " * len(prefix)
+        comment = textwrap.indent(textwrap.fill(value.description, _LINE_WIDTH - len(indent) - 2), "# ")
         entry = f"{key}:\n" if value.group else yaml.safe_dump({key: value.default}, sort_keys=False)
-        parts.append(("" if above else "\n") + textwrap.indent(f"{comment}\n{entry}", indent))
+        parts.append(("" if prefix else "\n") + textwrap.indent(f"{comment}\n{entry}", indent))
     return "".join(parts)
 
 
-class _ForHelm(GenerateJsonSchema):
+class _HelmSchemaGenerator(GenerateJsonSchema):
     """Schema generator for Helm, which validates values after it applies defaults and removes null keys."""
 
     def default_schema(self, schema: core_schema.WithDefaultSchema) -> JsonSchemaValue:
@@ -90,18 +90,18 @@ class _ForHelm(GenerateJsonSchema):
 
 def schema(values: type[Model]) -> str:
     """Return a chart's values.schema.json in draft 7, which every Helm release supports."""
-    found = values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_ForHelm)
-    found["definitions"] = found.pop("$defs", {})
-    return json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", **found}, indent=2) + "\n"
+    document = values.model_json_schema(ref_template="#/definitions/{model}", schema_generator=_HelmSchemaGenerator)
+    document["definitions"] = document.pop("$defs", {})
+    return json.dumps({"$schema": "http://json-schema.org/draft-07/schema#", **document}, indent=2) + "\n"
 
 
 def page() -> str:
     """Return the values reference in Markdown: one table for top-level values and one per group."""
-    parts = [_PREFACE, _TABLE]
+    parts = [_PREFACE, _TABLE_HEADER]
     for value in walk(Values()):
         name = ".".join(value.path)
         if value.group and len(value.path) == 1:
-            parts.append(f"\n## {name}\n\n{value.description}\n{_TABLE}")
+            parts.append(f"\n## {name}\n\n{value.description}\n{_TABLE_HEADER}")
         else:
             default = "" if value.group else f"`{json.dumps(value.default)}`"
             parts.append(f"| `{name}` | {default} | {value.description} |\n")

@@ -6,8 +6,8 @@ from pydantic import Field, NonNegativeInt, PositiveInt
 
 from freehold.kinds.model import Model
 
-Strings = dict[str, str]
-Native = dict[str, Any]
+StringMap = dict[str, str]
+KubernetesStruct = dict[str, Any]
 """A native Kubernetes structure, which the API server validates."""
 
 Resources = dict[Literal["requests", "limits"], dict[str, str | float]]
@@ -21,11 +21,11 @@ def resources(cpu: str, memory: str, memory_limit: str) -> Resources:
 class EnvVar(Model):
     name: str = Field(min_length=1)
     value: str | None = None
-    value_from: Native | None = None
+    value_from: KubernetesStruct | None = None
 
 
 class ServiceAccount(Model):
-    annotations: Strings = Field(default={})
+    annotations: StringMap = Field(default={})
     """For example those that tie it to a workload identity of a cloud."""
 
 
@@ -43,7 +43,7 @@ class Autoscaling(Model):
     """Fewest pods."""
     max_replicas: PositiveInt = 6
     """Most pods."""
-    behavior: Native = Field(default={"scaleUp": {"stabilizationWindowSeconds": 120}})
+    behavior: KubernetesStruct = Field(default={"scaleUp": {"stabilizationWindowSeconds": 120}})
     """How fast it scales. The default sits out the backlog that every start brings."""
 
 
@@ -64,36 +64,36 @@ class Component(Model):
     """Number of pods. Where it is null it is left to `kubectl scale`; Kubernetes begins with 1."""
     resources: Resources = resources("100m", "256Mi", "512Mi")
     """Requests and limits of the container."""
-    node_selector: Strings = Field(default={})
+    node_selector: StringMap = Field(default={})
     """Labels of the nodes that the pods may run on."""
-    tolerations: tuple[Native, ...] = ()
+    tolerations: tuple[KubernetesStruct, ...] = ()
     """Taints that the pods tolerate."""
-    affinity: Native = Field(default={})
+    affinity: KubernetesStruct = Field(default={})
     """Affinity of the pods."""
-    topology_spread_constraints: tuple[Native, ...] = (
+    topology_spread_constraints: tuple[KubernetesStruct, ...] = (
         {"topologyKey": "kubernetes.io/hostname", "maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway"},
     )
     """How the pods are spread. A constraint without `labelSelector` counts the component's pods of one revision. Add
     zones only where all nodes have one: the scheduler doesn't spread over nodes that lack any of the keys."""
     priority_class_name: str = ""
     """PriorityClass of the pods."""
-    annotations: Strings = Field(default={})
+    annotations: StringMap = Field(default={})
     """Annotations of the Deployment."""
-    labels: Strings = Field(default={})
+    labels: StringMap = Field(default={})
     """Further labels of the Deployment."""
-    pod_annotations: Strings = Field(default={})
+    pod_annotations: StringMap = Field(default={})
     """Annotations of the pods."""
-    pod_labels: Strings = Field(default={})
+    pod_labels: StringMap = Field(default={})
     """Further labels of the pods."""
     extra_args: tuple[str, ...] = ()
     """Further options of the process; they override the chart's."""
     extra_env: tuple[EnvVar, ...] = ()
     """Further environment; it overrides the `extraEnv` of all processes."""
-    extra_volumes: tuple[Native, ...] = ()
+    extra_volumes: tuple[KubernetesStruct, ...] = ()
     """Further volumes of the pods."""
-    extra_volume_mounts: tuple[Native, ...] = ()
+    extra_volume_mounts: tuple[KubernetesStruct, ...] = ()
     """Where the container mounts them."""
-    pod_security_context: Native = Field(
+    pod_security_context: KubernetesStruct = Field(
         default={
             "runAsNonRoot": True,
             "runAsUser": 65532,
@@ -102,7 +102,7 @@ class Component(Model):
         }
     )
     """Security context of the pods. Where the platform assigns ids, set `runAsUser` and `runAsGroup` to null."""
-    security_context: Native = Field(
+    security_context: KubernetesStruct = Field(
         default={"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True, "capabilities": {"drop": ["ALL"]}}
     )
     """Security context of the container. The defaults of both meet the Pod Security Standard `restricted`."""

@@ -11,14 +11,14 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from freehold.lifecycle.reasons import AWAITED
+from freehold.lifecycle.reasons import WAITING
 
-WANTED = AWAITED | {"ClusterHibernated"}
+NON_FAILURE_REASONS = WAITING | {"ClusterHibernated"}
 """Reasons for Ready=False that are not failures."""
 
-_GRID = 24
+_GRID_COLUMNS = 24
 """Width of the Grafana grid."""
-_SOURCE = {"type": "prometheus", "uid": "${datasource}"}
+_DATASOURCE = {"type": "prometheus", "uid": "${datasource}"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,21 +37,21 @@ class Panel:
     alarming: bool = False
 
 
-def _of(metric: str, *matchers: str) -> str:
+def _selector(metric: str, *matchers: str) -> str:
     """Return a PromQL selector limited to the selected release's namespace."""
     return metric + "{" + ", ".join(('namespace="$namespace"', *matchers)) + "}"
 
 
 def _max(by: str, metric: str, *matchers: str) -> str:
-    return f"max by ({by}) ({_of(metric, *matchers)})"
+    return f"max by ({by}) ({_selector(metric, *matchers)})"
 
 
 def _sum(by: str, metric: str, *matchers: str) -> str:
-    return f"sum by ({by}) ({_of(metric, *matchers)})"
+    return f"sum by ({by}) ({_selector(metric, *matchers)})"
 
 
 def _rate(by: str, counter: str, *matchers: str) -> str:
-    return f"sum by ({by}) (rate({_of(counter, *matchers)}[$__rate_interval]))"
+    return f"sum by ({by}) (rate({_selector(counter, *matchers)}[$__rate_interval]))"
 
 
 def _p99(by: str, histogram: str) -> str:
@@ -64,21 +64,21 @@ def _resources(*matchers: str) -> str:
 
 def _total(query: str) -> str:
     # Fall back to zero only while a controller reports metrics. Otherwise the value is unknown.
-    return f"sum({query}) or 0 * count({_of('freehold_queue_age_seconds')})"
+    return f"sum({query}) or 0 * count({_selector('freehold_queue_age_seconds')})"
 
 
-_FAILING = _resources('ready="False"', f'reason!~"{"|".join(sorted(WANTED))}"')
+_FAILING = _resources('ready="False"', f'reason!~"{"|".join(sorted(NON_FAILURE_REASONS))}"')
 _NOT_READY = _resources('ready="False"')
 _DRIFTED = _max("kind", "freehold_drifted_resources")
 _UNCLAIMED = _max("kind", "freehold_unclaimed_resources")
 _OVERDUE = _sum("kind", "freehold_deep_observations_overdue")
 _ADMISSIONS = "freehold_admission_requests_total"
-_EXPIRY = _of("freehold_webhook_certificate_expiry_timestamp_seconds")
-_OURS = 'container=~"webhook|account|schema|postgres"'
+_EXPIRY = _selector("freehold_webhook_certificate_expiry_timestamp_seconds")
+_FREEHOLD_CONTAINERS = 'container=~"webhook|account|schema|postgres"'
 
-Rows = Sequence[Sequence[Panel]]
+PanelRows = Sequence[Sequence[Panel]]
 
-DASHBOARDS: Mapping[str, Rows] = {
+DASHBOARDS: Mapping[str, PanelRows] = {
     "resources": (
         (
             Panel("Resources", _total(_resources())),
@@ -126,8 +126,8 @@ DASHBOARDS: Mapping[str, Rows] = {
         ),
         (
             Panel("Requests to the API server", _rate("status", "freehold_kubernetes_requests_total"), "reqps"),
-            Panel("CPU cores", _rate("pod", "process_cpu_seconds_total", _OURS)),
-            Panel("Memory", _max("pod", "process_resident_memory_bytes", _OURS), "bytes"),
+            Panel("CPU cores", _rate("pod", "process_cpu_seconds_total", _FREEHOLD_CONTAINERS)),
+            Panel("Memory", _max("pod", "process_resident_memory_bytes", _FREEHOLD_CONTAINERS), "bytes"),
             Panel("The webhook's certificate expires in", f"min({_EXPIRY}) - time()", "s"),
         ),
     ),
@@ -139,15 +139,15 @@ def dashboard(name: str) -> str:
     panels: list[dict[str, object]] = []
     top = 0
     for row in DASHBOARDS[name]:
-        width, height = _GRID // len(row), 8 if any(map(_legend, row)) else 4
+        width, height = _GRID_COLUMNS // len(row), 8 if any(map(_legend, row)) else 4
         for column, panel in enumerate(row):
-            place = {"x": column * width, "y": top, "w": width, "h": height}
-            panels.append({"id": len(panels) + 1, "gridPos": place, **_panel(panel)})
+            position = {"x": column * width, "y": top, "w": width, "h": height}
+            panels.append({"id": len(panels) + 1, "gridPos": position, **_panel(panel)})
         top += height
     releases = "label_values(freehold_kubernetes_requests_total, namespace)"
     variables = [
         {"name": "datasource", "type": "datasource", "query": "prometheus"},
-        {"name": "namespace", "type": "query", "datasource": _SOURCE, "query": releases, "refresh": 2},
+        {"name": "namespace", "type": "query", "datasource": _DATASOURCE, "query": releases, "refresh": 2},
     ]
     model = {
         "uid": f"freehold-{name}",
@@ -171,11 +171,11 @@ def _legend(panel: Panel) -> str:
 def _panel(panel: Panel) -> dict[str, object]:
     legend = _legend(panel)
     steps = [{"color": "green", "value": None}, *([{"color": "red", "value": 1}] if panel.alarming else [])]
-    looks = {"min": 0, "custom": {"axisSoftMax": 1}} if legend else {"thresholds": {"mode": "absolute", "steps": steps}}
+    style = {"min": 0, "custom": {"axisSoftMax": 1}} if legend else {"thresholds": {"mode": "absolute", "steps": steps}}
     return {
         "title": panel.title,
         "type": "timeseries" if legend else "stat",
-        "datasource": _SOURCE,
+        "datasource": _DATASOURCE,
         "targets": [{"refId": "A", "expr": panel.query, "legendFormat": legend, "instant": not legend}],
-        "fieldConfig": {"defaults": {"unit": panel.unit, **looks}, "overrides": []},
+        "fieldConfig": {"defaults": {"unit": panel.unit, **style}, "overrides": []},
     }

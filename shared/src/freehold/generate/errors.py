@@ -3,10 +3,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.error_table.row import Row
-from freehold.snowflake.error_table.table import SQLSTATES, TABLE
+from freehold.snowflake.error_table.row import KnownError
+from freehold.snowflake.error_table.table import KNOWN_ERRORS, SQLSTATES
 
-_PREFACE = """# Snowflake errors
+_ERRORS_PREFACE = """# Snowflake errors
 
 Conditions show the number, SQLSTATE and text of a Snowflake error. Freehold classifies an error by its number, or
 failing that by its text or SQLSTATE. Snowflake publishes no list of errors, so this one is based on its documentation
@@ -14,31 +14,31 @@ and its own clients. Numbers with an asterisk are known only from third parties.
 """
 
 
-def page() -> str:
+def errors_page() -> str:
     """Return the Snowflake error reference in Markdown."""
-    return "\n".join([_PREFACE, *(line for kind in ErrorClass for line in _section(kind))])
+    return "\n".join([_ERRORS_PREFACE, *(line for error_class in ErrorClass for line in _error_section(error_class))])
 
 
-def _section(kind: ErrorClass) -> Iterator[str]:
-    yield f"## {kind.value.capitalize()}"
+def _error_section(error_class: ErrorClass) -> Iterator[str]:
+    yield f"## {error_class.value.capitalize()}"
     yield ""
-    yield f"What Freehold does: {kind.action}."
+    yield f"What Freehold does: {error_class.action}."
     yield ""
-    if states := SQLSTATES.get(kind):
+    if states := SQLSTATES.get(error_class):
         yield f"SQLSTATE of unknown numbers: {', '.join(f'`{state}`' for state in states)}."
         yield ""
-    if rows := TABLE.get(kind):
+    if rows := KNOWN_ERRORS.get(error_class):
         yield "| Number or text | What is the matter | What helps |"
         yield "| --- | --- | --- |"
         # Errors that are matched by message sort last.
         for row in sorted(rows, key=lambda row: row.numbers or (10**6,)):
-            yield f"| {_sign(row)} | {row.about} | {row.advice} |"
+            yield f"| {_format_error_key(row)} | {row.description} | {row.remedy} |"
         yield ""
 
 
-def _sign(row: Row) -> str:
+def _format_error_key(row: KnownError) -> str:
     """Format the error numbers or message patterns that identify an error."""
     if row.pattern:
-        texts = row.pattern.replace(".*", "…").replace("\\", "").split("|")
-        return " or ".join(f"“{text}”" for text in texts)
-    return ", ".join(f"{number:06d}{'*' if row.reported else ''}" for number in row.numbers)
+        patterns = row.pattern.replace(".*", "…").replace("\\", "").split("|")
+        return " or ".join(f"“{text}”" for text in patterns)
+    return ", ".join(f"{number:06d}{'*' if row.unconfirmed else ''}" for number in row.numbers)

@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from prometheus_client.metrics import MetricWrapperBase
 
-from freehold.metrics import REGISTRY, LiveGauge
+from freehold.metrics import REGISTRY, CallbackGauge
 
-_PREFACE = """# Metrics
+_METRICS_PREFACE = """# Metrics
 
 Every pod serves these Prometheus metrics, along with the usual `process_*` and `python_*`. For scraping, see
 [Monitoring](../operations/monitoring.md). The `provider` label is a ProviderConfig's `<namespace>/<name>`, and its
@@ -23,11 +23,11 @@ series are removed with it. No label contains the name of another resource, SQL,
 | --- | --- | --- | --- | --- |
 """
 
-_PREFIX = "freehold-"
+_SCRIPT_PREFIX = "freehold-"
 """Prefix of the console scripts that start Freehold processes."""
 
 
-class Declared(NamedTuple):
+class MetricInfo(NamedTuple):
     """A metric.
 
     Attributes:
@@ -43,10 +43,10 @@ class Declared(NamedTuple):
     documentation: str
 
 
-def declared() -> Iterator[Declared]:
+def registered_metrics() -> Iterator[MetricInfo]:
     """Yield the Freehold metrics that are registered in this process."""
     for collector in REGISTRY.collectors:
-        if isinstance(collector, LiveGauge):
+        if isinstance(collector, CallbackGauge):
             labels = tuple(collector.labels)
         elif isinstance(collector, MetricWrapperBase):
             labels = tuple(collector._labelnames)  # noqa: SLF001  # no public accessor
@@ -54,31 +54,36 @@ def declared() -> Iterator[Declared]:
             continue
         for family in collector.describe():
             name = f"{family.name}_total" if family.type == "counter" else family.name
-            yield Declared(name, family.type, labels, family.documentation)
+            yield MetricInfo(name, family.type, labels, family.documentation)
 
 
-def page() -> str:
+def metrics_page() -> str:
     """Return the metrics reference in Markdown."""
-    processes = sorted(each for each in entry_points(group="console_scripts") if each.name.startswith(_PREFIX))
-    found: dict[Declared, list[str]] = {}
+    processes = sorted(each for each in entry_points(group="console_scripts") if each.name.startswith(_SCRIPT_PREFIX))
+    processes_by_metric: dict[MetricInfo, list[str]] = {}
     with ThreadPoolExecutor() as threads:
-        for process, registered in zip(processes, threads.map(_registered, processes), strict=True):
+        for process, registered in zip(processes, threads.map(_metrics_of_process, processes), strict=True):
             for each in registered:
-                found.setdefault(each, []).append(process.name.removeprefix(_PREFIX))
-    return _PREFACE + "".join(_row(each, found[each], len(processes)) for each in sorted(found))
+                processes_by_metric.setdefault(each, []).append(process.name.removeprefix(_SCRIPT_PREFIX))
+    return _METRICS_PREFACE + "".join(
+        _metric_row(each, processes_by_metric[each], len(processes)) for each in sorted(processes_by_metric)
+    )
 
 
-def _registered(process: EntryPoint) -> list[Declared]:
-    told = subprocess.run([sys.executable, "-m", __name__, process.module], check=True, stdout=subprocess.PIPE).stdout  # noqa: S603
-    return [Declared(name, type_, tuple(labels), about) for name, type_, labels, about in json.loads(told)]
+def _metrics_of_process(process: EntryPoint) -> list[MetricInfo]:
+    output = subprocess.run([sys.executable, "-m", __name__, process.module], check=True, stdout=subprocess.PIPE).stdout  # noqa: S603
+    return [
+        MetricInfo(name, type_, tuple(labels), documentation)
+        for name, type_, labels, documentation in json.loads(output)
+    ]
 
 
-def _row(metric: Declared, processes: list[str], of: int) -> str:
+def _metric_row(metric: MetricInfo, processes: list[str], process_count: int) -> str:
     labels = ", ".join(f"`{each}`" for each in metric.labels)
-    where = "all" if len(processes) == of else ", ".join(processes)
-    return f"| `{metric.name}` | {metric.type} | {labels} | {metric.documentation} | {where} |\n"
+    process_cell = "all" if len(processes) == process_count else ", ".join(processes)
+    return f"| `{metric.name}` | {metric.type} | {labels} | {metric.documentation} | {process_cell} |\n"
 
 
 if __name__ == "__main__":
     importlib.import_module(sys.argv[1])
-    json.dump(list(declared()), sys.stdout)
+    json.dump(list(registered_metrics()), sys.stdout)

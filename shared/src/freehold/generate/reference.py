@@ -11,21 +11,21 @@ from collections.abc import Iterable, Iterator, Sequence
 from inspect import cleandoc
 from typing import Any
 
-from freehold.generate.crd import NOT_SUPPORTED, definition, schema
+from freehold.generate.crd import NOT_SUPPORTED, build_crd, structural_schema
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.property import Change, Property
-from freehold.kinds.registry import KINDS, refusal
+from freehold.kinds.registry import KINDS, unsupported_reason
 from freehold.kinds.resource import Resource
-from freehold.kinds.resources import DECLARED
+from freehold.kinds.resources import DECLARED_KINDS
 from freehold.kinds.spec_fields import SpecField
 from freehold.postgres.destinations import DESTINATIONS
 from freehold.recreation import FORCE_NEW_ANNOTATION
 
 _BEGIN, _END = "<!-- Written by `make generate`. -->", "<!-- End of what is generated. -->"
-_GROUPS = ("Account objects", "Database objects", "Grants and attachments", "PostgreSQL", "Other")
+_CATEGORIES = ("Account objects", "Database objects", "Grants and attachments", "PostgreSQL", "Other")
 
 
 def page(resource: Resource, sample: str | None) -> str:
@@ -34,22 +34,22 @@ def page(resource: Resource, sample: str | None) -> str:
     Args:
         sample: Example manifest in YAML, or None for a resource that users do not create.
     """
-    version = definition(resource)["spec"]["versions"][0]
+    version = build_crd(resource)["spec"]["versions"][0]
     spec = version["schema"]["openAPIV3Schema"]["properties"]["spec"]
-    headings = ("Field", "Type", "Default", "Meaning", *_further(resource))
+    headings = ("Field", "Type", "Default", "Meaning", *_extra_headings(resource))
     lines = [
         f"# {resource.kind}",
         "",
         " ".join(cleandoc(resource.spec.__doc__ or "").split()),
         "",
-        *_facts(resource),
+        *_summary_lines(resource),
         "",
         *(["```yaml", sample.strip(), "```", ""] if sample else []),
         "## Spec",
         "",
-        _line(headings),
-        _line(["---"] * len(headings)),
-        *(_line([*cells, *[""] * (len(headings) - len(cells))]) for cells in _rows(resource, spec)),
+        _table_row(headings),
+        _table_row(["---"] * len(headings)),
+        *(_table_row([*cells, *[""] * (len(headings) - len(cells))]) for cells in _rows(resource, spec)),
         "",
     ]
     if resource.rules:
@@ -69,41 +69,41 @@ def index(resources: tuple[Resource, ...]) -> str:
     )
 
 
-def overview(readme: str) -> str:
+def update_readme(readme: str) -> str:
     """Return the README with the table of kinds regenerated between its two markers."""
     rows = [
-        _line((title, ", ".join(f"[{name}](docs/reference/kinds/{name.lower()}.md)" for name in names)))
-        for title in _GROUPS
-        if (names := sorted(name for name in (*DECLARED, PROVIDER_CONFIG.kind) if _group(name) == title))
+        _table_row((title, ", ".join(f"[{name}](docs/reference/kinds/{name.lower()}.md)" for name in names)))
+        for title in _CATEGORIES
+        if (names := sorted(name for name in (*DECLARED_KINDS, PROVIDER_CONFIG.kind) if _category(name) == title))
     ]
     before, _, rest = readme.partition(_BEGIN)
     _, _, after = rest.partition(_END)
     return "\n".join((before + _BEGIN, "", "| Category | Kinds |", "| --- | --- |", *rows, "", _END + after))
 
 
-def _group(name: str) -> str:
-    account, databases, slots, postgres, other = _GROUPS
+def _category(name: str) -> str:
+    account, databases, bindings, postgres, other = _CATEGORIES
     if kind := KINDS.get(name):
-        return slots if kind.slots else account if kind.level is Level.ACCOUNT else databases
-    return postgres if name in DECLARED and DECLARED[name].domain is Domain.POSTGRES else other
+        return bindings if kind.slots else account if kind.level is Scope.ACCOUNT else databases
+    return postgres if name in DECLARED_KINDS and DECLARED_KINDS[name].domain is Domain.POSTGRES else other
 
 
-def _facts(resource: Resource) -> Iterator[str]:
+def _summary_lines(resource: Resource) -> Iterator[str]:
     path = resource.path
     yield f"- `apiVersion: {path.api_version}`, {'namespaced' if path.namespaced else 'cluster-scoped'}"
-    if declared := DECLARED.get(resource.kind):
+    if declared := DECLARED_KINDS.get(resource.kind):
         yield f"- run by the {declared.domain.value} controller (`freehold-{declared.domain.value}`)"
     if kind := KINDS.get(resource.kind):
-        yield f"- {_when_deleted(kind)}"
+        yield f"- {_data_policy(kind)}"
 
 
-def _when_deleted(kind: Kind) -> str:
+def _data_policy(kind: Kind) -> str:
     if not kind.holds_data:
         return "holds no data: a vanished object is made again"
     return "holds data: an adopted object is dropped, and a vanished one is made again, only when the manifest says so"
 
 
-def _further(resource: Resource) -> tuple[str, ...]:
+def _extra_headings(resource: Resource) -> tuple[str, ...]:
     """Return the headings of the additional Snowflake or CloudNativePG columns."""
     if resource.kind in KINDS:
         return ("SQL", "Observed in", "When changed", "When removed")
@@ -113,53 +113,53 @@ def _further(resource: Resource) -> tuple[str, ...]:
 def _rows(resource: Resource, spec: dict[str, Any]) -> Iterator[Sequence[str]]:
     """Yield the table rows: kind-specific fields, then common Snowflake fields. Nested fields follow their parent."""
     kind = KINDS.get(resource.kind)
-    facts = dict(_declared(kind.fields)) if kind else {}
-    shared = set(schema(SnowflakeSpec)["properties"]) if kind else set()
-    required, ends = spec.get("required", ()), DESTINATIONS.get(resource.kind, {})
+    props = dict(_field_properties(kind.fields)) if kind else {}
+    shared = set(structural_schema(SnowflakeSpec)["properties"]) if kind else set()
+    required, destinations = spec.get("required", ()), DESTINATIONS.get(resource.kind, {})
     for name in sorted(spec["properties"], key=lambda name: (name in shared, name not in required)):
         for path, cells in _cells(name, spec["properties"][name], required=name in required):
-            if path in facts:
-                yield *cells, *_in_snowflake(facts[path])
+            if path in props:
+                yield *cells, *_snowflake_cells(props[path])
             else:
-                yield *cells, *((_destination(*ends[path]),) if path in ends else ())
+                yield *cells, *((_format_destination(*destinations[path]),) if path in destinations else ())
 
 
-def _declared(fields: Iterable[SpecField]) -> Iterator[tuple[str, Property]]:
+def _field_properties(fields: Iterable[SpecField]) -> Iterator[tuple[str, Property]]:
     """Yield each supported field's name and property. A reference uses the property of the field it resolves to."""
     by_attribute = {each.attribute: each for each in fields}
     for each in by_attribute.values():
-        if not refusal(each):
-            yield each.name, by_attribute.get(each.facts.instead_of or "", each).facts
+        if not unsupported_reason(each):
+            yield each.name, by_attribute.get(each.property.resolves_to or "", each).property
 
 
-def _destination(kind: str, path: str) -> str:
+def _format_destination(kind: str, path: str) -> str:
     return f"{kind} `{path}`" if path else kind
 
 
 def _cells(path: str, node: dict[str, Any], *, required: bool) -> Iterator[tuple[str, Sequence[str]]]:
     """Yield the path and the name, type, default and description cells of a field and its nested fields."""
-    meaning = node.get("description", "")
+    description = node.get("description", "")
     default = node.get("default")
-    shown = "" if default in (None, {}) else f"`{default if isinstance(default, str) else json.dumps(default)}`"
+    default_cell = "" if default in (None, {}) else f"`{default if isinstance(default, str) else json.dumps(default)}`"
     title = f"`{path}`" + (" (required)" if required else "")
-    yield path, (title, _type(node), shown, _escaped(meaning))
-    if meaning.startswith(NOT_SUPPORTED):
+    yield path, (title, _format_type(node), default_cell, _escape_cell(description))
+    if description.startswith(NOT_SUPPORTED):
         return
-    inside, suffix = (node["items"], "[]") if node.get("type") == "array" else (node, "")
-    for name, child in inside.get("properties", {}).items():
-        yield from _cells(f"{path}{suffix}.{name}", child, required=name in inside.get("required", ()))
+    element, suffix = (node["items"], "[]") if node.get("type") == "array" else (node, "")
+    for name, child in element.get("properties", {}).items():
+        yield from _cells(f"{path}{suffix}.{name}", child, required=name in element.get("required", ()))
 
 
-def _escaped(text: str) -> str:
+def _escape_cell(text: str) -> str:
     """Escape a table cell. A pipe would end the cell, and a <placeholder> outside code would be parsed as HTML."""
-    return re.sub(r"(`[^`]*`)|<", lambda found: found[1] or "&lt;", text).replace("|", "\\|")
+    return re.sub(r"(`[^`]*`)|<", lambda match: match[1] or "&lt;", text).replace("|", "\\|")
 
 
-def _line(cells: Iterable[str]) -> str:
+def _table_row(cells: Iterable[str]) -> str:
     return f"| {' | '.join(cells)} |"
 
 
-def _type(node: dict[str, Any]) -> str:
+def _format_type(node: dict[str, Any]) -> str:
     if "enum" in node:
         return " \\| ".join(f"`{value}`" for value in node["enum"])
     if node.get("x-kubernetes-int-or-string"):
@@ -167,47 +167,47 @@ def _type(node: dict[str, Any]) -> str:
     kind = node.get("type", "object")
     if kind == "array":
         return " ".join(
-            filter(None, ("list", _range(node, "minItems", "maxItems", "({})"), "of", _type(node["items"])))
+            filter(
+                None, ("list", _format_range(node, "minItems", "maxItems", "({})"), "of", _format_type(node["items"]))
+            )
         )
     if "additionalProperties" in node:
-        return f"map of {_type(node['additionalProperties'])}"
-    return (
-        f"{kind}{_range(node, 'minimum', 'maximum', ', {}')}{_range(node, 'minLength', 'maxLength', ', {} characters')}"
-    )
+        return f"map of {_format_type(node['additionalProperties'])}"
+    return f"{kind}{_format_range(node, 'minimum', 'maximum', ', {}')}{_format_range(node, 'minLength', 'maxLength', ', {} characters')}"
 
 
-def _range(node: dict[str, Any], low: str, high: str, form: str) -> str:
-    return form.format(f"{node.get(low, '')}…{node.get(high, '')}") if low in node or high in node else ""
+def _format_range(node: dict[str, Any], low: str, high: str, template: str) -> str:
+    return template.format(f"{node.get(low, '')}…{node.get(high, '')}") if low in node or high in node else ""
 
 
-def _in_snowflake(facts: Property) -> tuple[str, str, str, str]:
-    keyword = f"`{facts.sql}`" if facts.sql else ""
-    if facts.change is Change.IDENTITY:
-        return keyword, facts.source, "immutable", ""
-    if not facts.managed:
-        anew = facts.change is Change.RECREATE or facts.recreate_when
-        ignored = "ignored after creation" if facts.create_only else ""
-        return keyword, "", _BY_CHANGE[Change.RECREATE] if anew else ignored, ""
-    source = facts.source or ", ".join(facts.details) or ("show" if facts.observe else "not observed")
-    partly = f"; between some values it {_BY_CHANGE[Change.RECREATE]}" if facts.recreate_when else ""
-    return keyword, source, _BY_CHANGE.get(facts.change, f"in place{partly}"), _reset(facts)
+def _snowflake_cells(prop: Property) -> tuple[str, str, str, str]:
+    keyword = f"`{prop.sql}`" if prop.sql else ""
+    if prop.change is Change.IDENTITY:
+        return keyword, prop.source, "immutable", ""
+    if not prop.managed:
+        recreates = prop.change is Change.RECREATE or prop.recreate_when
+        ignored = "ignored after creation" if prop.create_only else ""
+        return keyword, "", _CHANGE_LABELS[Change.RECREATE] if recreates else ignored, ""
+    source = prop.source or ", ".join(prop.details) or ("show" if prop.observe else "not observed")
+    recreate_note = f"; between some values it {_CHANGE_LABELS[Change.RECREATE]}" if prop.recreate_when else ""
+    return keyword, source, _CHANGE_LABELS.get(prop.change, f"in place{recreate_note}"), _removal_cell(prop)
 
 
-_BY_CHANGE = {Change.REDEFINE: "CREATE OR ALTER", Change.RECREATE: f"needs `{FORCE_NEW_ANNOTATION}`"}
+_CHANGE_LABELS = {Change.CREATE_OR_ALTER: "CREATE OR ALTER", Change.RECREATE: f"needs `{FORCE_NEW_ANNOTATION}`"}
 """Table text for fields that ALTER cannot change, by change type."""
 
 
-def _reset(facts: Property) -> str:
-    if facts.reset.keep:
+def _removal_cell(prop: Property) -> str:
+    if prop.reset.keep:
         return "stays as it is"
-    if facts.change in _BY_CHANGE:
-        return _BY_CHANGE[facts.change]
-    if facts.alter or facts.differ:
+    if prop.change in _CHANGE_LABELS:
+        return _CHANGE_LABELS[prop.change]
+    if prop.alter or prop.diff:
         return "own statement"
-    if facts.reset.null or facts.reset.of:
-        return "SET to NULL" if facts.reset.null else "SET to the default, which other fields decide"
+    if prop.reset.null or prop.reset.from_spec:
+        return "SET to NULL" if prop.reset.null else "SET to the default, which other fields decide"
     return (
         "UNSET"
-        if facts.reset.value is None
-        else f"SET to {facts.reset.value if facts.reset.value != '' else 'an empty text'}"
+        if prop.reset.value is None
+        else f"SET to {prop.reset.value if prop.reset.value != '' else 'an empty text'}"
     )

@@ -6,12 +6,20 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field, PositiveInt
 
-from freehold.conflicts import Detail
-from freehold.generate.component_values import Controller, EnvVar, Native, Resources, Strings, Webhook, resources
+from freehold.conflicts import OwnerDetail
+from freehold.generate.component_values import (
+    Controller,
+    EnvVar,
+    KubernetesStruct,
+    Resources,
+    StringMap,
+    Webhook,
+    resources,
+)
 from freehold.hosts import SNOWFLAKE_HOSTS
-from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, Bucket
+from freehold.kinds.account.providerconfig import DEFAULT_ACCOUNT_RATE_LIMIT, DEFAULT_CONTROLLER_RATE_LIMIT, RateLimit
 from freehold.kinds.model import Model
-from freehold.kinds.switches import SWITCHABLE
+from freehold.kinds.switches import OPTIONAL_KINDS
 from freehold.logs import Format
 
 _LABEL = "[a-z0-9]([a-z0-9-]*[a-z0-9])?"
@@ -26,7 +34,7 @@ Digest = Annotated[str, Field(pattern="^(sha256:[0-9a-f]{64})?$")]
 Duration = Annotated[str, Field(pattern="^([0-9]+[hms])+$")]
 Host = Annotated[str, Field(pattern=f"^{_HOST}(:{_PORT})?$")]
 Port = Annotated[int, Field(ge=1, le=65535)]
-KindName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(SWITCHABLE)]})]
+KindName = Annotated[str, Field(json_schema_extra={"enum": [*sorted(OPTIONAL_KINDS)]})]
 
 
 class Digests(Model):
@@ -82,9 +90,9 @@ class SqlStatements(Model):
 
 
 class Budget(Model):
-    per_controller: Bucket = PER_CONTROLLER
+    per_controller: RateLimit = DEFAULT_CONTROLLER_RATE_LIMIT
     """By each process."""
-    per_account: Bucket = PER_ACCOUNT
+    per_account: RateLimit = DEFAULT_ACCOUNT_RATE_LIMIT
     """By all of them together."""
 
 
@@ -133,14 +141,14 @@ class Metrics(Model):
     """Answer only to tokens of those who have the ClusterRole `<release>-metrics-reader`. Needs `metrics.tls`."""
 
 
-class ForPrometheus(Model):
+class PrometheusObject(Model):
     enabled: bool = False
     """Make it. The Prometheus operator's definitions have to be there."""
-    labels: Strings = Field(default={})
+    labels: StringMap = Field(default={})
     """What your Prometheus selects it by."""
 
 
-class ServiceMonitor(ForPrometheus):
+class ServiceMonitor(PrometheusObject):
     interval: Duration = "30s"
     """Time between two scrapes."""
 
@@ -150,16 +158,16 @@ class Dashboards(Model):
     """Make it."""
     namespace: OptionalName = ""
     """Where Grafana's sidecar looks; the release's namespace by default."""
-    labels: Strings = Field(default={"grafana_dashboard": "1"})
+    labels: StringMap = Field(default={"grafana_dashboard": "1"})
     """What the sidecar selects it by."""
-    annotations: Strings = Field(default={})
+    annotations: StringMap = Field(default={})
     """For example the one that names a folder."""
 
 
 class Monitoring(Model):
     service_monitor: ServiceMonitor = ServiceMonitor()
     """A ServiceMonitor of all pods."""
-    prometheus_rule: ForPrometheus = ForPrometheus()
+    prometheus_rule: PrometheusObject = PrometheusObject()
     """A PrometheusRule with the alerts."""
     dashboards: Dashboards = Dashboards()
     """A ConfigMap with Grafana's dashboards."""
@@ -171,11 +179,11 @@ class NetworkPolicy(Model):
     443, 80 (revocation of certificates) and the ports in `allowedHosts`; for PostgreSQL's 5432."""
     api_server_ports: tuple[Port, ...] = Field(default=(443, 6443), min_length=1)
     """Ports of the API server, as `kubectl get endpointslice kubernetes --namespace default` shows them."""
-    admission_from: tuple[Native, ...] = ()
+    admission_from: tuple[KubernetesStruct, ...] = ()
     """Peers that may call the webhook: the addresses of your API servers. Anybody by default."""
-    metrics_from: tuple[Native, ...] = ()
+    metrics_from: tuple[KubernetesStruct, ...] = ()
     """Peers that may scrape; anybody by default."""
-    extra_egress: tuple[Native, ...] = ()
+    extra_egress: tuple[KubernetesStruct, ...] = ()
     """Further egress rules of every component, for example to a proxy."""
 
 
@@ -237,7 +245,7 @@ class Values(Model):
     and touch no claim and no finalizer."""
     installation_id: str = Field(default="", alias="installationID", max_length=128, pattern="^[A-Za-z0-9._/-]*$")
     """Part of every query tag; `<namespace>/<release>` by default. Set it where several clusters share an account."""
-    conflict_detail: Detail = Detail.NAMESPACE
+    conflict_detail: OwnerDetail = OwnerDetail.NAMESPACE
     """What those who ask for an object that is taken are told of its owner: kind, namespace and name (full); the same
     within the owner's namespace, elsewhere its kind (namespace); or that there is one (none)."""
     strict_admission: bool = False
@@ -259,7 +267,7 @@ class Values(Model):
     """Form of a line of the log."""
     extra_env: tuple[EnvVar, ...] = ()
     """Environment of every process. With `OTEL_EXPORTER_OTLP_ENDPOINT` they send traces."""
-    global_: Native = Field(default={}, alias="global")
+    global_: KubernetesStruct = Field(default={}, alias="global")
     """What helm shares between charts; not read."""
     image: Image = Image()
     """The images: `webhook`, `controllers` and, if it is enabled, `emulator`, each below `<registry>/<repository>`."""

@@ -8,7 +8,7 @@ from typing import Any
 from freehold import bodies, datatypes, overloads, sql
 from freehold.identifiers import quote
 from freehold.kinds.common import Name
-from freehold.kinds.described import described
+from freehold.kinds.described import owner_only_property
 from freehold.kinds.fields import checked
 from freehold.kinds.model import Model
 from freehold.kinds.values import Codec
@@ -16,19 +16,19 @@ from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 
-class Argument(Model):
+class RoutineArgument(Model):
     """An argument."""
 
     name: Name
     """Its name as it is stored. SQL sources fold bare words to upper case, so that X is easiest to refer to."""
-    type: str = checked(datatypes.bare, min_length=1, max_length=1024)
+    type: str = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
     """Its data type. Length, precision and scale don't count: Snowflake leaves them out."""
-    default_value: str | None = checked(bodies.expression, default=None, min_length=1, max_length=4096)
+    default_value: str | None = checked(bodies.check_expression, default=None, min_length=1, max_length=4096)
     """Makes it optional: the expression that stands in for it. Texts have their own single quotes."""
 
 
 @dataclass(frozen=True, slots=True)
-class Printed:
+class ObservedArguments:
     """Arguments as Snowflake prints them.
 
     Attributes:
@@ -43,53 +43,55 @@ class Printed:
         return self.signature
 
 
-class Arguments(Codec):
+class ArgumentsCodec(Codec):
     """Codec for an argument list. Snowflake reports whether an argument has a default, but not its value."""
 
-    def canonical(self, value: Sequence[Argument]) -> tuple[tuple[str, str, str | None], ...]:
-        return tuple((each.name, datatypes.read(each.type).signature, each.default_value) for each in value)
+    def canonical(self, value: Sequence[RoutineArgument]) -> tuple[tuple[str, str, str | None], ...]:
+        return tuple((each.name, datatypes.parse_observed(each.type).signature, each.default_value) for each in value)
 
     def read(self, raw: object) -> object:
         return raw
 
     def matches(self, desired: Any, observed: Any) -> bool:
-        if not isinstance(observed, Printed) or observed.optional != tuple(each is not None for *_, each in desired):
+        if not isinstance(observed, ObservedArguments) or observed.optional != tuple(
+            each is not None for *_, each in desired
+        ):
             return False
         # Names can contain any punctuation, so match the whole signature instead of splitting it.
         pattern = ", ".join(f"(?:{re.escape(name)}|{re.escape(quote(name))}) +(.+?)" for name, *_ in desired)
-        found = re.fullmatch(rf"\(\s*{pattern}\s*\)", observed.signature)
-        return found is not None and [type_ for _, type_, _ in desired] == [
-            datatypes.read(each).signature for each in found.groups()
+        match = re.fullmatch(rf"\(\s*{pattern}\s*\)", observed.signature)
+        return match is not None and [type_ for _, type_, _ in desired] == [
+            datatypes.parse_observed(each).signature for each in match.groups()
         ]
 
 
-def observed(observation: Observation) -> object:
+def observe_arguments(observation: Observation) -> object:
     """Observe the signature from DESCRIBE and the optional flags from SHOW. Return None if there are no arguments."""
-    signature, optional = described("signature")(observation), overloads.optional(observation.row)
+    signature, optional = owner_only_property("signature")(observation), overloads.parse_optional_flags(observation.row)
     if signature is UNKNOWN or optional is None:
         return UNKNOWN
-    return Printed(str(signature), optional) if optional else None
+    return ObservedArguments(str(signature), optional) if optional else None
 
 
-def declared(arguments: Sequence[Argument]) -> Sql:
+def argument_definitions(arguments: Sequence[RoutineArgument]) -> Sql:
     """Build the argument list for CREATE, without parentheses."""
-    return sql.join(map(_declared, arguments), ", ")
+    return sql.join(map(_argument_definition, arguments), ", ")
 
 
-def _declared(argument: Argument) -> Sql:
-    typed = sql.join((sql.identifier(argument.name), sql.words(datatypes.parse(argument.type).ddl)))
+def _argument_definition(argument: RoutineArgument) -> Sql:
+    typed = sql.join((sql.identifier(argument.name), sql.keywords(datatypes.parse(argument.type).ddl)))
     if argument.default_value is None:
         return typed
-    return sql.sql("{typed} DEFAULT {value}", typed=typed, value=bodies.written(argument.default_value))
+    return sql.sql("{typed} DEFAULT {value}", typed=typed, value=bodies.to_sql(argument.default_value))
 
 
-def faults(arguments: Sequence[Argument]) -> Iterator[str]:
+def argument_errors(arguments: Sequence[RoutineArgument]) -> Iterator[str]:
     """Yield validation errors for duplicate names and for required arguments after optional arguments."""
-    folded = [each.name.upper() for each in arguments]
+    folded = [argument.name.upper() for argument in arguments]
     optional = False
-    for at, each in enumerate(arguments):
-        if folded[at] in folded[:at]:
-            yield f"spec.arguments[{at}].name: {each.name} is another argument's name, too; case doesn't count"
-        if optional and each.default_value is None:
-            yield f"spec.arguments[{at}]: it needs a defaultValue, for it follows an argument that has one"
-        optional = optional or each.default_value is not None
+    for index, argument in enumerate(arguments):
+        if folded[index] in folded[:index]:
+            yield f"spec.arguments[{index}].name: {argument.name} is another argument's name, too; case doesn't count"
+        if optional and argument.default_value is None:
+            yield f"spec.arguments[{index}]: it needs a defaultValue, for it follows an argument that has one"
+        optional = optional or argument.default_value is not None

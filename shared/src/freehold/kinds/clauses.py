@@ -5,22 +5,22 @@ from typing import Any
 
 from pydantic import Field
 
-from freehold.kinds.property import KEEP, UNSET, Change, Observe, Place, Property
+from freehold.kinds.property import KEEP, UNSET, Change, ClausePosition, FieldReader, Property
 from freehold.kinds.spec_fields import INFERRED
 from freehold.kinds.values import Codec
 from freehold.sql import Sql
 
 
 def clause(
-    words: str = "",
+    keyword: str = "",
     *,
-    write: Callable[[Any], Sql | None] | None = None,
-    change: Change = Change.REDEFINE,
-    observe: Observe | None = None,
+    render: Callable[[Any], Sql | None] | None = None,
+    change: Change = Change.CREATE_OR_ALTER,
+    observe: FieldReader | None = None,
     source: str = "",
     codec: Codec | None = None,
-    unset: Any = None,
-    place: Place = Place.PROPERTIES,
+    server_default: Any = None,
+    position: ClausePosition = ClausePosition.PROPERTIES,
     details: tuple[str, ...] = (),
     check: Callable[[Any], object] | None = None,
     derived: Callable[[Any], Any] | None = None,
@@ -40,20 +40,20 @@ def clause(
         alias: Manifest name, if it is not the camelCase form of the attribute.
         constraints: Pydantic constraints, such as `max_length`.
     """
-    facts = Property(
-        sql=words,
+    metadata = Property(
+        sql=keyword,
         codec=codec if codec is not None else INFERRED,
         observe=observe,
         source=source,
-        reset=UNSET if change is Change.REDEFINE else KEEP,
+        reset=UNSET if change is Change.CREATE_OR_ALTER else KEEP,
         change=change,
-        unset=unset,
-        place=place,
-        clause=write,
+        server_default=server_default,
+        position=position,
+        clause=render,
         details=details,
         check=check,
         derived=derived,
         secret=secret,
     )
     default = ... if required else None
-    return Field(default=default, alias=alias, json_schema_extra=facts, repr=not secret, **constraints)
+    return Field(default=default, alias=alias, json_schema_extra=metadata, repr=not secret, **constraints)

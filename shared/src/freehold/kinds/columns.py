@@ -19,9 +19,9 @@ from freehold.kinds import policies
 from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import attribute, checked, ref, tags
 from freehold.kinds.model import Model
-from freehold.kinds.policies import MaskingPolicyUse, Policy, PolicyUse
+from freehold.kinds.policies import AttachedPolicy, MaskingPolicyUse, PolicyUse
 from freehold.kinds.property import KEEP, Change, Target
-from freehold.kinds.resource import Rule, exclusive, ruled
+from freehold.kinds.resource import Rule, at_most_one, with_cel_rules
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation, Row, Unknown
 from freehold.sql import Sql
@@ -32,12 +32,12 @@ DETAIL = "columns"
 MASKING, PROJECTION = "MASKING POLICY", "PROJECTION POLICY"
 
 
-def describe(target: Target) -> Sql:
+def columns_query(target: Target) -> Sql:
     """Build the query that lists a table's columns in order."""
     return sql.sql("DESCRIBE TABLE {name} TYPE = COLUMNS", name=target.name)
 
 
-def column_type(text: str) -> DataType:
+def parse_column_type(text: str) -> DataType:
     """Parse a column type.
 
     Raises:
@@ -45,14 +45,14 @@ def column_type(text: str) -> DataType:
     """
     if datatypes.parse(text).collation is not None:
         raise InvalidDataType(f"the collation has a field of its own, collate: {text!r}")
-    return datatypes.bare(text)
+    return datatypes.parse_without_collation(text)
 
 
-class Identity(Model):
+class ColumnIdentity(Model):
     """Settings of an auto-incrementing column."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")
         )
     )
@@ -69,12 +69,12 @@ class Identity(Model):
         return f"IDENTITY START {self.start} INCREMENT {self.increment}{order}"
 
 
-class Column(Model):
+class TableColumn(Model):
     """A column."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
-            exclusive("default", "sequence", "sequenceRef", "identity", "expression"),
+        json_schema_extra=with_cel_rules(
+            at_most_one("default", "sequence", "sequenceRef", "identity", "expression"),
             Rule(
                 "!has(self.expression) || !has(self.nullable) || self.nullable",
                 "a virtual column takes NULL: leave nullable out",
@@ -85,27 +85,31 @@ class Column(Model):
 
     name: Name
     """The column's name as it is stored: case kept, never folded."""
-    type: str = checked(column_type, min_length=1, max_length=16_384)
+    type: str = checked(parse_column_type, min_length=1, max_length=16_384)
     """Its data type, in any spelling that Snowflake takes. It can be widened: a longer text, more digits."""
     nullable: bool | None = attribute()
     """Whether it takes NULL, which it does by itself unless it belongs to the primary key."""
-    default: str | None = attribute(reset=KEEP, check=bodies.expression, max_length=65_536)
+    default: str | None = attribute(reset=KEEP, check=bodies.check_expression, max_length=65_536)
     """Value of new rows that give none: an expression. It belongs to the creation of the column."""
     sequence: str | None = attribute(reset=KEEP, check=split_in_schema, max_length=1024)
     """Sequence that gives new rows their value, by its fully-qualified name; another sequence may take its place."""
-    sequence_ref: Reference | None = ref("Sequence", instead_of="sequence", qualified=True)
+    sequence_ref: Reference | None = ref("Sequence", resolves_to="sequence", qualified=True)
     """The Sequence, in place of its name."""
-    identity: Identity | None = attribute(reset=KEEP, change=Change.RECREATE)
+    identity: ColumnIdentity | None = attribute(reset=KEEP, change=Change.RECREATE)
     """Count new rows. Only for whole numbers."""
-    expression: str | None = attribute(reset=KEEP, change=Change.RECREATE, check=bodies.expression, max_length=65_536)
+    expression: str | None = attribute(
+        reset=KEEP, change=Change.RECREATE, check=bodies.check_expression, max_length=65_536
+    )
     """Makes it a virtual column: what it is computed by."""
-    collate: str | None = attribute(reset=KEEP, change=Change.RECREATE, check=collations.check, max_length=256)
+    collate: str | None = attribute(
+        reset=KEEP, change=Change.RECREATE, check=collations.check_collation, max_length=256
+    )
     """Collation of a text, such as en-ci. By default that of the table, schema, database or account."""
     comment: str | None = attribute(max_length=1_000_000)
     """A note for people."""
-    masking_policy: MaskingPolicyUse | None = policies.attribute_of_column()
+    masking_policy: MaskingPolicyUse | None = policies.column_policy_attribute()
     """The masking policy that hides its values."""
-    projection_policy: PolicyUse | None = policies.attribute_of_column()
+    projection_policy: PolicyUse | None = policies.column_policy_attribute()
     """The projection policy that says who may select it."""
     tags: dict[str, str] | None = tags()
     """Tag values by tag name."""
@@ -113,25 +117,25 @@ class Column(Model):
     """Name that it had before: a column of that name is renamed, with its data. Harmless afterwards."""
 
     @property
-    def source(self) -> str | None:
+    def default_sql(self) -> str | None:
         """The identity, sequence or expression that DESCRIBE would report as the default, in the spec's spelling."""
         if self.identity:
             return str(self.identity)
         return f"{qualified(split(self.sequence))}.NEXTVAL" if self.sequence else self.default
 
     @property
-    def masking(self) -> Policy | None:
+    def masking(self) -> AttachedPolicy | None:
         """The masking policy, with its USING columns other than this column."""
         use = self.masking_policy
-        return policies.named(use, (each for each in use.using or () if each != self.name)) if use else None
+        return policies.from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
 
     @property
-    def projection(self) -> Policy | None:
-        return policies.named(self.projection_policy) if self.projection_policy else None
+    def projection(self) -> AttachedPolicy | None:
+        return policies.from_spec(self.projection_policy) if self.projection_policy else None
 
 
 @dataclass(frozen=True, slots=True)
-class Live:
+class ObservedColumn:
     """An observed column.
 
     Attributes:
@@ -153,22 +157,24 @@ class Live:
     default: str | None = None
     expression: str | None = None
     comment: str = ""
-    masking: Policy | Unknown | None = UNKNOWN
-    projection: Policy | Unknown | None = UNKNOWN
+    masking: AttachedPolicy | Unknown | None = UNKNOWN
+    projection: AttachedPolicy | Unknown | None = UNKNOWN
     printed: bool = True
 
 
-class Columns(Codec):
+class ColumnsCodec(Codec):
     """Codec for the columns of a table."""
 
-    def canonical(self, value: Sequence[Column]) -> tuple[Live, ...]:
+    def canonical(self, value: Sequence[TableColumn]) -> tuple[ObservedColumn, ...]:
         """Return the columns that creating a table from the spec would produce."""
         return tuple(
-            Live(
+            ObservedColumn(
                 each.name,
-                datatypes.read(f"{each.type} COLLATE {sql.literal(each.collate).text}" if each.collate else each.type),
+                datatypes.parse_observed(
+                    f"{each.type} COLLATE {sql.literal(each.collate).text}" if each.collate else each.type
+                ),
                 each.nullable is not False,
-                default=each.source,
+                default=each.default_sql,
                 expression=each.expression,
                 comment=each.comment or "",
                 printed=False,
@@ -180,91 +186,95 @@ class Columns(Codec):
         return raw
 
 
-class GivenUp(Columns):
+class DroppedColumns(ColumnsCodec):
     """Codec for droppedColumns."""
 
-    def canonical(self, _value: Sequence[object]) -> tuple[Live, ...]:
+    def canonical(self, _value: Sequence[object]) -> tuple[ObservedColumn, ...]:
         """Return no columns, because listing a column as dropped does not imply that it exists."""
         return ()
 
 
-def observed(observation: Observation) -> object:
+def observe_columns(observation: Observation) -> object:
     """Observe the columns from DESCRIBE, with their policies if these were queried."""
     details = observation.details or {}
     rows = details.get(DETAIL)
-    return UNKNOWN if rows is None else tuple(_live(row, details.get(policies.DETAIL)) for row in rows)
+    return UNKNOWN if rows is None else tuple(_parse_column(row, details.get(policies.DETAIL)) for row in rows)
 
 
-def _live(row: Row, used: Sequence[Row] | None) -> Live:
+def _parse_column(row: Row, policy_rows: Sequence[Row] | None) -> ObservedColumn:
     name = str(row["name"])
-    masking = UNKNOWN if used is None else policies.found(used, MASKING, name)
-    if isinstance(masking, Policy) and masking.columns:
-        masking = Policy(masking.parts, tuple(each for each in masking.columns if each != name))
-    return Live(
+    masking = UNKNOWN if policy_rows is None else policies.find_policy(policy_rows, MASKING, name)
+    if isinstance(masking, AttachedPolicy) and masking.columns:
+        masking = AttachedPolicy(masking.parts, tuple(each for each in masking.columns if each != name))
+    return ObservedColumn(
         name,
-        datatypes.read(str(row["type"])),
+        datatypes.parse_observed(str(row["type"])),
         nullable=row.get("null?") != "N",
         key=row.get("primary key") == "Y",
-        default=_text(row.get("default")),
-        expression=_text(row.get("expression")),
-        comment=_text(row.get("comment")) or "",
+        default=_optional_str(row.get("default")),
+        expression=_optional_str(row.get("expression")),
+        comment=_optional_str(row.get("comment")) or "",
         masking=masking,
-        projection=UNKNOWN if used is None else policies.found(used, PROJECTION, name),
+        projection=UNKNOWN if policy_rows is None else policies.find_policy(policy_rows, PROJECTION, name),
     )
 
 
-def _text(value: object) -> str | None:
+def _optional_str(value: object) -> str | None:
     return str(value) if value not in (None, "") else None
 
 
-def definition(column: Column) -> Sql:
+def column_definition(column: TableColumn) -> Sql:
     """Build a column definition for CREATE TABLE or ADD COLUMN."""
-    return sql.join((sql.identifier(column.name), sql.words(column_type(column.type).ddl), *_attributes(column)))
+    return sql.join(
+        (sql.identifier(column.name), sql.keywords(parse_column_type(column.type).ddl), *_attribute_clauses(column))
+    )
 
 
-def definitions(columns: Sequence[Column]) -> Sql:
+def column_definitions(columns: Sequence[TableColumn]) -> Sql:
     """Build the column list for CREATE TABLE, without parentheses."""
-    return sql.join(map(definition, columns), ", ")
+    return sql.join(map(column_definition, columns), ", ")
 
 
-def _attributes(column: Column) -> Iterator[Sql]:
+def _attribute_clauses(column: TableColumn) -> Iterator[Sql]:
     if column.expression is not None:
-        yield sql.sql("AS ({expression})", expression=bodies.written(column.expression))
+        yield sql.sql("AS ({expression})", expression=bodies.to_sql(column.expression))
     if column.nullable is False:
-        yield sql.words("NOT NULL")
+        yield sql.keywords("NOT NULL")
     if column.collate is not None:
         yield sql.sql("COLLATE {collation}", collation=sql.literal(column.collate))
     if column.identity is not None:
-        yield sql.words(str(column.identity))
-    elif column.source is not None:
-        yield sql.sql("DEFAULT {source}", source=bodies.written(column.source))
-    for words, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
+        yield sql.keywords(str(column.identity))
+    elif column.default_sql is not None:
+        yield sql.sql("DEFAULT {source}", source=bodies.to_sql(column.default_sql))
+    for sql_type, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
         # An unresolved reference has no name yet.
         if policy is not None and policy.parts:
-            yield policy_clause(words, column.name, policy)
+            yield policy_clause(sql_type, column.name, policy)
     if column.comment:
         yield sql.sql("COMMENT {comment}", comment=sql.literal(column.comment))
 
 
-def policy_clause(words: str, name: str, policy: Policy) -> Sql:
+def policy_clause(sql_type: str, name: str, policy: AttachedPolicy) -> Sql:
     """Build `MASKING POLICY <policy> [USING (<column>, ...)]` or a similar clause for a column.
 
     Args:
         name: Column name, which comes first in USING.
         policy: Policy with only its additional columns.
     """
-    return policies.clause(words, Policy(policy.parts, (name, *policy.columns) if policy.columns else ()), "USING")
+    return policies.clause(
+        sql_type, AttachedPolicy(policy.parts, (name, *policy.columns) if policy.columns else ()), "USING"
+    )
 
 
 _IDENTITY = re.compile(r"IDENTITY START (-?[0-9]+) INCREMENT (-?[0-9]+)(?: (ORDER|NOORDER))?", re.IGNORECASE)
 
 
-def identity_in(default: str | None) -> Identity | None:
+def parse_identity(default: str | None) -> ColumnIdentity | None:
     """Parse an IDENTITY clause from a column default. Return None for any other default."""
     match = _IDENTITY.fullmatch(default or "")
     if match is None:
         return None
     start, increment, order = match.groups()
-    return Identity(
+    return ColumnIdentity(
         start=int(start), increment=int(increment), order=None if order is None else order.upper() == "ORDER"
     )

@@ -25,10 +25,10 @@ ObjectName = Annotated[str, StringConstraints(min_length=1, max_length=253)]
 class OneOf:
     """Equivalent of `Literal` for values that are listed in a constant: `Annotated[str, OneOf(VALUES)]`."""
 
-    words: tuple[str, ...]
+    values: tuple[str, ...]
 
     def __get_pydantic_core_schema__(self, _source: object, _handler: object) -> CoreSchema:
-        return core_schema.literal_schema(list(self.words))
+        return core_schema.literal_schema(list(self.values))
 
 
 class Reference(Model):
@@ -98,7 +98,7 @@ class Condition(Model):
     """The generation of the manifest that it speaks of."""
 
 
-UNOBSERVED = -1
+UNOBSERVED_GENERATION = -1
 """Default status.observedGeneration, before the first reconcile. Without it, kstatus would consider an object with no
 conditions ready.
 """
@@ -115,7 +115,7 @@ class Status(Model):
     """Ready: the object is as declared. Synced: the last reconcile did what it had to."""
 
 
-_WHOLE: Final[JsonDict] = {"x-kubernetes-map-type": "atomic"}
+_ATOMIC_MAP: Final[JsonDict] = {"x-kubernetes-map-type": "atomic"}
 """Marks a map as atomic. For other maps, a server-side apply that removes the last key stores null."""
 
 
@@ -128,16 +128,16 @@ class SnowflakeStatus(Status):
     """The account that it lives in, as ORGANIZATION.ACCOUNT."""
     last_applied_spec_hash: str | None = None
     """Hash of all fields whose values were applied last."""
-    tracked_parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_WHOLE)
+    tracked_parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
     """Fields that were sent to Snowflake, which are reset when they leave the spec. Each has a short hash of the value
     that was applied last, which tells drift from a change of the spec; it is empty before that value was seen."""
     plan: list[str] | None = None
     """Statements that would be sent if the controllers didn't run in mode ReadOnly."""
-    show_output: dict[str, str] | None = Field(default=None, json_schema_extra=_WHOLE)
+    show_output: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
     """Stable columns of the object's row in SHOW."""
-    parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_WHOLE)
+    parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
     """Effective values of fields that the spec leaves alone, as the last look at all of the object found them."""
-    outputs: dict[str, str] | None = Field(default=None, json_schema_extra=_WHOLE)
+    outputs: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
     """What Snowflake has made for the object and others need to know, such as whom a cloud has to trust."""
     last_handled_reconcile_now: str | None = None
     """Value of the annotation freehold.dev/reconcile-now that was answered last."""

@@ -5,19 +5,19 @@ from typing import Any
 
 from pydantic import Field
 
-from freehold.kinds.property import Differ, Observe, Place, Property
+from freehold.kinds.property import ClausePosition, DiffFunction, FieldReader, Property
 from freehold.kinds.values import Codec
 from freehold.sql import Sql
 
 
-def compared(
-    differ: Differ,
+def diffed(
+    diff: DiffFunction,
     *,
     codec: Codec,
-    observe: Observe,
+    observe: FieldReader,
     source: str,
     clause: Callable[[Any], Sql | None] | None = None,
-    place: Place = Place.PROPERTIES,
+    position: ClausePosition = ClausePosition.PROPERTIES,
     details: tuple[str, ...] = (),
     check: Callable[[Any], object] | None = None,
     **constraints: Any,
@@ -27,15 +27,15 @@ def compared(
     Use it for a field that depends on other fields, or whose items are updated individually but not tracked
     individually. See `Property` for the arguments. `constraints` are passed to Pydantic.
     """
-    facts = Property(
+    metadata = Property(
         codec=codec,
         observe=observe,
         source=source,
         create=clause is not None,
         clause=clause,
-        place=place,
-        differ=differ,
+        position=position,
+        diff=diff,
         details=details,
         check=check,
     )
-    return Field(default=None, json_schema_extra=facts, **constraints)
+    return Field(default=None, json_schema_extra=metadata, **constraints)

@@ -14,37 +14,37 @@ from freehold.identifiers import split, split_in_schema
 from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import checked, ref
 from freehold.kinds.model import Model
-from freehold.kinds.property import Change, Deviation, Target
-from freehold.kinds.resource import Rule, exactly_one, ruled
-from freehold.kinds.spec_fields import item_name
+from freehold.kinds.property import Change, ItemDiff, Target
+from freehold.kinds.resource import Rule, exactly_one, with_cel_rules
+from freehold.kinds.spec_fields import tracked_item_name
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation, Row
 from freehold.sql import Sql
 
 PRIMARY, UNIQUE, FOREIGN, CHECK = "PrimaryKey", "Unique", "ForeignKey", "Check"
 
-_WORDS = {PRIMARY: "PRIMARY KEY", UNIQUE: "UNIQUE", FOREIGN: "FOREIGN KEY"}
+_SQL_KEYWORDS = {PRIMARY: "PRIMARY KEY", UNIQUE: "UNIQUE", FOREIGN: "FOREIGN KEY"}
 
-_MOST_COLUMNS = 100
+_MAX_COLUMNS = 100
 
-QUERIES = {"primary_keys": "PRIMARY KEYS", "unique_keys": "UNIQUE KEYS", "imported_keys": "IMPORTED KEYS"}
+KEY_QUERIES = {"primary_keys": "PRIMARY KEYS", "unique_keys": "UNIQUE KEYS", "imported_keys": "IMPORTED KEYS"}
 """The SHOW object type of each detail query, by query key."""
 
 
-def show(words: str, target: Target) -> Sql:
+def show_keys(key_type: str, target: Target) -> Sql:
     """Build the query for one type of keys in a table."""
-    return sql.sql("SHOW {words} IN TABLE {name}", words=sql.words(words), name=target.name)
+    return sql.sql("SHOW {words} IN TABLE {name}", words=sql.keywords(key_type), name=target.name)
 
 
-def repeated(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:
+def duplicate_column_errors(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:
     """Yield a validation error for each column that a key lists twice, which Snowflake rejects.
 
     Args:
         columns: Column lists by field path in the spec.
     """
-    for place, names in columns.items():
+    for path, names in columns.items():
         yield from (
-            f"spec.{place}: column {name} is listed twice: take one out"
+            f"spec.{path}: column {name} is listed twice: take one out"
             for name, count in Counter(names or ()).items()
             if count > 1
         )
@@ -53,13 +53,13 @@ def repeated(columns: Mapping[str, Sequence[str] | None]) -> Iterator[str]:
 class ForeignKey(Model):
     """What a foreign key refers to."""
 
-    model_config = ConfigDict(json_schema_extra=ruled(exactly_one("table", "tableRef")))
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("table", "tableRef")))
 
     table: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
     """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
-    table_ref: Reference | None = ref("Table", instead_of="table", qualified=True)
+    table_ref: Reference | None = ref("Table", resolves_to="table", qualified=True)
     """The Table, in place of its name."""
-    columns: list[Name] = Field(min_length=1, max_length=_MOST_COLUMNS)
+    columns: list[Name] = Field(min_length=1, max_length=_MAX_COLUMNS)
     """Its columns, in the order of those that refer to them."""
 
 
@@ -67,7 +67,7 @@ class Constraint(Model):
     """A constraint. Snowflake enforces NOT NULL and CHECK; keys tell people and the optimizer."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             Rule(f"has(self.check) == (self.type == '{CHECK}')", "check goes with type Check", "check"),
             Rule(f"has(self.columns) == (self.type != '{CHECK}')", "keys need columns, type Check has none", "columns"),
             Rule(
@@ -87,16 +87,16 @@ class Constraint(Model):
     """Its name as it is stored."""
     type: Literal["PrimaryKey", "Unique", "ForeignKey", "Check"]
     """What it is."""
-    columns: list[Name] | None = Field(default=None, min_length=1, max_length=_MOST_COLUMNS)
+    columns: list[Name] | None = Field(default=None, min_length=1, max_length=_MAX_COLUMNS)
     """Columns of a key, in its order."""
     foreign_key: ForeignKey | None = None
     """What a foreign key refers to."""
-    check: str | None = checked(bodies.expression, default=None, max_length=65_536)
+    check: str | None = checked(bodies.check_expression, default=None, max_length=65_536)
     """Condition that every row fulfils."""
 
 
 @dataclass(frozen=True, slots=True)
-class Key:
+class CanonicalConstraint:
     """The canonical form of a constraint.
 
     Attributes:
@@ -115,14 +115,14 @@ class Key:
     check: tuple[str, ...] = ()
 
     def __str__(self) -> str:
-        what = " ".join(self.check) if self.check else ", ".join(self.columns)
+        body = " ".join(self.check) if self.check else ", ".join(self.columns)
         target = f" to {sql.identifier(*self.table)} ({', '.join(self.referenced)})" if self.table else ""
-        return f"{self.type} ({what}){target}"
+        return f"{self.type} ({body}){target}"
 
-    def same(self, other: Key) -> bool:
+    def matches(self, other: CanonicalConstraint) -> bool:
         """Return whether two constraints are equal. An unresolved table matches any table."""
-        tables = self.table == other.table or not self.table or not other.table
-        return tables and (self.type, self.columns, self.referenced, self.check) == (
+        same_table = self.table == other.table or not self.table or not other.table
+        return same_table and (self.type, self.columns, self.referenced, self.check) == (
             other.type,
             other.columns,
             other.referenced,
@@ -131,73 +131,73 @@ class Key:
 
 
 @dataclass(frozen=True, slots=True)
-class Keys:
+class ConstraintSet:
     """The known constraints of a table.
 
     Attributes:
         includes_checks: True if CHECK constraints are included, as in a spec. SHOW omits them.
     """
 
-    by_name: Mapping[str, Key]
-    checks: bool
+    by_name: Mapping[str, CanonicalConstraint]
+    includes_checks: bool
 
 
-class Constraints(Codec):
+class ConstraintsCodec(Codec):
     """Codec for the constraints of a table."""
 
-    def canonical(self, value: Sequence[Constraint]) -> Keys:
-        return Keys({each.name: key(each) for each in value}, checks=True)
+    def canonical(self, value: Sequence[Constraint]) -> ConstraintSet:
+        return ConstraintSet({each.name: canonical_constraint(each) for each in value}, includes_checks=True)
 
     def read(self, raw: object) -> object:
         return raw
 
 
-def key(constraint: Constraint) -> Key:
+def canonical_constraint(constraint: Constraint) -> CanonicalConstraint:
     """Convert a constraint in a spec to its canonical form."""
     target = constraint.foreign_key
-    return Key(
+    return CanonicalConstraint(
         constraint.name,
         constraint.type,
         tuple(constraint.columns or ()),
         split(target.table) if target and target.table else (),
         tuple(target.columns) if target else (),
-        bodies.canonical(constraint.check) if constraint.check else (),
+        bodies.canonical_tokens(constraint.check) if constraint.check else (),
     )
 
 
-def observed(observation: Observation) -> object:
+def observe_constraints(observation: Observation) -> object:
     """Observe the primary, unique and foreign keys."""
     details = observation.details or {}
-    if not QUERIES.keys() <= details.keys():
+    if not KEY_QUERIES.keys() <= details.keys():
         return UNKNOWN
-    found = (
-        *_keys(PRIMARY, details["primary_keys"]),
-        *_keys(UNIQUE, details["unique_keys"]),
-        *_foreign_keys(details["imported_keys"]),
+    keys = (
+        *_parse_keys(PRIMARY, details["primary_keys"]),
+        *_parse_keys(UNIQUE, details["unique_keys"]),
+        *_parse_foreign_keys(details["imported_keys"]),
     )
-    return Keys({each.name: each for each in found}, checks=False)
+    return ConstraintSet({each.name: each for each in keys}, includes_checks=False)
 
 
-def _keys(type_: str, rows: Iterable[Row]) -> Iterator[Key]:
-    for name, those in _by_name(rows, "constraint_name").items():
-        yield Key(name, type_, tuple(str(row["column_name"]) for row in those))
+def _parse_keys(type_: str, rows: Iterable[Row]) -> Iterator[CanonicalConstraint]:
+    for name, key_rows in _group_by_name(rows, "constraint_name").items():
+        yield CanonicalConstraint(name, type_, tuple(str(row["column_name"]) for row in key_rows))
 
 
-def _foreign_keys(rows: Iterable[Row]) -> Iterator[Key]:
-    for name, those in _by_name(rows, "fk_name").items():
-        table = tuple(str(those[0][f"pk_{part}_name"]) for part in ("database", "schema", "table"))
-        columns, referenced = (tuple(str(row[f"{side}_column_name"]) for row in those) for side in ("fk", "pk"))
-        yield Key(name, FOREIGN, columns, table, referenced)
+def _parse_foreign_keys(rows: Iterable[Row]) -> Iterator[CanonicalConstraint]:
+    for name, key_rows in _group_by_name(rows, "fk_name").items():
+        table = tuple(str(key_rows[0][f"pk_{part}_name"]) for part in ("database", "schema", "table"))
+        columns, referenced = (tuple(str(row[f"{side}_column_name"]) for row in key_rows) for side in ("fk", "pk"))
+        yield CanonicalConstraint(name, FOREIGN, columns, table, referenced)
 
 
-def _by_name(rows: Iterable[Row], column: str) -> dict[str, list[Row]]:
-    found: dict[str, list[Row]] = {}
+def _group_by_name(rows: Iterable[Row], column: str) -> dict[str, list[Row]]:
+    groups: dict[str, list[Row]] = {}
     for row in sorted(rows, key=lambda row: int(str(row["key_sequence"]))):
-        found.setdefault(str(row[column]), []).append(row)
-    return found
+        groups.setdefault(str(row[column]), []).append(row)
+    return groups
 
 
-def deviations(spec: Any, have: Keys, tracked: Collection[str]) -> Iterator[Deviation]:
+def diff_constraints(spec: Any, observed: ConstraintSet, tracked: Collection[str]) -> Iterator[ItemDiff]:
     """Yield the constraints that differ from the spec. Those never applied are ignored, as other resources may own
     them.
 
@@ -205,53 +205,66 @@ def deviations(spec: Any, have: Keys, tracked: Collection[str]) -> Iterator[Devi
         tracked: Names of the fields and constraints that were ever applied.
     """
     renamed = {each.previous_name: each.name for each in spec.columns if each.previous_name}
-    own = (spec.database_name, spec.schema_name, spec.name)
-    declared = {each.name: key(each) for each in spec.constraints or ()}
-    for name, wanted in declared.items():
-        live = have.by_name.get(name)
-        if live is None and (have.checks or wanted.type != CHECK):
-            yield _fixed(name, str(wanted), None)
-        elif live is not None and not wanted.same(_renamed(live, renamed, own)) and not wanted.same(live):
-            yield _fixed(name, str(wanted), str(live))
-    for name, live in have.by_name.items():
-        if name not in declared and item_name("constraints", name) in tracked:
-            yield _fixed(name, None, str(live))
+    table_parts = (spec.database_name, spec.schema_name, spec.name)
+    declared = {each.name: canonical_constraint(each) for each in spec.constraints or ()}
+    for name, desired in declared.items():
+        current = observed.by_name.get(name)
+        if current is None and (observed.includes_checks or desired.type != CHECK):
+            yield _recreate_diff(name, str(desired), None)
+        elif (
+            current is not None
+            and not desired.matches(_apply_renames(current, renamed, table_parts))
+            and not desired.matches(current)
+        ):
+            yield _recreate_diff(name, str(desired), str(current))
+    for name, current in observed.by_name.items():
+        if name not in declared and tracked_item_name("constraints", name) in tracked:
+            yield _recreate_diff(name, None, str(current))
 
 
-def _renamed(live: Key, renamed: Mapping[str, str], own: tuple[str | None, ...]) -> Key:
+def _apply_renames(
+    current: CanonicalConstraint, renamed: Mapping[str, str], table_parts: tuple[str | None, ...]
+) -> CanonicalConstraint:
     """Apply the table's column renames to a key, including the referenced columns of a self-referencing foreign key."""
     columns, referenced = (
-        tuple(renamed.get(each, each) for each in those) for those in (live.columns, live.referenced)
+        tuple(renamed.get(each, each) for each in names) for names in (current.columns, current.referenced)
     )
-    return replace(live, columns=columns, referenced=referenced if live.table in ((), own) else live.referenced)
+    return replace(
+        current, columns=columns, referenced=referenced if current.table in ((), table_parts) else current.referenced
+    )
 
 
-def _fixed(name: str, desired: str | None, observed: str | None) -> Deviation:
+def _recreate_diff(name: str, desired: str | None, observed: str | None) -> ItemDiff:
     remedy = "constraints are made with their table only: put it back, or alter it yourself and declare what is there"
-    return Deviation(item_name("", name), desired, observed, Change.RECREATE, remedy=remedy)
+    return ItemDiff(tracked_item_name("", name), desired, observed, Change.RECREATE, remedy=remedy)
 
 
 def definitions(constraints: Sequence[Constraint]) -> Sql | None:
     """Build the constraint list for CREATE TABLE, or return None if there is nothing to include."""
     # Skip foreign keys whose table reference is still unresolved.
-    known = [each for each in constraints if each.type != FOREIGN or key(each).table]
-    return sql.join(map(_definition, known), ", ") if known else None
+    resolved = [each for each in constraints if each.type != FOREIGN or canonical_constraint(each).table]
+    return sql.join(map(_definition, resolved), ", ") if resolved else None
 
 
 def _definition(constraint: Constraint) -> Sql:
     name = sql.identifier(constraint.name)
     if constraint.check is not None:
-        return sql.sql("CONSTRAINT {name} CHECK ({check})", name=name, check=bodies.written(constraint.check))
-    wanted = key(constraint)
-    columns = _listed(wanted.columns)
-    own = sql.sql(
-        "CONSTRAINT {name} {type} ({columns})", name=name, type=sql.words(_WORDS[wanted.type]), columns=columns
+        return sql.sql("CONSTRAINT {name} CHECK ({check})", name=name, check=bodies.to_sql(constraint.check))
+    desired = canonical_constraint(constraint)
+    columns = _column_list(desired.columns)
+    clause = sql.sql(
+        "CONSTRAINT {name} {type} ({columns})",
+        name=name,
+        type=sql.keywords(_SQL_KEYWORDS[desired.type]),
+        columns=columns,
     )
-    if not wanted.table:
-        return own
-    table = sql.identifier(*wanted.table)
-    return sql.sql("{own} REFERENCES {table} ({columns})", own=own, table=table, columns=_listed(wanted.referenced))
+    if not desired.table:
+        return clause
+    table = sql.identifier(*desired.table)
+    return sql.sql(
+        "{own} REFERENCES {table} ({columns})", own=clause, table=table, columns=_column_list(desired.referenced)
+    )
 
 
-def _listed(columns: Iterable[str]) -> Sql:
+def _column_list(columns: Iterable[str]) -> Sql:
     return sql.join(map(sql.identifier, columns), ", ")

@@ -7,12 +7,12 @@ from typing import Literal
 
 from freehold import collations, sql
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.content import Content
+from freehold.kinds.content import DropBlocker
 from freehold.kinds.fields import parameter, ref
 from freehold.kinds.property import Target
-from freehold.kinds.resource import Rule, exclusive
+from freehold.kinds.resource import Rule, at_most_one
 from freehold.kinds.sizes import SIZE, ServerlessSize
-from freehold.kinds.values import Collation, Identifier, IdentifierText, Word
+from freehold.kinds.values import Choice, Collation, Identifier, IdentifierLiteral
 from freehold.sql import Sql
 
 LogLevel = Literal["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]
@@ -27,26 +27,30 @@ class ContainerSpec(SnowflakeSpec):
     """Days by which retention may be extended so that streams don't become stale."""
     external_volume: Name | None = parameter("EXTERNAL_VOLUME", codec=Identifier())
     """Default external volume of Iceberg tables."""
-    external_volume_ref: Reference | None = ref("ExternalVolume", instead_of="external_volume")
+    external_volume_ref: Reference | None = ref("ExternalVolume", resolves_to="external_volume")
     """ExternalVolume to use as default, in place of its name."""
     catalog: Name | None = parameter("CATALOG", codec=Identifier())
     """Default catalog integration of Iceberg tables; the built-in one is SNOWFLAKE."""
     replace_invalid_characters: bool | None = parameter("REPLACE_INVALID_CHARACTERS")
     """Whether invalid UTF-8 in Iceberg tables of an external catalog is replaced instead of refused."""
     default_ddl_collation: str | None = parameter(
-        "DEFAULT_DDL_COLLATION", codec=Collation(), check=collations.check, alias="defaultDDLCollation", max_length=256
+        "DEFAULT_DDL_COLLATION",
+        codec=Collation(),
+        check=collations.check_collation,
+        alias="defaultDDLCollation",
+        max_length=256,
     )
     """Collation of new columns. An empty text pins "no collation" against an inherited one."""
     default_notebook_compute_pool_cpu: Name | None = parameter(
-        "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU", codec=IdentifierText(), alias="defaultNotebookComputePoolCPU"
+        "DEFAULT_NOTEBOOK_COMPUTE_POOL_CPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolCPU"
     )
     """Compute pool of CPU notebooks."""
     default_notebook_compute_pool_gpu: Name | None = parameter(
-        "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU", codec=IdentifierText(), alias="defaultNotebookComputePoolGPU"
+        "DEFAULT_NOTEBOOK_COMPUTE_POOL_GPU", codec=IdentifierLiteral(), alias="defaultNotebookComputePoolGPU"
     )
     """Compute pool of GPU notebooks."""
     storage_serialization_policy: Literal["COMPATIBLE", "OPTIMIZED"] | None = parameter(
-        "STORAGE_SERIALIZATION_POLICY", codec=Word(quoted=False)
+        "STORAGE_SERIALIZATION_POLICY", codec=Choice(quoted=False)
     )
     """Encoding of Iceberg data files."""
     log_level: LogLevel | None = parameter("LOG_LEVEL")
@@ -62,7 +66,7 @@ class ContainerSpec(SnowflakeSpec):
     task_auto_retry_attempts: int | None = parameter("TASK_AUTO_RETRY_ATTEMPTS", ge=0, le=30)
     """How often a task graph is retried by itself."""
     user_task_managed_initial_warehouse_size: ServerlessSize | None = parameter(
-        "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", codec=Word(quoted=False, spellings=SIZE.spellings)
+        "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE", codec=Choice(quoted=False, spellings=SIZE.spellings)
     )
     """Compute size of a serverless task's first runs."""
     user_task_timeout_ms: int | None = parameter("USER_TASK_TIMEOUT_MS", ge=0, le=604_800_000)
@@ -84,17 +88,17 @@ TRANSIENT_RETENTION = Rule(
     "dataRetentionTimeInDays",
 )
 
-CONTAINER_RULES: tuple[Rule, ...] = (exclusive("externalVolume", "externalVolumeRef"), TRANSIENT_RETENTION)
+CONTAINER_RULES: tuple[Rule, ...] = (at_most_one("externalVolume", "externalVolumeRef"), TRANSIENT_RETENTION)
 
 
-def telemetry_advice(spec: ContainerSpec) -> tuple[str, ...]:
+def telemetry_warnings(spec: ContainerSpec) -> tuple[str, ...]:
     """Warn that logLevel and traceLevel have no effect without an event table."""
     if spec.log_level in (None, "OFF") and spec.trace_level in (None, "OFF"):
         return ()
     return ("logLevel and traceLevel take effect only in an account or database with an event table",)
 
 
-_INSIDE = (
+_CONTAINED_TYPES = (
     "OBJECTS", "SEMANTIC VIEWS", "STAGES", "FILE FORMATS", "SEQUENCES", "STREAMS", "TASKS", "PIPES", "ALERTS",
     "USER FUNCTIONS", "USER PROCEDURES", "NOTEBOOKS", "STREAMLITS", "MODELS", "SERVICES", "CORTEX SEARCH SERVICES",
     "IMAGE REPOSITORIES", "GIT REPOSITORIES", "SECRETS", "NETWORK RULES", "TAGS", "MASKING POLICIES",
@@ -112,18 +116,21 @@ CONTAINER_PRIVILEGES = {
 """Account privileges required to set these parameters on a database, a schema or an object in a schema."""
 
 
-def content_of(container: Literal["DATABASE", "SCHEMA"]) -> tuple[Content, ...]:
+def container_drop_blockers(container: Literal["DATABASE", "SCHEMA"]) -> tuple[DropBlocker, ...]:
     """Return the queries for objects that dropping the container would remove. INFORMATION_SCHEMA is ignored."""
     return tuple(
-        Content(partial(_show, plural, container), counts=lambda row: row.get("schema_name") != "INFORMATION_SCHEMA")
-        for plural in _INSIDE
+        DropBlocker(
+            partial(_show_contained, plural, container),
+            is_blocking=lambda row: row.get("schema_name") != "INFORMATION_SCHEMA",
+        )
+        for plural in _CONTAINED_TYPES
     )
 
 
-def _show(plural: str, container: str, target: Target) -> Sql:
+def _show_contained(plural: str, container: str, target: Target) -> Sql:
     return sql.sql(
         "SHOW {plural} IN {container} {name}",
-        plural=sql.words(plural),
-        container=sql.words(container),
+        plural=sql.keywords(plural),
+        container=sql.keywords(container),
         name=target.name,
     )

@@ -17,7 +17,7 @@ def _qualified_name(row: Row) -> str:
 
 
 @dataclass(frozen=True)
-class Content:
+class DropBlocker:
     """A check for objects that a DROP would destroy or break.
 
     Attributes:
@@ -31,9 +31,9 @@ class Content:
     """
 
     query: Callable[[Target], Sql]
-    counts: Callable[[Row], bool] = lambda _row: True
+    is_blocking: Callable[[Row], bool] = lambda _row: True
     name: Callable[[Row], str] = _qualified_name
     remedy: str = "nobody declares it, so move it away"
-    refused: bool = False
-    told_to_all: bool = False
-    forced: bool = True
+    enforced_by_snowflake: bool = False
+    complete: bool = False
+    forceable: bool = True

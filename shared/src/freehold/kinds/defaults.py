@@ -6,12 +6,12 @@ from decimal import Decimal
 from freehold import bodies
 from freehold.identifiers import split
 
-_NUMBER = re.compile(r"[-+]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
-_STRING = re.compile(r"'(?:[^'\\]|'')*'")
-_TRUTH = {"TRUE": True, "FALSE": False}
+_NUMBER_LITERAL = re.compile(r"[-+]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
+_STRING_LITERAL = re.compile(r"'(?:[^'\\]|'')*'")
+_BOOLEAN_LITERALS = {"TRUE": True, "FALSE": False}
 
 
-def same(desired: str, observed: str | None) -> bool | None:
+def defaults_equal(desired: str, observed: str | None) -> bool | None:
     """Return whether two column defaults are equal, or None if that cannot be determined.
 
     Args:
@@ -20,15 +20,15 @@ def same(desired: str, observed: str | None) -> bool | None:
     """
     if observed is None:
         return desired.strip().upper() == "NULL"
-    if is_sequence(desired) and is_sequence(observed):
+    if is_sequence_default(desired) and is_sequence_default(observed):
         return _same_sequence(desired, observed)
-    if _canonical(desired) == _canonical(observed):
+    if _normalize_default(desired) == _normalize_default(observed):
         return True
-    one, other = _literal(desired.strip()), _literal(observed.strip())
-    return one == other if one is not None and type(one) is type(other) else None
+    left, right = _parse_literal(desired.strip()), _parse_literal(observed.strip())
+    return left == right if left is not None and type(left) is type(right) else None
 
 
-def is_sequence(default: str | None) -> bool:
+def is_sequence_default(default: str | None) -> bool:
     """Return whether a default is the NEXTVAL of a sequence."""
     return default is not None and default.upper().endswith(".NEXTVAL")
 
@@ -39,19 +39,19 @@ def _same_sequence(desired: str, observed: str) -> bool:
     The spec may omit the database and schema.
     """
     try:
-        wanted = ".".join(split(desired))
+        desired_name = ".".join(split(desired))
     except ValueError:
         return False
-    return ("." + observed.replace('"', "")).endswith("." + wanted.replace('"', ""))
+    return ("." + observed.replace('"', "")).endswith("." + desired_name.replace('"', ""))
 
 
-def _canonical(text: str) -> str:
+def _normalize_default(text: str) -> str:
     """Normalize an expression so that CURRENT_TIMESTAMP and CURRENT_TIMESTAMP() are equal."""
-    return " ".join(bodies.canonical(text)).replace(" ( )", "")
+    return " ".join(bodies.canonical_tokens(text)).replace(" ( )", "")
 
 
-def _literal(text: str) -> object:
+def _parse_literal(text: str) -> object:
     """Return the value of a literal, or None for any other expression."""
-    if _NUMBER.fullmatch(text):
+    if _NUMBER_LITERAL.fullmatch(text):
         return Decimal(text)
-    return text if _STRING.fullmatch(text) else _TRUTH.get(text.upper())
+    return text if _STRING_LITERAL.fullmatch(text) else _BOOLEAN_LITERALS.get(text.upper())

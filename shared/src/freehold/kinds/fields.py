@@ -21,12 +21,12 @@ from freehold.kinds.observers import column, option, parameter_value
 from freehold.kinds.property import (
     KEEP,
     UNSET,
+    AlterBuilder,
     Change,
-    Differ,
-    DoneOn,
-    Observe,
-    OwnStatements,
-    Place,
+    ClausePosition,
+    DiffFunction,
+    FieldReader,
+    IgnoredError,
     Property,
     Reset,
 )
@@ -36,32 +36,32 @@ from freehold.observation import UNKNOWN
 from freehold.sql import Sql
 
 
-def _field(facts: Property, *, alias: str | None = None, required: bool = False, **constraints: Any) -> Any:
+def _field(metadata: Property, *, alias: str | None = None, required: bool = False, **constraints: Any) -> Any:
     default = ... if required else constraints.pop("default", None)
-    return Field(default=default, alias=alias, json_schema_extra=facts, repr=not facts.secret, **constraints)
+    return Field(default=default, alias=alias, json_schema_extra=metadata, repr=not metadata.secret, **constraints)
 
 
 def prop(
     keyword: str,
     *,
-    joint: str = " = ",
+    operator: str = " = ",
     show: str | None = None,
     missing: object = UNKNOWN,
-    observe: Observe | None = None,
+    observe: FieldReader | None = None,
     source: str = "",
     codec: Codec | None = None,
     reset: Reset = UNSET,
     create: bool = True,
     create_only: bool = False,
-    own_statement: bool = False,
+    separate_statement: bool = False,
     clause: Callable[[Any], Sql | None] | None = None,
     recreate_when: Callable[[Any, Any], bool] | None = None,
-    place: Place = Place.PROPERTIES,
+    position: ClausePosition = ClausePosition.PROPERTIES,
     details: tuple[str, ...] = (),
     check: Callable[[Any], object] | None = None,
     secret: bool = False,
     on_change: bool = False,
-    done_on: DoneOn | None = None,
+    ignored_error: IgnoredError | None = None,
     shared: bool = False,
     alias: str | None = None,
     required: bool = False,
@@ -81,27 +81,27 @@ def prop(
         alias: Manifest name, if it is not the camelCase form of the attribute.
         constraints: Pydantic constraints, such as `ge`, `le` or `max_length`.
     """
-    facts = Property(
+    metadata = Property(
         sql=keyword,
-        joint=joint,
+        operator=operator,
         codec=codec if codec is not None else INFERRED,
         observe=observe if observe or not show else column(show, missing=missing),
         source=f"show.{show}" if show else source,
         reset=reset,
         create=create,
         create_only=create_only,
-        own_statement=own_statement,
+        separate_statement=separate_statement,
         clause=clause,
         recreate_when=recreate_when,
-        place=place,
+        position=position,
         details=details,
         check=check,
         secret=secret,
         on_change=on_change,
-        done_on=done_on,
+        ignored_error=ignored_error,
         shared=shared,
     )
-    return _field(facts, alias=alias, required=required, **constraints)
+    return _field(metadata, alias=alias, required=required, **constraints)
 
 
 def parameter(
@@ -110,8 +110,8 @@ def parameter(
     codec: Codec | None = None,
     create: bool = True,
     or_alter: bool | None = None,
-    own_statement: bool = False,
-    place: Place = Place.PROPERTIES,
+    separate_statement: bool = False,
+    position: ClausePosition = ClausePosition.PROPERTIES,
     check: Callable[[Any], object] | None = None,
     alias: str | None = None,
     **constraints: Any,
@@ -120,47 +120,49 @@ def parameter(
 
     `key` is the parameter's name in Snowflake. See `prop` and `Property` for the other arguments.
     """
-    facts = Property(
+    metadata = Property(
         sql=key,
         codec=codec if codec is not None else INFERRED,
         observe=parameter_value(key),
         source=f"parameters.{key}",
         create=create,
         or_alter=or_alter,
-        own_statement=own_statement,
-        place=place,
+        separate_statement=separate_statement,
+        position=position,
         check=check,
     )
-    return _field(facts, alias=alias, **constraints)
+    return _field(metadata, alias=alias, **constraints)
 
 
-def keyword(word: str, *, place: Place, observe: Observe | None = None, source: str = "show.options") -> Any:
+def keyword(
+    word: str, *, position: ClausePosition, observe: FieldReader | None = None, source: str = "show.options"
+) -> Any:
     """Declare a flag that adds a keyword to CREATE and that ALTER cannot change.
 
     By default the flag is observed in the `options` column of SHOW.
     """
-    facts = Property(
+    metadata = Property(
         sql=word,
         codec=Boolean(),
         observe=observe or option(word),
         source=source,
         change=Change.RECREATE,
-        unset=False,
+        server_default=False,
         reset=KEEP,
-        place=place,
-        clause=lambda value: sql.words(word) if value else None,
+        position=position,
+        clause=lambda value: sql.keywords(word) if value else None,
     )
-    return _field(facts)
+    return _field(metadata)
 
 
 def custom(
     *,
-    alter: OwnStatements,
-    observe: Observe | None = None,
+    alter: AlterBuilder,
+    observe: FieldReader | None = None,
     source: str = "",
     clause: Callable[[Any], Sql | None] | None = None,
     codec: Codec | None = None,
-    place: Place = Place.PROPERTIES,
+    position: ClausePosition = ClausePosition.PROPERTIES,
     details: tuple[str, ...] = (),
     reset: Reset = UNSET,
     recreate_when: Callable[[Any, Any], bool] | None = None,
@@ -172,15 +174,15 @@ def custom(
     **constraints: Any,
 ) -> Any:
     """Declare a field with its own ALTER statements. Without `clause`, it is set right after CREATE."""
-    facts = Property(
+    metadata = Property(
         codec=codec or Codec(),
         observe=observe,
         source=source,
         create=clause is not None,
         clause=clause,
         alter=alter,
-        own_statement=True,
-        place=place,
+        separate_statement=True,
+        position=position,
         details=details,
         reset=reset,
         recreate_when=recreate_when,
@@ -188,21 +190,21 @@ def custom(
         or_alter=or_alter,
         shared=shared,
     )
-    return _field(facts, alias=alias, required=required, **constraints)
+    return _field(metadata, alias=alias, required=required, **constraints)
 
 
 def items(
     model: type[BaseModel | str],
     *,
-    differ: Differ,
+    diff: DiffFunction,
     codec: Codec,
-    observe: Observe,
+    observe: FieldReader,
     source: str,
     details: tuple[str, ...],
     clause: Callable[[Any], Sql | None] | None = None,
-    redefinition: Callable[[Any], Sql | None] | None = None,
+    create_or_alter_clause: Callable[[Any], Sql | None] | None = None,
     change: Change = Change.ALTER,
-    unset: Any = None,
+    server_default: Any = None,
     **constraints: Any,
 ) -> Any:
     """Declare a list that is compared item by item. With `clause`, the items go inside the parentheses of CREATE.
@@ -214,21 +216,21 @@ def items(
         change: The minimum operation that a change to any item requires.
         constraints: Pydantic constraints.
     """
-    facts = Property(
+    metadata = Property(
         codec=codec,
         observe=observe,
         source=source,
         create=clause is not None,
         clause=clause,
-        redefinition=redefinition,
-        place=Place.ELEMENTS,
+        create_or_alter_clause=create_or_alter_clause,
+        position=ClausePosition.ELEMENTS,
         items=model,
-        differ=differ,
+        diff=diff,
         details=details,
         change=change,
-        unset=unset,
+        server_default=server_default,
     )
-    return Field(json_schema_extra=facts, **constraints)
+    return Field(json_schema_extra=metadata, **constraints)
 
 
 def attribute(
@@ -250,7 +252,7 @@ def attribute(
         details: Detail queries that are needed while any item sets the attribute.
         constraints: Pydantic constraints.
     """
-    facts = Property(
+    metadata = Property(
         reset=reset,
         change=change,
         codec=codec or Codec(),
@@ -259,10 +261,10 @@ def attribute(
         shared=shared,
         item=True,
     )
-    return _field(facts, **constraints)
+    return _field(metadata, **constraints)
 
 
-def own_name() -> Any:
+def object_name() -> Any:
     """Declare the object's name in Snowflake, which is required and immutable."""
     return Field(json_schema_extra=Property(change=Change.IDENTITY))
 
@@ -289,12 +291,12 @@ def checked(check: Callable[[Any], object], **constraints: Any) -> Any:
 def ref(
     kind: str,
     *,
-    instead_of: str,
+    resolves_to: str,
     parent: bool = False,
     qualified: bool = False,
-    within: tuple[str, ...] = (),
-    by_name: bool = False,
-    beside: bool = False,
+    container_fields: tuple[str, ...] = (),
+    weak: bool = False,
+    same_schema: bool = False,
     **constraints: Any,
 ) -> Any:
     """Declare a reference to another resource, or a list of references, as an alternative to a plain name.
@@ -308,16 +310,16 @@ def ref(
         constraints: Pydantic constraints.
     """
     change = Change.IDENTITY if parent else Change.ALTER
-    facts = Property(
+    metadata = Property(
         reference=kind,
-        instead_of=instead_of,
+        resolves_to=resolves_to,
         change=change,
         qualified=qualified,
-        within=within,
-        by_name=by_name,
-        beside=beside,
+        container_fields=container_fields,
+        weak=weak,
+        same_schema=same_schema,
     )
-    return _field(facts, **constraints)
+    return _field(metadata, **constraints)
 
 
 def action(*, alias: str | None = None) -> Any:
@@ -325,15 +327,20 @@ def action(*, alias: str | None = None) -> Any:
     return _field(Property(create_only=True, create=False), alias=alias)
 
 
-def unsupported(why: str, **constraints: Any) -> Any:
+def unsupported(reason: str, **constraints: Any) -> Any:
     """Declare a field that exists for manifest compatibility and that this release rejects with `reason`."""
-    return _field(Property(unsupported=why), **constraints)
+    return _field(Property(unsupported=reason), **constraints)
 
 
-def comment(*, reset: Reset = UNSET, own_statement: bool = False) -> Any:
+def comment(*, reset: Reset = UNSET, separate_statement: bool = False) -> Any:
     """Declare the COMMENT property."""
     return prop(
-        "COMMENT", show="comment", codec=Comment(), reset=reset, own_statement=own_statement, max_length=1_000_000
+        "COMMENT",
+        show="comment",
+        codec=Comment(),
+        reset=reset,
+        separate_statement=separate_statement,
+        max_length=1_000_000,
     )
 
 

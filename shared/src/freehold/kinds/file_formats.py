@@ -18,10 +18,10 @@ from pydantic import Field
 from freehold import sql
 from freehold.kinds.fields import prop
 from freehold.kinds.model import Model
-from freehold.kinds.property import KEEP, Observe, Property, Reset, set_to
+from freehold.kinds.property import KEEP, FieldReader, Property, Reset, set_to
 from freehold.kinds.resource import Rule
-from freehold.kinds.spec_fields import INFERRED, SpecField, properties
-from freehold.kinds.values import Codec, Comment, Word
+from freehold.kinds.spec_fields import INFERRED, SpecField, spec_fields
+from freehold.kinds.values import Choice, Codec, Comment
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
@@ -32,69 +32,69 @@ _ESCAPED = re.compile(
     """,
     re.VERBOSE,
 )
-_PRINTED = re.compile(r"\\(?:u(?P<unicode>(?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})|(?P<sign>.))", re.DOTALL)
-_SIGNS = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "f": "\f"}
+_DESCRIBE_ESCAPE = re.compile(r"\\(?:u(?P<unicode>(?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})|(?P<sign>.))", re.DOTALL)
+_ESCAPE_CHARS = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "f": "\f"}
 
-LONGEST_DELIMITER = 20
+MAX_DELIMITER_LENGTH = 20
 """Maximum length of a delimiter, in characters."""
 
 
-def characters(text: str) -> str:
+def decode_escapes(text: str) -> str:
     """Decode the escape sequences and hex or octal values in an option value."""
-    return _ESCAPED.sub(_character, text)
+    return _ESCAPED.sub(_decode_match, text)
 
 
-def _character(found: re.Match[str]) -> str:
-    if found["bytes"]:
-        spelled = bytes.fromhex(found["bytes"].removeprefix("0x").replace(r"\x", ""))
-        return spelled.decode(errors="replace")
-    return chr(int(found["octal"], 8)) if found["octal"] else _sign(found)
+def _decode_match(match: re.Match[str]) -> str:
+    if match["bytes"]:
+        raw = bytes.fromhex(match["bytes"].removeprefix("0x").replace(r"\x", ""))
+        return raw.decode(errors="replace")
+    return chr(int(match["octal"], 8)) if match["octal"] else _decode_simple_escape(match)
 
 
-def _sign(found: re.Match[str]) -> str:
-    return chr(int(found["unicode"], 16)) if found["unicode"] else _SIGNS.get(found["sign"], found["sign"])
+def _decode_simple_escape(match: re.Match[str]) -> str:
+    return chr(int(match["unicode"], 16)) if match["unicode"] else _ESCAPE_CHARS.get(match["sign"], match["sign"])
 
 
-def unprinted(text: str) -> str:
+def unescape_described(text: str) -> str:
     """Decode the escapes that DESCRIBE prints for quotes, backslashes and control characters."""
-    return _PRINTED.sub(_sign, text)
+    return _DESCRIBE_ESCAPE.sub(_decode_simple_escape, text)
 
 
 @dataclass(frozen=True)
-class Characters(Codec):
+class CharactersCodec(Codec):
     """Codec for a string that may contain escapes, or for a keyword such as NONE or AUTO.
 
     Attributes:
         keyword: Value that is rendered unquoted. Snowflake would read it literally if it were quoted.
     """
 
-    word: str
+    keyword: str
 
     def canonical(self, value: Any) -> str:
         text = str(value)
-        return self.word if text.upper() == self.word else characters(text)
+        return self.keyword if text.upper() == self.keyword else decode_escapes(text)
 
     def read(self, raw: object) -> str:
         text = str(raw)
-        return self.word if text.upper() == self.word else text
+        return self.keyword if text.upper() == self.keyword else text
 
     def render(self, value: Any) -> Sql:
         text = self.canonical(value)
-        return sql.words(self.word) if text == self.word else sql.literal_in_line(text)
+        return sql.keywords(self.keyword) if text == self.keyword else sql.single_line_literal(text)
 
 
-class _Encoding(Word):
+class _EncodingCodec(Choice):
     """Codec for a character set name. Hyphens are ignored."""
 
     def canonical(self, value: Any) -> Any:
         return super().canonical(str(value).replace("-", ""))
 
 
-class _Nulls(Codec):
+class _NullIfCodec(Codec):
     """Codec for the ordered NULL_IF strings. SHOW prints a list, but DESCRIBE prints an ambiguous joined string."""
 
     def render(self, value: Sequence[str]) -> Sql:
-        return sql.sql("({all})", all=sql.join(map(sql.literal_in_line, value), ", "))
+        return sql.sql("({all})", all=sql.join(map(sql.single_line_literal, value), ", "))
 
     def canonical(self, value: Sequence[str]) -> tuple[str, ...]:
         return tuple(value)
@@ -107,7 +107,7 @@ class _Nulls(Codec):
 
 
 @dataclass(frozen=True)
-class Option(Property):
+class FormatOption(Property):
     """The property of a file format option.
 
     Attributes:
@@ -118,16 +118,16 @@ class Option(Property):
 
 
 @lru_cache(maxsize=64)
-def _parsed(text: str) -> Any:
+def _parse_json(text: str) -> Any:
     return orjson.loads(text)
 
 
-def _shown(keyword: str) -> Observe:
+def _option_observer(keyword: str) -> FieldReader:
     """Return an observer for an option in the format_options column, which has only the options of the format's type."""
 
     def read(observation: Observation) -> object:
         text = observation.row.get("format_options")
-        return _parsed(text).get(keyword, UNKNOWN) if isinstance(text, str) and text else UNKNOWN
+        return _parse_json(text).get(keyword, UNKNOWN) if isinstance(text, str) and text else UNKNOWN
 
     return read
 
@@ -139,7 +139,7 @@ def _option(
     *,
     codec: Codec = INFERRED,
     check: Callable[[Any], object] | None = None,
-    own_statement: bool = False,
+    separate_statement: bool = False,
     **constraints: Any,
 ) -> Any:
     """An option.
@@ -150,117 +150,137 @@ def _option(
         default: what it goes back to, as it has no UNSET; perhaps by the spec.
         codec: as a property has it.
         check: likewise.
-        own_statement: likewise.
+        separate_statement: likewise.
         constraints: pydantic's.
     """
-    facts = Option(
+    option = FormatOption(
         sql=keyword,
         types=tuple(types.split()),
         codec=codec,
-        observe=_shown(keyword),
+        observe=_option_observer(keyword),
         source=f"show.format_options.{keyword}",
-        reset=Reset(of=default) if callable(default) else set_to(default),
-        own_statement=own_statement,
+        reset=Reset(from_spec=default) if callable(default) else set_to(default),
+        separate_statement=separate_statement,
         check=check,
     )
-    return Field(default=None, json_schema_extra=facts, **constraints)
+    return Field(default=None, json_schema_extra=option, **constraints)
 
 
-def _once(text: str) -> None:
+def _check_unambiguous(text: str) -> None:
     """Reject a value that decodes to another escape sequence, because Snowflake could read it either way."""
-    spelled = characters(text)
-    if characters(spelled) != spelled:
-        raise ValueError(f"it spells {spelled!r}, which is an escape sequence itself: write the characters as they are")
+    decoded = decode_escapes(text)
+    if decode_escapes(decoded) != decoded:
+        raise ValueError(f"it spells {decoded!r}, which is an escape sequence itself: write the characters as they are")
 
 
-def _short(text: str) -> None:
-    _once(text)
-    if len(characters(text)) > LONGEST_DELIMITER:
-        raise ValueError(f"a delimiter has at most {LONGEST_DELIMITER} characters: {text!r}")
+def _check_delimiter(text: str) -> None:
+    _check_unambiguous(text)
+    if len(decode_escapes(text)) > MAX_DELIMITER_LENGTH:
+        raise ValueError(f"a delimiter has at most {MAX_DELIMITER_LENGTH} characters: {text!r}")
 
 
-def _single(text: str) -> None:
-    if text.upper() != "NONE" and len(characters(text)) != 1:
+def _check_single_character(text: str) -> None:
+    if text.upper() != "NONE" and len(decode_escapes(text)) != 1:
         raise ValueError(f"one character is needed, its escape sequence, or NONE: {text!r}")
 
 
-def _enclosing(text: str) -> None:
-    if text.upper() != "NONE" and characters(text) not in ("'", '"'):
+def _check_quote(text: str) -> None:
+    if text.upper() != "NONE" and decode_escapes(text) not in ("'", '"'):
         raise ValueError(f"a single or a double quote is needed, or NONE: {text!r}")
 
 
-_ALL = "CSV JSON AVRO ORC PARQUET XML"
-_NONE, _AUTO = Characters("NONE"), Characters("AUTO")
+_ALL_TYPES = "CSV JSON AVRO ORC PARQUET XML"
+_CHARS_OR_NONE, _CHARS_OR_AUTO = CharactersCodec("NONE"), CharactersCodec("AUTO")
 
 
 class FormatOptions(Model):
     """A file format type and its options."""
 
     type: Literal["CSV", "JSON", "AVRO", "ORC", "PARQUET", "XML"] = prop(
-        "TYPE", show="type", codec=Word(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
+        "TYPE", show="type", codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True
     )
     """What the files are. No change leads from one to another."""
     compression: (
         Literal["AUTO", "GZIP", "BZ2", "BROTLI", "ZSTD", "DEFLATE", "RAW_DEFLATE", "NONE", "LZO", "SNAPPY"] | None
-    ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Word(quoted=False))
+    ) = _option("COMPRESSION", "CSV JSON AVRO PARQUET XML", "AUTO", codec=Choice(quoted=False))
     """How files are compressed. AUTO looks at the file; of PARQUET it means SNAPPY."""
     record_delimiter: str | None = _option(
-        "RECORD_DELIMITER", "CSV", "\n", codec=_NONE, check=_short, min_length=1, max_length=256
+        "RECORD_DELIMITER", "CSV", "\n", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
     )
     r"""What ends a record: characters, escape sequences (\n), hex (\xC2\xA2) or octal values, or NONE."""
     field_delimiter: str | None = _option(
-        "FIELD_DELIMITER", "CSV", ",", codec=_NONE, check=_short, min_length=1, max_length=256
+        "FIELD_DELIMITER", "CSV", ",", codec=_CHARS_OR_NONE, check=_check_delimiter, min_length=1, max_length=256
     )
     """What ends a field, spelled as recordDelimiter."""
     multi_line: bool | None = _option("MULTI_LINE", "CSV JSON", True)
     """Whether a record may go over several lines."""
     file_extension: str | None = _option("FILE_EXTENSION", "CSV JSON", "", codec=Comment(), max_length=256)
     """Extension of files that are unloaded; by default it follows from type and compression."""
-    parse_header: bool | None = _option("PARSE_HEADER", "CSV", False, own_statement=True)
+    parse_header: bool | None = _option("PARSE_HEADER", "CSV", False, separate_statement=True)
     """Whether the first row has the names of columns."""
     skip_header: int | None = _option("SKIP_HEADER", "CSV", 0, ge=0)
     """Lines at the start of a file that are skipped."""
     skip_blank_lines: bool | None = _option("SKIP_BLANK_LINES", "CSV", False)
     """Whether blank lines are skipped; else they end in an error."""
     date_format: str | None = _option(
-        "DATE_FORMAT", "CSV JSON", "AUTO", codec=_AUTO, check=_once, min_length=1, max_length=256
+        "DATE_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
     )
     """Format of dates, or AUTO."""
     time_format: str | None = _option(
-        "TIME_FORMAT", "CSV JSON", "AUTO", codec=_AUTO, check=_once, min_length=1, max_length=256
+        "TIME_FORMAT", "CSV JSON", "AUTO", codec=_CHARS_OR_AUTO, check=_check_unambiguous, min_length=1, max_length=256
     )
     """Format of times, or AUTO."""
     timestamp_format: str | None = _option(
-        "TIMESTAMP_FORMAT", "CSV JSON", "AUTO", codec=_AUTO, check=_once, min_length=1, max_length=256
+        "TIMESTAMP_FORMAT",
+        "CSV JSON",
+        "AUTO",
+        codec=_CHARS_OR_AUTO,
+        check=_check_unambiguous,
+        min_length=1,
+        max_length=256,
     )
     """Format of timestamps, or AUTO."""
     binary_format: Literal["HEX", "BASE64", "UTF8"] | None = _option(
-        "BINARY_FORMAT", "CSV JSON", "HEX", codec=Word(quoted=False)
+        "BINARY_FORMAT", "CSV JSON", "HEX", codec=Choice(quoted=False)
     )
     """How binary values are written as text."""
-    escape: str | None = _option("ESCAPE", "CSV", "NONE", codec=_NONE, check=_single, min_length=1, max_length=16)
+    escape: str | None = _option(
+        "ESCAPE", "CSV", "NONE", codec=_CHARS_OR_NONE, check=_check_single_character, min_length=1, max_length=16
+    )
     """The character that escapes others in every field, or NONE."""
     escape_unenclosed_field: str | None = _option(
-        "ESCAPE_UNENCLOSED_FIELD", "CSV", "\\", codec=_NONE, check=_single, min_length=1, max_length=16
+        "ESCAPE_UNENCLOSED_FIELD",
+        "CSV",
+        "\\",
+        codec=_CHARS_OR_NONE,
+        check=_check_single_character,
+        min_length=1,
+        max_length=16,
     )
     """The character that escapes others in fields without enclosure, or NONE. By default the backslash."""
     trim_space: bool | None = _option("TRIM_SPACE", "CSV JSON AVRO ORC PARQUET", False)
     """Whether blanks around values are removed."""
     field_optionally_enclosed_by: str | None = _option(
-        "FIELD_OPTIONALLY_ENCLOSED_BY", "CSV", "NONE", codec=_NONE, check=_enclosing, min_length=1, max_length=16
+        "FIELD_OPTIONALLY_ENCLOSED_BY",
+        "CSV",
+        "NONE",
+        codec=_CHARS_OR_NONE,
+        check=_check_quote,
+        min_length=1,
+        max_length=16,
     )
     """The single or double quote around texts, or NONE."""
     null_if: list[Annotated[str, Field(max_length=1024)]] | None = _option(
         "NULL_IF",
         "CSV JSON AVRO ORC PARQUET",
         lambda options: (r"\N",) if options.type == "CSV" else (),
-        codec=_Nulls(),
+        codec=_NullIfCodec(),
         max_length=100,
     )
     r"""Texts that stand for NULL, as they stand in the file. By default \N in CSV, and none elsewhere."""
     error_on_column_count_mismatch: bool | None = _option("ERROR_ON_COLUMN_COUNT_MISMATCH", "CSV", True)
     """Whether another number of fields than the table has columns is an error."""
-    replace_invalid_characters: bool | None = _option("REPLACE_INVALID_CHARACTERS", _ALL, False)
+    replace_invalid_characters: bool | None = _option("REPLACE_INVALID_CHARACTERS", _ALL_TYPES, False)
     """Whether invalid UTF-8 is replaced."""
     empty_field_as_null: bool | None = _option("EMPTY_FIELD_AS_NULL", "CSV", True)
     """Whether an empty field is NULL."""
@@ -274,7 +294,7 @@ class FormatOptions(Model):
             "WINDOWS1251", "WINDOWS1252", "WINDOWS1253", "WINDOWS1254", "WINDOWS1255", "WINDOWS1256",
         ]
         | None
-    ) = _option("ENCODING", "CSV", "UTF8", codec=_Encoding(quoted=False))  # fmt: skip
+    ) = _option("ENCODING", "CSV", "UTF8", codec=_EncodingCodec(quoted=False))  # fmt: skip
     """Character set of the files."""
     enable_octal: bool | None = _option("ENABLE_OCTAL", "JSON", False)
     """Whether numbers may be octal."""
@@ -304,18 +324,20 @@ class FormatOptions(Model):
     """Whether numbers and Booleans stay texts."""
 
 
-def options_of(model: type[Model]) -> tuple[SpecField, ...]:
+def option_fields(model: type[Model]) -> tuple[SpecField, ...]:
     """Return the fields of a model that are file format options. TYPE is not included."""
-    return tuple(each for each in properties(model) if isinstance(each.facts, Option))
+    return tuple(each for each in spec_fields(model) if isinstance(each.property, FormatOption))
 
 
 def _rules() -> Iterator[Rule]:
-    for each in options_of(FormatOptions):
-        types = each.facts.types  # type: ignore[attr-defined]  # always an Option here
-        if set(types) != set(_ALL.split()):
-            has = " and ".join((", ".join(types[:-1]), types[-1])) if types[1:] else types[0]
+    for each in option_fields(FormatOptions):
+        types = each.property.types  # type: ignore[attr-defined]  # always an Option here
+        if set(types) != set(_ALL_TYPES.split()):
+            type_list = " and ".join((", ".join(types[:-1]), types[-1])) if types[1:] else types[0]
             yield Rule(
-                f"!has(self.{each.name}) || self.type in {list(types)}", f"{each.name} is an option of {has}", each.name
+                f"!has(self.{each.name}) || self.type in {list(types)}",
+                f"{each.name} is an option of {type_list}",
+                each.name,
             )
     yield Rule(
         "!has(self.compression) || (self.type == 'PARQUET' ? self.compression in ['AUTO', 'LZO', 'SNAPPY', 'NONE'] : "
@@ -345,10 +367,10 @@ FORMAT_RULES = tuple(_rules())
 """Validation rules for combinations of options."""
 
 
-def faults(options: FormatOptions) -> tuple[str, ...]:
+def delimiter_errors(options: FormatOptions) -> tuple[str, ...]:
     """Return a validation error if one delimiter contains the other, which CEL cannot check."""
     field, record = (
-        _NONE.canonical(each) for each in (options.field_delimiter or ",", options.record_delimiter or "\n")
+        _CHARS_OR_NONE.canonical(each) for each in (options.field_delimiter or ",", options.record_delimiter or "\n")
     )
     if "NONE" in (field, record) or not (field in record or record in field):
         return ()

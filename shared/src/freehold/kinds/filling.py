@@ -5,16 +5,16 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from freehold.identity import Slot
+from freehold.identity import Binding
 from freehold.observation import Row
 from freehold.sql import Sql
 
-UNDATED = datetime(1, 1, 1, tzinfo=UTC)
+NO_TIMESTAMP = datetime(1, 1, 1, tzinfo=UTC)
 """Placeholder creation time for bindings that have no timestamp in Snowflake."""
 
 
 @dataclass(frozen=True, slots=True)
-class Listing:
+class ListQuery:
     """A query that lists many bindings.
 
     Attributes:
@@ -31,36 +31,36 @@ class Listing:
     complete: bool = True
 
 
-def oldest(rows: Sequence[Row]) -> Row:
-    """Merge duplicate rows into the oldest one, listing all grantors in `granted_by`."""
-    found = min(rows, key=lambda row: row["created_on"])  # type: ignore[arg-type,return-value]
+def merge_into_oldest(rows: Sequence[Row]) -> Row:
+    """Merge duplicate rows into the oldest one, listing all grantors in `format_grantors`."""
+    oldest_row = min(rows, key=lambda row: row["created_on"])  # type: ignore[arg-type,return-value]
     if len(rows) == 1:
-        return found
+        return oldest_row
     grantors = sorted({str(row["granted_by"]) for row in rows if row.get("granted_by")})
-    return {**found, "granted_by": ", ".join(grantors)}
+    return {**oldest_row, "granted_by": ", ".join(grantors)}
 
 
 @dataclass(frozen=True)
-class Filling:
+class BindingStatements:
     """Statements that list, bind and unbind a binding. They replace SHOW ... LIKE, CREATE and DROP."""
 
-    show: Callable[[Slot], Listing]
-    fills: Callable[[Slot, Row], bool]
-    fill: Callable[[Slot, Any], Sql]
-    empty: Callable[[Slot, bool], Sql | None]
+    show: Callable[[Binding], ListQuery]
+    fills: Callable[[Binding, Row], bool]
+    fill: Callable[[Binding, Any], Sql]
+    empty: Callable[[Binding, bool], Sql | None]
     value: tuple[str, ...] = ()
-    refill: Callable[[Slot, Any], Sql] | None = None
-    merge: Callable[[Sequence[Row]], Row] = oldest
-    named: Callable[[Slot, Row], Slot] = lambda slot, _row: slot
-    refused: Callable[[Slot], str] = lambda _slot: ""
+    refill: Callable[[Binding, Any], Sql] | None = None
+    merge: Callable[[Sequence[Row]], Row] = merge_into_oldest
+    named: Callable[[Binding, Row], Binding] = lambda binding, _row: binding
+    refused: Callable[[Binding], str] = lambda _slot: ""
     free: Callable[[Row, str], bool] = lambda _row, _role: False
     granted: bool = False
     takes_back: Callable[[Any], bool] = lambda _spec: False
     taken_back: Callable[[str], Any] = lambda _role: None
 
-    def row(self, slot: Slot, rows: Iterable[Row]) -> Row | None:
+    def find_row(self, binding: Binding, rows: Iterable[Row]) -> Row | None:
         """Return the row of the binding, or None if it is unbound."""
-        found = [row for row in rows if self.fills(slot, row)]
+        matching = [row for row in rows if self.fills(binding, row)]
         if self.value:
-            found = [{**row, "created_on": UNDATED} for row in found]
-        return self.merge(found) if found else None
+            matching = [{**row, "created_on": NO_TIMESTAMP} for row in matching]
+        return self.merge(matching) if matching else None

@@ -9,123 +9,135 @@ import re
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 
 from freehold import datatypes, privileges, slots, sql
-from freehold.identifiers import InvalidName, printed, split_in_schema
-from freehold.identity import Name, Slot, split_arguments
+from freehold.identifiers import InvalidName, printed_forms, split_in_schema
+from freehold.identity import Binding, Name, split_arguments
 from freehold.kinds import inherited_grants, object_references
-from freehold.kinds.assignments import grant, revoke, shown_type
+from freehold.kinds.assignments import grant_statement, normalize_type, revoke_statement
 from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.filling import Filling, Listing
-from freehold.kinds.grant_fields import Future, GrantSpec, Objects, OnSchema, OnSchemaObject
+from freehold.kinds.filling import BindingStatements, ListQuery
+from freehold.kinds.grant_fields import AllObjects, FutureObjects, GrantSpec, OnSchema, OnSchemaObject
 from freehold.kinds.kind import Kind
-from freehold.kinds.names import Requested, named_in
+from freehold.kinds.names import ResourceRef, resolve_field
 from freehold.observation import Row
-from freehold.securables import SECURABLES, of_plural
-from freehold.slots import Phrase
+from freehold.securables import SECURABLES, type_for_plural
+from freehold.slots import BindingPart
 from freehold.sql import Sql
 
-Securable = Generator[Requested, SnowflakeSpec, Phrase]
+SecurableResolver = Generator[ResourceRef, SnowflakeSpec, BindingPart]
 """Generator that resolves the securable of a grant. It is driven like `Parts`."""
 
-_NO_PRIVILEGES = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
+_NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
 """Leading keywords of GRANT forms that are not a single privilege.
 
 SHOW GRANTS has no row with these keywords, so such grants could be neither observed nor revoked.
 """
 _IMPORTED = "IMPORTED PRIVILEGES"
-_OF_SHARES = "REFERENCE_USAGE"
+_SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
 _ACCOUNTADMIN = "ACCOUNTADMIN"
-_ALL = (
+_ALL_PRIVILEGES_WARNING = (
     "spec.allPrivileges: GRANT ALL isn't sent, but each privilege granted by itself: one that Snowflake adds after "
     "this release isn't among them"
 )
-_ROUTINES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
-_TABLE = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
-_ROUTINE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
+_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
+_TABLE_ARGUMENT = re.compile(r"\s*TABLE\s*\((.+)\)\s*", re.IGNORECASE | re.DOTALL)
+_ROUTINE_SIGNATURE = re.compile(r"((?:\"(?:[^\"]|\"\")++\"|[^\"(])++)\((.*)\)", re.DOTALL)
 
 
-def schema(given: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
+def resolve_schema(selector: OnSchema, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
     """Resolve the securable of an onSchema grant.
 
     Raises:
         InvalidName: A name is invalid.
     """
-    if given.schema_name or given.schema_ref:
-        return slots.of("SCHEMA", *(yield from named_in(given, "schema_name", namespace, kinds, "onSchema.")))
-    if given.all_schemas_in_database or given.all_schemas_in_database_ref:
-        database = yield from named_in(given, "all_schemas_in_database", namespace, kinds, "onSchema.")
-        return slots.all_in("SCHEMAS", slots.of("DATABASE", *database))
-    database = yield from named_in(given, "future_schemas_in_database", namespace, kinds, "onSchema.")
-    return slots.future_in("SCHEMAS", slots.of("DATABASE", *database))
+    if selector.schema_name or selector.schema_ref:
+        return slots.object_part(
+            "SCHEMA", *(yield from resolve_field(selector, "schema_name", namespace, kinds, "onSchema."))
+        )
+    if selector.all_schemas_in_database or selector.all_schemas_in_database_ref:
+        database = yield from resolve_field(selector, "all_schemas_in_database", namespace, kinds, "onSchema.")
+        return slots.all_in("SCHEMAS", slots.object_part("DATABASE", *database))
+    database = yield from resolve_field(selector, "future_schemas_in_database", namespace, kinds, "onSchema.")
+    return slots.future_in("SCHEMAS", slots.object_part("DATABASE", *database))
 
 
-def in_schema(given: OnSchemaObject, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
+def resolve_schema_object(selector: OnSchemaObject, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
     """Resolve the securable of an onSchemaObject grant."""
-    if given.all is not None:
-        return (yield from several(slots.all_in, given.all, namespace, kinds, "onSchemaObject.all."))
-    if given.future is not None:
-        return (yield from several(slots.future_in, given.future, namespace, kinds, "onSchemaObject.future."))
-    if given.inherited is not None and given.inherited.in_account:
-        return slots.inherited_in(given.inherited.object_type_plural, slots.ACCOUNT)
-    if given.inherited is not None:
-        return (yield from several(slots.inherited_in, given.inherited, namespace, kinds, "onSchemaObject.inherited."))
-    if given.object_ref is not None:
-        return (yield from object_references.referred(given.object_ref, namespace, kinds, "onSchemaObject."))
-    return named_object(given.object_type or "", given.object_name or "")
+    if selector.all is not None:
+        return (yield from resolve_objects(slots.all_in, selector.all, namespace, kinds, "onSchemaObject.all."))
+    if selector.future is not None:
+        return (
+            yield from resolve_objects(slots.future_in, selector.future, namespace, kinds, "onSchemaObject.future.")
+        )
+    if selector.inherited is not None and selector.inherited.in_account:
+        return slots.inherited_in(selector.inherited.object_type_plural, slots.ACCOUNT)
+    if selector.inherited is not None:
+        return (
+            yield from resolve_objects(
+                slots.inherited_in, selector.inherited, namespace, kinds, "onSchemaObject.inherited."
+            )
+        )
+    if selector.object_ref is not None:
+        return (yield from object_references.resolve(selector.object_ref, namespace, kinds, "onSchemaObject."))
+    return parse_object_name(selector.object_type or "", selector.object_name or "")
 
 
-def several(
-    which: Callable[[str, Phrase], Phrase], given: Objects, namespace: str, kinds: Mapping[str, Kind], place: str
-) -> Securable:
+def resolve_objects(
+    build: Callable[[str, BindingPart], BindingPart],
+    selector: AllObjects,
+    namespace: str,
+    kinds: Mapping[str, Kind],
+    path: str,
+) -> SecurableResolver:
     """Resolve the securable for all, future or inherited objects of a type.
 
     Args:
         build: `all_in`, `future_in` or `inherited_in`.
         path: Field path of `selector` in the spec, with a trailing dot.
     """
-    inside = "SCHEMA" if given.in_schema or given.in_schema_ref else "DATABASE"
-    container = yield from named_in(given, f"in_{inside.lower()}", namespace, kinds, place)
-    return which(given.object_type_plural, slots.of(inside, *container))
+    container_type = "SCHEMA" if selector.in_schema or selector.in_schema_ref else "DATABASE"
+    container = yield from resolve_field(selector, f"in_{container_type.lower()}", namespace, kinds, path)
+    return build(selector.object_type_plural, slots.object_part(container_type, *container))
 
 
-def named_object(object_type: str, text: str) -> Phrase:
+def parse_object_name(object_type: str, text: str) -> BindingPart:
     """Parse the qualified name of a schema-level object, including the argument types of a function or procedure.
 
     Raises:
         InvalidName: The name or an argument type is invalid.
     """
-    if object_type not in _ROUTINES:
-        return slots.of(object_type, *split_in_schema(text))
-    routine = _ROUTINE.fullmatch(text)
+    if object_type not in _ROUTINE_TYPES:
+        return slots.object_part(object_type, *split_in_schema(text))
+    routine = _ROUTINE_SIGNATURE.fullmatch(text)
     if routine is None:
         raise InvalidName(f"a {object_type.lower()} is named with its argument types, as in DB.S.F(NUMBER): {text!r}")
     try:
-        arguments = tuple(map(_argument, split_arguments(routine[2].strip())))
+        arguments = tuple(map(_normalize_argument, split_arguments(routine[2].strip())))
     except datatypes.InvalidDataType as error:
         raise InvalidName(f"{text!r}: {error}") from error
-    return slots.of(object_type, *split_in_schema(routine[1].strip()), arguments=arguments)
+    return slots.object_part(object_type, *split_in_schema(routine[1].strip()), arguments=arguments)
 
 
-def _argument(text: str) -> str:
+def _normalize_argument(text: str) -> str:
     """Normalize an argument type. Data metric functions take `TABLE(...)` arguments."""
-    table = _TABLE.fullmatch(text)
-    found = datatypes.signature(split_arguments(table[1]) if table else [text])
-    return f"TABLE({', '.join(found)})" if table else found[0]
+    table = _TABLE_ARGUMENT.fullmatch(text)
+    types = datatypes.signature(split_arguments(table[1]) if table else [text])
+    return f"TABLE({', '.join(types)})" if table else types[0]
 
 
-def type_in_schema(given: OnSchemaObject | None) -> str:
+def selected_type(selector: OnSchemaObject | None) -> str:
     """Return the singular object type that a selector targets, such as `TABLE`. Return `SCHEMA` for None."""
-    if given is None:
+    if selector is None:
         return "SCHEMA"
-    objects = given.all or given.future or given.inherited
-    return of_plural(objects.object_type_plural).words if objects else given.object_type or ""
+    objects = selector.all or selector.future or selector.inherited
+    return type_for_plural(objects.object_type_plural).keyword if objects else selector.object_type or ""
 
 
-def granted(wanted: Iterable[str], securable: Phrase, grantee: Phrase) -> tuple[Slot, ...]:
+def grant_bindings(privilege_names: Iterable[str], securable: BindingPart, grantee: BindingPart) -> tuple[Binding, ...]:
     """Return one binding per privilege."""
-    return tuple(slots.grant(each, securable, grantee) for each in wanted)
+    return tuple(slots.grant(each, securable, grantee) for each in privilege_names)
 
 
-def wanted(spec: GrantSpec, securable: str) -> tuple[str, ...]:
+def desired_privileges(spec: GrantSpec, securable: str) -> tuple[str, ...]:
     """Return the privileges to grant on an object type, with allPrivileges expanded.
 
     Raises:
@@ -134,69 +146,69 @@ def wanted(spec: GrantSpec, securable: str) -> tuple[str, ...]:
     if not spec.all_privileges:
         return tuple(spec.privileges)
     try:
-        return privileges.every(securable)
+        return privileges.expand_all_privileges(securable)
     except privileges.InvalidPrivilege as error:
         raise InvalidName(f"spec.allPrivileges: {error}") from error
 
 
-def faults(spec: GrantSpec, securable: str) -> Iterator[str]:
+def grant_errors(spec: GrantSpec, securable: str) -> Iterator[str]:
     """Yield validation errors, such as duplicate privileges and privileges that the object type does not support."""
     if spec.all_privileges:
         try:
-            wanted(spec, securable)
+            desired_privileges(spec, securable)
         except InvalidName as error:
             yield str(error)
-    inside: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
-    if inside:
-        yield from object_references.faults(inside.object_ref, inside.object_type, "onSchemaObject.")
-    if inside and inside.inherited and spec.with_grant_option is not None:
+    selector: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
+    if selector:
+        yield from object_references.reference_errors(selector.object_ref, selector.object_type, "onSchemaObject.")
+    if selector and selector.inherited and spec.with_grant_option is not None:
         yield "spec.withGrantOption: an inherited grant can't be passed on: leave it out"
     seen: dict[str, str] = {}
-    for index, each in enumerate(spec.privileges):
-        place = f"spec.privileges[{index}]"
+    for index, privilege in enumerate(spec.privileges):
+        path = f"spec.privileges[{index}]"
         try:
-            words_ = slots.privilege_words(each)
+            normalized = slots.normalize_privilege(privilege)
         except InvalidName as error:
-            yield f"{place}: {error}"
+            yield f"{path}: {error}"
             continue
-        if words_ in seen:
-            yield f"{place}: {each} is what {seen[words_]} says already: leave it out"
+        if normalized in seen:
+            yield f"{path}: {privilege} is what {seen[normalized]} says already: leave it out"
             continue
-        seen[words_] = place
-        if why := _ungrantable(words_, spec, securable):
-            yield f"{place}: {why}"
+        seen[normalized] = path
+        if reason := _privilege_error(normalized, spec, securable):
+            yield f"{path}: {reason}"
 
 
-def _ungrantable(privilege: str, spec: GrantSpec, securable: str) -> str:
+def _privilege_error(privilege: str, spec: GrantSpec, securable: str) -> str:
     """Return the reason a privilege cannot be granted, or an empty string."""
-    if privilege.split(maxsplit=1)[0] in _NO_PRIVILEGES:
+    if privilege.split(maxsplit=1)[0] in _NON_PRIVILEGE_KEYWORDS:
         return f"{privilege} isn't a single privilege: name each one, such as SELECT"
-    if privilege == _OF_SHARES:
+    if privilege == _SHARE_ONLY_PRIVILEGE:
         return f"{privilege} goes to shares alone: leave it out"
     if privilege == _IMPORTED and spec.with_grant_option:
         return f"{privilege} can't be passed on: leave withGrantOption out"
     if privilege == _IMPORTED and len(spec.privileges) > 1:
         return f"{privilege} stands for all that can be granted on a database from a share: name it alone"
     try:
-        privileges.check(privilege, securable)
+        privileges.check_privilege(privilege, securable)
     except privileges.InvalidPrivilege as error:
         return str(error)
     return ""
 
 
-def advice(spec: GrantSpec, securable: str) -> tuple[str, ...]:
+def grant_warnings(spec: GrantSpec, securable: str) -> tuple[str, ...]:
     """Return the warnings for a grant on an object type."""
-    found = tuple(text for each in spec.privileges for text in privileges.advice(each, securable))
-    found += (_ALL,) if spec.all_privileges else ()
-    inside: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
-    found += eclipsed(inside.future if inside else None)
-    reserved = [each for each in spec.privileges if privileges.only_accountadmin_grants(each, securable)]
+    warnings = tuple(text for each in spec.privileges for text in privileges.privilege_warnings(each, securable))
+    warnings += (_ALL_PRIVILEGES_WARNING,) if spec.all_privileges else ()
+    selector: OnSchemaObject | None = getattr(spec, "on_schema_object", None)
+    warnings += future_grant_warnings(selector.future if selector else None)
+    reserved = [each for each in spec.privileges if privileges.requires_accountadmin(each, securable)]
     if not reserved or spec.use_role == _ACCOUNTADMIN:
-        return found
-    return (*found, f"spec.privileges: {_only_accountadmin(', '.join(reserved))}")
+        return warnings
+    return (*warnings, f"spec.privileges: {_accountadmin_message(', '.join(reserved))}")
 
 
-def eclipsed(future: Future | None) -> tuple[str, ...]:
+def future_grant_warnings(future: FutureObjects | None) -> tuple[str, ...]:
     """Warn that schema-level future grants override a database-level future grant.
 
     Source: "Considerations" for future grants in the Snowflake documentation.
@@ -204,81 +216,88 @@ def eclipsed(future: Future | None) -> tuple[str, ...]:
     if future is None or not (future.in_database or future.in_database_ref):
         return ()
     plural = future.object_type_plural.lower()
-    told = (
+    message = (
         f"where a schema of the database has future grants of its own on {plural}, to whichever role, this one has no "
         "effect: grant it on that schema, too"
     )
-    return (told,)
+    return (message,)
 
 
-def _only_accountadmin(what: str) -> str:
+def _accountadmin_message(privilege_list: str) -> str:
     return (
-        f"only {_ACCOUNTADMIN} can grant {what} on the account: set useRole to it, which allowedRoles of the "
+        f"only {_ACCOUNTADMIN} can grant {privilege_list} on the account: set useRole to it, which allowedRoles of the "
         "ProviderConfig and allowedPrivilegedRoles of the installation must hold, or have an administrator grant it, "
         "and leave it out here"
     )
 
 
-def listing(securable: Phrase) -> Sql:
+def show_grants_on(securable: BindingPart) -> Sql:
     """Build the SHOW GRANTS or SHOW FUTURE GRANTS statement for a securable."""
-    words_, *name = securable
-    future, _, container = str(words_).removeprefix("FUTURE ").rpartition(" IN ")
-    shown = sql.join((sql.words(container), *(sql.named(each) for each in name if not isinstance(each, str))))
-    return sql.sql("SHOW FUTURE GRANTS IN {of}" if future else "SHOW GRANTS ON {of}", of=shown)
+    type_words, *name = securable
+    future, _, container = str(type_words).removeprefix("FUTURE ").rpartition(" IN ")
+    subject = sql.join((sql.keywords(container), *(sql.name_sql(each) for each in name if not isinstance(each, str))))
+    return sql.sql("SHOW FUTURE GRANTS IN {of}" if future else "SHOW GRANTS ON {of}", of=subject)
 
 
-def is_on(securable: Phrase, row: Row) -> bool:
+def matches_securable(securable: BindingPart, row: Row) -> bool:
     """Return whether a row from `show_grants_on` applies to the securable. SHOW FUTURE GRANTS lists all object types."""
     _, future, rest = str(securable[0]).rpartition("FUTURE ")
-    return not future or is_of(of_plural(rest.partition(" IN ")[0]).words, row)
+    return not future or matches_future_type(type_for_plural(rest.partition(" IN ")[0]).keyword, row)
 
 
-def is_of(object_type: str, row: Row) -> bool:
+def matches_future_type(object_type: str, row: Row) -> bool:
     """Return whether a SHOW FUTURE GRANTS row applies to an object type."""
     known = SECURABLES.get(object_type)
-    return shown_type(row["grant_on"]) in (object_type, known.shown if known else None)
+    return normalize_type(row["grant_on"]) in (object_type, known.show_name if known else None)
 
 
-def _show(slot: Slot) -> Listing:
-    if slots.is_inherited(slot):
-        return inherited_grants.show(slot)
-    given = slots.granted(slot)
-    return Listing(listing(given.securable), "grantee_name", _printed(given.grantee))
+def _grant_query(binding: Binding) -> ListQuery:
+    if slots.is_inherited(binding):
+        return inherited_grants.inherited_grant_query(binding)
+    grant = slots.parse_grant(binding)
+    return ListQuery(show_grants_on(grant.securable), "grantee_name", _grantee_spellings(grant.grantee))
 
 
-def _printed(grantee: Name) -> tuple[str, ...]:
+def _grantee_spellings(grantee: Name) -> tuple[str, ...]:
     """Return the forms in which SHOW may print a grantee. Only some accounts qualify a database role."""
-    return (*printed(*grantee.parts), *printed(*grantee.parts[-1:]))
+    return (*printed_forms(*grantee.parts), *printed_forms(*grantee.parts[-1:]))
 
 
-def _fills(slot: Slot, row: Row) -> bool:
+def _matches_grant(binding: Binding, row: Row) -> bool:
     """Return whether a row is this grant. An account role and a database role can share a name."""
-    if slots.is_inherited(slot):
-        return inherited_grants.fills(slot, row)
-    given = slots.granted(slot)
+    if slots.is_inherited(binding):
+        return inherited_grants.matches_inherited_grant(binding, row)
+    grant = slots.parse_grant(binding)
     # An inherited privilege can only be revoked on the container, so it does not count here.
     return (
         str(row.get("is_inherited")).lower() != "true"
-        and row["privilege"] in privileges.shown(given.privilege)
-        and shown_type(row["grant_to" if "grant_to" in row else "granted_to"]) == given.grantee_type
-        and row["grantee_name"] in _printed(given.grantee)
-        and is_on(given.securable, row)
+        and row["privilege"] in privileges.show_grants_names(grant.privilege)
+        and normalize_type(row["grant_to" if "grant_to" in row else "granted_to"]) == grant.grantee_type
+        and row["grantee_name"] in _grantee_spellings(grant.grantee)
+        and matches_securable(grant.securable, row)
     )
 
 
-def _refused(slot: Slot) -> str:
+def _permission_hint(binding: Binding) -> str:
     """Return a hint if only ACCOUNTADMIN can grant the privilege, or an empty string if MANAGE GRANTS is enough."""
-    given = slots.granted(slot)
-    if not privileges.only_accountadmin_grants(given.privilege, str(given.securable[0])):
+    grant = slots.parse_grant(binding)
+    if not privileges.requires_accountadmin(grant.privilege, str(grant.securable[0])):
         return ""
-    told = _only_accountadmin(given.privilege)
-    return f"{told[0].upper()}{told[1:]}."
+    message = _accountadmin_message(grant.privilege)
+    return f"{message[0].upper()}{message[1:]}."
 
 
-def _revoke(slot: Slot, force: bool) -> Sql:
+def _revoke_privilege(binding: Binding, force: bool) -> Sql:
     """Build the REVOKE statement. Inherited grants have no dependent grants and do not accept CASCADE."""
-    return revoke(slot, force and not slots.is_inherited(slot))
+    return revoke_statement(binding, force and not slots.is_inherited(binding))
 
 
-FILLING = Filling(show=_show, fills=_fills, fill=grant, empty=_revoke, refused=_refused, granted=True)
+GRANT_STATEMENTS = BindingStatements(
+    show=_grant_query,
+    fills=_matches_grant,
+    fill=grant_statement,
+    empty=_revoke_privilege,
+    refused=_permission_hint,
+    granted=True,
+)
 """Statements that list, grant and revoke privileges."""

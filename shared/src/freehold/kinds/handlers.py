@@ -11,9 +11,9 @@ import orjson
 from pydantic import Field
 
 from freehold import sql
-from freehold.identifiers import InvalidName, in_list, qualified, split, split_in_schema, unquoted
+from freehold.identifiers import InvalidName, qualified, split, split_in_schema, split_name_list, unquote
 from freehold.kinds.clauses import clause
-from freehold.kinds.described import DETAIL, described
+from freehold.kinds.described import DESCRIBE_QUERY, owner_only_property
 from freehold.kinds.fields import checked, custom, prop
 from freehold.kinds.model import Model
 from freehold.kinds.property import Change, Target
@@ -24,12 +24,12 @@ from freehold.sql import Sql
 Package = Annotated[str, Field(min_length=1, max_length=256, pattern=r"^[^\s'\"]+$")]
 Import = Annotated[str, Field(min_length=2, max_length=2048)]
 
-_PIN = re.compile(r"([A-Za-z0-9._-]+)(.*)")
+_REQUIREMENT = re.compile(r"([A-Za-z0-9._-]+)(.*)")
 _PART = r'(?:"(?:[^"]|"")+"|[A-Za-z_][\w$]*)'
-_STAGED = re.compile(rf"@(?P<stage>~|%{_PART}|{_PART}(?:\.{_PART}){{0,2}})(?:/(?P<path>.*))?", re.DOTALL)
+_STAGE_PATH = re.compile(rf"@(?P<stage>~|%{_PART}|{_PART}(?:\.{_PART}){{0,2}})(?:/(?P<path>.*))?", re.DOTALL)
 
 
-def _literals(values: Sequence[str]) -> Sql:
+def _literal_list(values: Sequence[str]) -> Sql:
     return sql.sql("({all})", all=sql.join(map(sql.literal, values), ", "))
 
 
@@ -37,10 +37,10 @@ class PackageSet(Codec):
     """Codec for packages with optional version constraints. A package without a constraint matches any version."""
 
     def render(self, value: Sequence[str]) -> Sql:
-        return _literals(value)
+        return _literal_list(value)
 
     def canonical(self, value: Sequence[str]) -> frozenset[tuple[str, str]]:
-        return frozenset(map(_pinned, value))
+        return frozenset(map(_parse_requirement, value))
 
     def read(self, raw: object) -> frozenset[tuple[str, str]]:
         return self.canonical(re.findall(r"'([^']*)'", str(raw)))
@@ -52,25 +52,27 @@ class PackageSet(Codec):
         )
 
 
-def _pinned(package: str) -> tuple[str, str]:
-    found = _PIN.match(package)
-    name, version = found.groups() if found else (package, "")
+def _parse_requirement(package: str) -> tuple[str, str]:
+    match = _REQUIREMENT.match(package)
+    name, version = match.groups() if match else (package, "")
     return re.sub(r"[-_.]+", "-", name).lower(), "".join(version.split())
 
 
-Place = tuple[tuple[str, ...], str]
+StagePath = tuple[tuple[str, ...], str]
 """The name parts of a stage and a path on that stage."""
 
 
-class Locations(Codec):
+class StagedFilesCodec(Codec):
     """Codec for staged files. Snowflake prints fully qualified stage names, but a spec may use partial names."""
 
-    def render(self, value: Sequence[str | Place]) -> Sql:
+    def render(self, value: Sequence[str | StagePath]) -> Sql:
         # Snowflake rejects duplicate files.
-        return _literals([each if isinstance(each, str) else placed(each) for each in dict.fromkeys(value)])
+        return _literal_list(
+            [each if isinstance(each, str) else format_stage_path(each) for each in dict.fromkeys(value)]
+        )
 
-    def canonical(self, value: Sequence[str]) -> tuple[Place, ...]:
-        return tuple(sorted(set(map(location, value))))
+    def canonical(self, value: Sequence[str]) -> tuple[StagePath, ...]:
+        return tuple(sorted(set(map(parse_staged_file, value))))
 
     def read(self, raw: object) -> object:
         listed = str(raw).strip().removeprefix("[").removesuffix("]")
@@ -85,35 +87,35 @@ class Locations(Codec):
         )
 
 
-def location(text: str) -> Place:
+def parse_staged_file(text: str) -> StagePath:
     """Parse the location of a staged file, such as `@DB.SCHEMA.STAGE/lib/code.py`.
 
     Raises:
         InvalidName: The string is not a stage location or has no path.
     """
-    found = place(text)
-    if found is None or not found[1]:
+    parsed = parse_stage_path(text)
+    if parsed is None or not parsed[1]:
         raise InvalidName(f"not a file on a stage, @<database>.<schema>.<stage>/<path>: {text!r}")
-    return found
+    return parsed
 
 
-def place(text: str) -> Place | None:
+def parse_stage_path(text: str) -> StagePath | None:
     """Parse a stage location whose path may be empty. Return None if the string is not a stage location."""
-    found = _STAGED.fullmatch(text)
-    if found is None:
+    match = _STAGE_PATH.fullmatch(text)
+    if match is None:
         return None
-    stage = found["stage"]
-    return (stage,) if stage[0] in "~%" else split(stage), found["path"] or ""
+    stage = match["stage"]
+    return (stage,) if stage[0] in "~%" else split(stage), match["path"] or ""
 
 
-def placed(where: Place) -> str:
+def format_stage_path(stage_path: StagePath) -> str:
     """Format a stage location as `@stage/path`."""
-    stage, path = where
+    stage, path = stage_path
     name = stage[0] if stage[0][:1] in ("~", "%") else qualified(stage)
     return f"@{name}/{path}" if path else f"@{name}"
 
 
-class Integrations(Codec):
+class IntegrationsCodec(Codec):
     """Codec for a set of integration names, which Snowflake prints as `[A,B]`."""
 
     def render(self, value: Sequence[str]) -> Sql:
@@ -124,7 +126,7 @@ class Integrations(Codec):
 
     def read(self, raw: object) -> tuple[str, ...]:
         listed = str(raw).strip().removeprefix("[").removesuffix("]")
-        return self.canonical(map(unquoted, in_list(listed)))
+        return self.canonical(map(unquote, split_name_list(listed)))
 
 
 class SecretUse(Model):
@@ -136,7 +138,7 @@ class SecretUse(Model):
     """The secret, by its fully-qualified name."""
 
 
-class SecretUses(Codec):
+class SecretsCodec(Codec):
     """Codec for secrets by variable name, which Snowflake prints as a JSON object."""
 
     def render(self, value: Sequence[SecretUse | tuple[str, str]]) -> Sql:
@@ -146,12 +148,12 @@ class SecretUses(Codec):
                 variable=sql.literal(variable),
                 secret=sql.identifier(*split_in_schema(secret)),
             )
-            for variable, secret in map(_use, value)
+            for variable, secret in map(_secret_pair, value)
         )
         return sql.sql("({all})", all=sql.join(uses, ", "))
 
     def canonical(self, value: Sequence[SecretUse]) -> tuple[tuple[str, str], ...]:
-        return self._sorted(map(_use, value))
+        return self._sorted(map(_secret_pair, value))
 
     def read(self, raw: object) -> object:
         try:
@@ -164,23 +166,23 @@ class SecretUses(Codec):
         return tuple(sorted({(variable, qualified(split(secret))) for variable, secret in uses}))
 
 
-def _use(each: SecretUse | tuple[str, str]) -> tuple[str, str]:
-    return each if isinstance(each, tuple) else (each.variable_name, each.secret_name)
+def _secret_pair(secret: SecretUse | tuple[str, str]) -> tuple[str, str]:
+    return secret if isinstance(secret, tuple) else (secret.variable_name, secret.secret_name)
 
 
-def _change_secrets(target: Target, desired: Sequence[SecretUse] | None, _observed: object) -> Sequence[Sql]:
+def _alter_secrets(target: Target, desired: Sequence[SecretUse] | None, _observed: object) -> Sequence[Sql]:
     # Snowflake rejects UNSET SECRETS.
-    return (target.alter(sql.sql("SET SECRETS = {all}", all=SecretUses().render(desired or ()))),)
+    return (target.alter(sql.sql("SET SECRETS = {all}", all=SecretsCodec().render(desired or ()))),)
 
 
-_described = partial(clause, details=(DETAIL,))
+_described_clause = partial(clause, details=(DESCRIBE_QUERY,))
 
 
 def runtime_version() -> Any:
     """Declare the runtimeVersion field."""
-    return _described(
+    return _described_clause(
         "RUNTIME_VERSION",
-        observe=described("runtime_version"),
+        observe=owner_only_property("runtime_version"),
         source="describe.runtime_version",
         required=True,
         pattern=r"^[0-9]+(\.[0-9]+)*$",
@@ -190,10 +192,10 @@ def runtime_version() -> Any:
 
 def handler(check: Callable[[str], object] | None = None) -> Any:
     """Declare the handler field."""
-    return _described(
+    return _described_clause(
         "HANDLER",
         change=Change.RECREATE,
-        observe=described("handler"),
+        observe=owner_only_property("handler"),
         source="describe.handler",
         check=check,
         required=True,
@@ -206,16 +208,16 @@ def _with_snowpark(spec: Any) -> list[str] | None:
     listed: list[str] | None = spec.packages
     if spec.snowpark_package is None:
         return listed
-    name, _ = _pinned(spec.snowpark_package)
-    return [spec.snowpark_package, *(each for each in listed or () if _pinned(each)[0] != name)]
+    name, _ = _parse_requirement(spec.snowpark_package)
+    return [spec.snowpark_package, *(each for each in listed or () if _parse_requirement(each)[0] != name)]
 
 
 def packages() -> Any:
     """Declare the packages field. The spec's `snowpark_package` is sent as the first package."""
-    return _described(
+    return _described_clause(
         "PACKAGES",
         codec=PackageSet(),
-        observe=described("packages"),
+        observe=owner_only_property("packages"),
         source="describe.packages",
         derived=_with_snowpark,
         max_length=500,
@@ -224,12 +226,12 @@ def packages() -> Any:
 
 def imports() -> Any:
     """Declare the imports field."""
-    return _described(
+    return _described_clause(
         "IMPORTS",
-        codec=Locations(),
-        observe=described("imports"),
+        codec=StagedFilesCodec(),
+        observe=owner_only_property("imports"),
         source="describe.imports",
-        check=location,
+        check=parse_staged_file,
         max_length=500,
     )
 
@@ -238,9 +240,9 @@ def external_access_integrations() -> Any:
     """Declare the externalAccessIntegrations field."""
     return prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
-        observe=described("external_access_integrations", missing=""),
-        codec=Integrations(),
-        details=(DETAIL,),
+        observe=owner_only_property("external_access_integrations", missing=""),
+        codec=IntegrationsCodec(),
+        details=(DESCRIBE_QUERY,),
         max_length=100,
     )
 
@@ -248,22 +250,22 @@ def external_access_integrations() -> Any:
 def secrets() -> Any:
     """Declare the secrets field."""
     return custom(
-        alter=_change_secrets,
-        observe=described("secrets", missing=""),
+        alter=_alter_secrets,
+        observe=owner_only_property("secrets", missing=""),
         source="describe.secrets",
-        clause=lambda value: sql.sql("SECRETS = {all}", all=SecretUses().render(value)),
-        codec=SecretUses(),
-        details=(DETAIL,),
+        clause=lambda value: sql.sql("SECRETS = {all}", all=SecretsCodec().render(value)),
+        codec=SecretsCodec(),
+        details=(DESCRIBE_QUERY,),
         max_length=100,
     )
 
 
-def repository(name: str) -> Sql:
+def repository_clause(name: str) -> Sql:
     """Build the ARTIFACT_REPOSITORY clause."""
     return sql.sql("ARTIFACT_REPOSITORY = {name}", name=sql.identifier(*split_in_schema(name)))
 
 
-class Reaching(Protocol):
+class HasSecrets(Protocol):
     """A spec with secrets and external access integrations."""
 
     @property
@@ -273,16 +275,16 @@ class Reaching(Protocol):
     def external_access_integrations(self) -> list[str] | None: ...
 
 
-def advice(spec: Reaching) -> tuple[str, ...]:
+def secret_warnings(spec: HasSecrets) -> tuple[str, ...]:
     """Warn if secrets are set without an external access integration."""
     if not spec.secrets or spec.external_access_integrations:
         return ()
     return ("spec.secrets: Snowflake takes a secret only where one of externalAccessIntegrations lets it through",)
 
 
-def faults(uses: Sequence[SecretUse]) -> Iterator[str]:
+def secret_errors(uses: Sequence[SecretUse]) -> Iterator[str]:
     """Yield a validation error for each duplicate variable name."""
     names = [each.variable_name for each in uses]
-    for at, name in enumerate(names):
-        if name in names[:at]:
-            yield f"spec.secrets[{at}].variableName: {name} is another secret's name, too"
+    for index, name in enumerate(names):
+        if name in names[:index]:
+            yield f"spec.secrets[{index}].variableName: {name} is another secret's name, too"

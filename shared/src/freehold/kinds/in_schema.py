@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.fields import immutable, own_name, ref
+from freehold.kinds.fields import immutable, object_name, ref
 from freehold.kinds.resource import Rule, exactly_one
 
 
@@ -12,13 +12,13 @@ class InSchemaSpec(SnowflakeSpec):
 
     database_name: Name | None = immutable()
     """The database's stored name. A single part: dots and quotes belong to the name."""
-    database_ref: Reference | None = ref("Database", instead_of="database_name", parent=True)
+    database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
     """The Database that holds the object, in place of its name."""
     schema_name: Name | None = immutable()
     """The schema's stored name."""
-    schema_ref: Reference | None = ref("Schema", instead_of="schema_name", parent=True)
+    schema_ref: Reference | None = ref("Schema", resolves_to="schema_name", parent=True)
     """The Schema that holds the object, in place of its name."""
-    name: Name = own_name()
+    name: Name = object_name()
     """The object's name as it is stored: case kept, never folded."""
 
 

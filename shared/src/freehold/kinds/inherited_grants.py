@@ -1,33 +1,35 @@
 from __future__ import annotations
 
 from freehold import slots, sql
-from freehold.identifiers import printed
-from freehold.identity import Slot
-from freehold.kinds.assignments import shown_type
-from freehold.kinds.filling import Listing
+from freehold.identifiers import printed_forms
+from freehold.identity import Binding
+from freehold.kinds.assignments import normalize_type
+from freehold.kinds.filling import ListQuery
 from freehold.observation import Row
-from freehold.securables import of_plural
+from freehold.securables import type_for_plural
 
 
-def _privilege(given: slots.Granted) -> str:
-    return given.privilege.removeprefix(f"{slots.INHERITED} ")
+def _inherited_privilege(grant: slots.ParsedGrant) -> str:
+    return grant.privilege.removeprefix(f"{slots.INHERITED} ")
 
 
-def show(slot: Slot) -> Listing:
+def inherited_grant_query(binding: Binding) -> ListQuery:
     """Return the query that lists an inherited grant. SHOW GRANTS TO reports it as a row without an object name."""
-    given = slots.granted(slot)
-    query = sql.sql("SHOW GRANTS TO {type} {name}", type=sql.words(given.grantee_type), name=sql.named(given.grantee))
-    return Listing(query, "privilege", (_privilege(given),), complete=False)
+    grant = slots.parse_grant(binding)
+    query = sql.sql(
+        "SHOW GRANTS TO {type} {name}", type=sql.keywords(grant.grantee_type), name=sql.name_sql(grant.grantee)
+    )
+    return ListQuery(query, "privilege", (_inherited_privilege(grant),), complete=False)
 
 
-def fills(slot: Slot, row: Row) -> bool:
+def matches_inherited_grant(binding: Binding, row: Row) -> bool:
     """Return whether a row is this inherited grant rather than a grant on another container of the same objects."""
-    given = slots.granted(slot)
-    plural, _, level = str(given.securable[0]).removeprefix("ALL ").partition(" IN ")
-    columns = zip(("inherited_from_database", "inherited_from_schema"), given.parts, strict=False)
+    grant = slots.parse_grant(binding)
+    plural, _, level = str(grant.securable[0]).removeprefix("ALL ").partition(" IN ")
+    columns = zip(("inherited_from_database", "inherited_from_schema"), grant.parts, strict=False)
     return (
         row.get("inherited_from") == level
-        and row["privilege"] == _privilege(given)
-        and shown_type(row["granted_on"]) in (of_plural(plural).words, of_plural(plural).shown)
-        and all(row.get(column) in (part, *printed(part)) for column, part in columns)
+        and row["privilege"] == _inherited_privilege(grant)
+        and normalize_type(row["granted_on"]) in (type_for_plural(plural).keyword, type_for_plural(plural).show_name)
+        and all(row.get(column) in (part, *printed_forms(part)) for column, part in columns)
     )

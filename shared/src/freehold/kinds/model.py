@@ -33,32 +33,34 @@ class Model(BaseModel):
         schema = handler(core_schema)
         properties = handler.resolve_ref_schema(schema)["properties"]
         for name, field in cls.model_fields.items():
-            if field.alias in properties and (text := description_of(cls, name)):
+            if field.alias in properties and (text := field_description(cls, name)):
                 properties[field.alias].setdefault("description", text)
         return schema
 
 
-def description_of(model: type[Model], attribute: str) -> str:
+def field_description(model: type[Model], attribute: str) -> str:
     """Return the docstring of a field, searching base classes too, or "" if it has none."""
     bases = model.__mro__[: model.__mro__.index(Model)]
-    return next(filter(None, (_docstrings(each.__module__).get((each.__name__, attribute)) for each in bases)), "")
+    return next(
+        filter(None, (_attribute_docstrings(each.__module__).get((each.__name__, attribute)) for each in bases)), ""
+    )
 
 
 @cache
-def _docstrings(module: str) -> dict[tuple[str, str], str]:
+def _attribute_docstrings(module: str) -> dict[tuple[str, str], str]:
     """Return the attribute docstrings in a module, keyed by class name and attribute name."""
-    found: dict[tuple[str, str], str] = {}
+    docstrings: dict[tuple[str, str], str] = {}
     for node in ast.walk(ast.parse(inspect.getsource(sys.modules[module]))):
         if isinstance(node, ast.ClassDef):
             for pair in pairwise(node.body):
                 match pair:
                     case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(text))):
-                        found[node.name, name] = inspect.cleandoc(text)
-    return found
+                        docstrings[node.name, name] = inspect.cleandoc(text)
+    return docstrings
 
 
-def model_in(annotation: Any) -> type[Model] | None:
+def nested_model(annotation: Any) -> type[Model] | None:
     """Return the model class in a field annotation, also inside a list or optional, or None."""
     if isinstance(annotation, type) and issubclass(annotation, Model):
         return annotation
-    return next((found for each in get_args(annotation) if (found := model_in(each))), None)
+    return next((model for each in get_args(annotation) if (model := nested_model(each))), None)

@@ -7,9 +7,9 @@ from collections.abc import Collection, Generator, Iterator, Mapping
 from freehold import slots
 from freehold.kinds.common import OneOf, ReferenceWithKind, SnowflakeSpec
 from freehold.kinds.kind import Kind
-from freehold.kinds.names import Requested
-from freehold.kinds.resource import Rule, exclusive
-from freehold.slots import Phrase
+from freehold.kinds.names import ResourceRef
+from freehold.kinds.resource import Rule, at_most_one
+from freehold.slots import BindingPart
 
 TYPES: Mapping[str, str] = {
     "AccountRole": "ROLE", "Alert": "ALERT", "Database": "DATABASE", "DatabaseRole": "DATABASE ROLE",
@@ -24,7 +24,7 @@ TYPES: Mapping[str, str] = {
 """The objectType of each kind that objectRef can refer to."""
 
 RULES = (
-    exclusive("objectName", "objectRef"),
+    at_most_one("objectName", "objectRef"),
     Rule(
         "has(self.objectType) == (has(self.objectName) || has(self.objectRef))",
         "objectType goes with objectName or objectRef",
@@ -34,14 +34,14 @@ RULES = (
 """Validation rules for a selector in which a single object is one of several alternatives."""
 
 
-def kinds_of(types: Collection[str], *, but: Collection[str] = ()) -> OneOf:
+def kinds_for_types(types: Collection[str], *, exclude: Collection[str] = ()) -> OneOf:
     """Return the kinds whose objects have one of the given types, minus those in `exclude`."""
-    return OneOf(tuple(kind for kind, its in TYPES.items() if its in types and kind not in but))
+    return OneOf(tuple(kind for kind, object_type in TYPES.items() if object_type in types and kind not in exclude))
 
 
-def referred(
-    to: ReferenceWithKind, namespace: str, kinds: Mapping[str, Kind], place: str = ""
-) -> Generator[Requested, SnowflakeSpec, Phrase]:
+def resolve(
+    reference: ReferenceWithKind, namespace: str, kinds: Mapping[str, Kind], path: str = ""
+) -> Generator[ResourceRef, SnowflakeSpec, BindingPart]:
     """Resolve a reference to the object's type and name, including any argument types.
 
     Args:
@@ -51,13 +51,16 @@ def referred(
     Raises:
         InvalidName: The resolved name is invalid.
     """
-    kind, asked = kinds[to.kind], Requested(to.kind, to.namespace or namespace, to.name, f"{place}objectRef")
-    (name,) = yield from kind.names((yield asked), asked.namespace, kinds)
-    target = kind.target_of(name)
-    return slots.of(TYPES[to.kind], *target.parts, arguments=target.arguments)
+    kind, request = (
+        kinds[reference.kind],
+        ResourceRef(reference.kind, reference.namespace or namespace, reference.name, f"{path}objectRef"),
+    )
+    (name,) = yield from kind.resolve_names((yield request), request.namespace, kinds)
+    target = kind.target_for(name)
+    return slots.object_part(TYPES[reference.kind], *target.parts, arguments=target.arguments)
 
 
-def faults(to: ReferenceWithKind | None, object_type: str | None, place: str = "") -> Iterator[str]:
+def reference_errors(reference: ReferenceWithKind | None, object_type: str | None, path: str = "") -> Iterator[str]:
     """Yield a validation error if the referenced kind does not match objectType. `path` is as for `resolve`."""
-    if to and object_type and object_type != TYPES[to.kind]:
-        yield f"spec.{place}objectRef: kind {to.kind} is no {object_type}: set objectType to {TYPES[to.kind]}"
+    if reference and object_type and object_type != TYPES[reference.kind]:
+        yield f"spec.{path}objectRef: kind {reference.kind} is no {object_type}: set objectType to {TYPES[reference.kind]}"

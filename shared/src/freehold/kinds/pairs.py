@@ -7,17 +7,17 @@ from typing import Generic, Protocol, TypeVar
 from freehold import sql
 from freehold.identifiers import qualified
 from freehold.kinds import policies
-from freehold.kinds.columns import MASKING, PROJECTION, Live, policy_clause
-from freehold.kinds.policies import Policy
-from freehold.kinds.property import NOT_OURS, Action, Change, Deviation
-from freehold.kinds.spec_fields import item_name
+from freehold.kinds.columns import MASKING, PROJECTION, ObservedColumn, policy_clause
+from freehold.kinds.policies import AttachedPolicy
+from freehold.kinds.property import FOREIGN_VALUE_REMEDY, AlterAction, Change, ItemDiff
+from freehold.kinds.spec_fields import tracked_item_name
 from freehold.observation import Unknown
 from freehold.sql import Sql
 
 ALTER = "ALTER"
 
 
-class Declared(Protocol):
+class DeclaredColumn(Protocol):
     """A column declared in a table or view spec."""
 
     @property
@@ -27,17 +27,17 @@ class Declared(Protocol):
     def previous_name(self) -> str | None: ...
 
     @property
-    def masking(self) -> Policy | None: ...
+    def masking(self) -> AttachedPolicy | None: ...
 
     @property
-    def projection(self) -> Policy | None: ...
+    def projection(self) -> AttachedPolicy | None: ...
 
 
-C_co = TypeVar("C_co", bound=Declared, covariant=True)
+C_co = TypeVar("C_co", bound=DeclaredColumn, covariant=True)
 
 
 @dataclass(frozen=True, slots=True)
-class Pair(Generic[C_co]):
+class ColumnPair(Generic[C_co]):
     """A declared column and its observed counterpart.
 
     Attributes:
@@ -46,53 +46,63 @@ class Pair(Generic[C_co]):
     """
 
     column: C_co
-    live: Live
+    observed: ObservedColumn
     tracked: Collection[str]
-    loads_alter: bool = False
+    schema_evolution: bool = False
 
-    def sent(self, attribute: str) -> bool:
+    def was_applied(self, attribute: str) -> bool:
         """Return whether an attribute was ever applied, under the column's current or previous name."""
         names = (self.column.name, self.column.previous_name)
-        return any(name is not None and item_name("columns", name, attribute) in self.tracked for name in names)
+        return any(name is not None and tracked_item_name("columns", name, attribute) in self.tracked for name in names)
 
-    def sent_policy(self, attribute: str, policy: Policy) -> bool:
+    def was_policy_applied(self, attribute: str, policy: AttachedPolicy) -> bool:
         """Return whether this resource attached the policy."""
-        return self.sent(item_name(attribute, qualified(policy.parts)))
+        return self.was_applied(tracked_item_name(attribute, qualified(policy.parts)))
 
-    def differs(self, attribute: str, desired: object, observed: object, change: Change, remedy: str = "") -> Deviation:
+    def unalterable_diff(
+        self, attribute: str, desired: object, observed: object, change: Change, remedy: str = ""
+    ) -> ItemDiff:
         """Return a difference that ALTER cannot correct."""
-        return Deviation(self.place(attribute), desired, observed, change, remedy=remedy)
+        return ItemDiff(self.path(attribute), desired, observed, change, remedy=remedy)
 
-    def alters(
+    def alter_diff(
         self, attribute: str, desired: object, observed: object, clause: Sql, *, alone: bool = False
-    ) -> Deviation:
+    ) -> ItemDiff:
         """Return a difference that an ALTER COLUMN clause corrects."""
         clause = sql.sql("COLUMN {name} {clause}", name=sql.identifier(self.column.name), clause=clause)
-        return Deviation(self.place(attribute), desired, observed, actions=(Action(ALTER, clause, alone=alone),))
+        return ItemDiff(
+            self.path(attribute), desired, observed, actions=(AlterAction(ALTER, clause, separate_statement=alone),)
+        )
 
-    def place(self, attribute: str) -> str:
-        return item_name("", self.column.name, attribute)
+    def path(self, attribute: str) -> str:
+        return tracked_item_name("", self.column.name, attribute)
 
 
-def governed(pair: Pair[Declared]) -> Iterator[Deviation]:
+def column_policy_diff(pair: ColumnPair[DeclaredColumn]) -> Iterator[ItemDiff]:
     """Yield the differences in a column's masking and projection policies."""
-    yield from _policy(pair, "maskingPolicy", MASKING, pair.column.masking, pair.live.masking)
-    yield from _policy(pair, "projectionPolicy", PROJECTION, pair.column.projection, pair.live.projection)
+    yield from _diff_policy(pair, "maskingPolicy", MASKING, pair.column.masking, pair.observed.masking)
+    yield from _diff_policy(pair, "projectionPolicy", PROJECTION, pair.column.projection, pair.observed.projection)
 
 
-def _policy(
-    pair: Pair[Declared], attribute: str, words: str, desired: Policy | None, observed: Policy | Unknown | None
-) -> Iterator[Deviation]:
+def _diff_policy(
+    pair: ColumnPair[DeclaredColumn],
+    attribute: str,
+    sql_type: str,
+    desired: AttachedPolicy | None,
+    observed: AttachedPolicy | Unknown | None,
+) -> Iterator[ItemDiff]:
     """Compare one policy. FORCE replaces it without leaving the column unprotected. Foreign policies are not replaced."""
     if isinstance(observed, Unknown):
         return
-    have = str(observed) if observed else None
+    current = str(observed) if observed else None
     if desired is None:
-        if observed and pair.sent_policy(attribute, observed):
-            yield pair.alters(attribute, None, have, sql.words(f"UNSET {words}"), alone=True)
-    elif observed and not policies.same(desired, observed) and not pair.sent_policy(attribute, observed):
-        yield pair.differs(attribute, str(desired), have, Change.TOLD, NOT_OURS)
-    elif not policies.same(desired, observed):
-        policy = policy_clause(words, pair.column.name, desired)
-        clause = sql.sql("SET {policy}{force}", policy=policy, force=sql.words(" FORCE" if observed else ""))
-        yield pair.alters(attribute, str(desired), have, clause, alone=True)
+        if observed and pair.was_policy_applied(attribute, observed):
+            yield pair.alter_diff(attribute, None, current, sql.keywords(f"UNSET {sql_type}"), alone=True)
+    elif (
+        observed and not policies.is_same_policy(desired, observed) and not pair.was_policy_applied(attribute, observed)
+    ):
+        yield pair.unalterable_diff(attribute, str(desired), current, Change.REPORT_ONLY, FOREIGN_VALUE_REMEDY)
+    elif not policies.is_same_policy(desired, observed):
+        policy = policy_clause(sql_type, pair.column.name, desired)
+        clause = sql.sql("SET {policy}{force}", policy=policy, force=sql.keywords(" FORCE" if observed else ""))
+        yield pair.alter_diff(attribute, str(desired), current, clause, alone=True)

@@ -15,7 +15,7 @@ from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import attribute, checked, custom, ref
 from freehold.kinds.model import Model
 from freehold.kinds.property import Target
-from freehold.kinds.resource import exactly_one, ruled
+from freehold.kinds.resource import exactly_one, with_cel_rules
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation, Row
 from freehold.sql import Sql
@@ -24,7 +24,7 @@ DETAIL = "policies"
 """Key of the POLICY_REFERENCES query among a kind's detail queries."""
 
 
-def references(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
+def references_query(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
     """Build the query for the policies on a table or view and its columns. Running it requires a warehouse.
 
     Args:
@@ -34,22 +34,22 @@ def references(target: Target, function: str = "POLICY_REFERENCES") -> Sql:
         "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.{function}("
         "REF_ENTITY_NAME => {name}, REF_ENTITY_DOMAIN => {domain}))",
         database=sql.identifier(target.parts[0]),
-        function=sql.words(function),
+        function=sql.keywords(function),
         name=sql.literal(target.name.text),
         domain=sql.literal(target.object_type),
     )
 
 
-def attribute_of_column() -> Any:
+def column_policy_attribute() -> Any:
     """Declare a column attribute that holds a policy."""
-    return attribute(codec=Used(), details=(DETAIL,), shared=True)
+    return attribute(codec=PolicyCodec(), details=(DETAIL,), shared=True)
 
 
 def _policy_name(**constraints: Any) -> Any:
     return checked(split_in_schema, min_length=1, max_length=1024, **constraints)
 
 
-_ONE_NAME = ConfigDict(json_schema_extra=ruled(exactly_one("policy", "policyRef")))
+_POLICY_OR_REF = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("policy", "policyRef")))
 
 
 class PolicyUse(Model):
@@ -76,11 +76,11 @@ class StorageLifecyclePolicyUse(PolicyUse):
 class RowAccessPolicyUse(Model):
     """An attached row access policy."""
 
-    model_config = _ONE_NAME
+    model_config = _POLICY_OR_REF
 
     policy: str | None = _policy_name(default=None)
     """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
-    policy_ref: Reference | None = ref("RowAccessPolicy", instead_of="policy", qualified=True)
+    policy_ref: Reference | None = ref("RowAccessPolicy", resolves_to="policy", qualified=True)
     """The RowAccessPolicy, in place of its name."""
     columns: list[Name] = Field(min_length=1, max_length=100)
     """Columns that it is given, in the order of its arguments."""
@@ -89,17 +89,17 @@ class RowAccessPolicyUse(Model):
 class MaskingPolicyUse(Model):
     """An attached masking policy."""
 
-    model_config = _ONE_NAME
+    model_config = _POLICY_OR_REF
 
     policy: str | None = _policy_name(default=None)
     """Its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME, with parts quoted where they must be."""
-    policy_ref: Reference | None = ref("MaskingPolicy", instead_of="policy", qualified=True)
+    policy_ref: Reference | None = ref("MaskingPolicy", resolves_to="policy", qualified=True)
     """The MaskingPolicy, in place of its name."""
     using: list[Name] | None = Field(default=None, min_length=1, max_length=100)
     """Columns that it is given, the masked one first. By default the masked one alone."""
 
 
-class Masked(Protocol):
+class MaskableColumn(Protocol):
     """A column that can have a masking policy."""
 
     @property
@@ -109,19 +109,19 @@ class Masked(Protocol):
     def masking_policy(self) -> MaskingPolicyUse | None: ...
 
 
-def misused(columns: Iterable[Masked]) -> Iterator[str]:
+def masking_errors(columns: Iterable[MaskableColumn]) -> Iterator[str]:
     """Yield a validation error for each `using` list that does not start with the masked column."""
-    for at, each in enumerate(columns):
-        using = each.masking_policy.using if each.masking_policy else None
-        if using and using[0] != each.name:
-            yield f"spec.columns[{at}].maskingPolicy.using: the first column is the masked one, {each.name}"
+    for index, column in enumerate(columns):
+        using = column.masking_policy.using if column.masking_policy else None
+        if using and using[0] != column.name:
+            yield f"spec.columns[{index}].maskingPolicy.using: the first column is the masked one, {column.name}"
 
 
-Use = PolicyUse | RowAccessPolicyUse | MaskingPolicyUse
+AnyPolicyUse = PolicyUse | RowAccessPolicyUse | MaskingPolicyUse
 
 
 @dataclass(frozen=True, slots=True)
-class Policy:
+class AttachedPolicy:
     """The canonical form of an attached policy.
 
     Attributes:
@@ -137,12 +137,12 @@ class Policy:
         return f"{name} ({', '.join(self.columns)})" if self.columns else name
 
 
-def named(use: Use, columns: Iterable[str] = ()) -> Policy:
+def from_spec(use: AnyPolicyUse, columns: Iterable[str] = ()) -> AttachedPolicy:
     """Convert a policy in a spec to its canonical form."""
-    return Policy(split(use.policy) if use.policy else (), tuple(columns))
+    return AttachedPolicy(split(use.policy) if use.policy else (), tuple(columns))
 
 
-def same(desired: Policy, observed: Policy | None) -> bool:
+def is_same_policy(desired: AttachedPolicy, observed: AttachedPolicy | None) -> bool:
     """Return whether the observed policy is the desired policy. Unreported columns are assumed to match."""
     return observed is not None and desired.parts == observed.parts and observed.columns in (None, desired.columns)
 
@@ -150,52 +150,52 @@ def same(desired: Policy, observed: Policy | None) -> bool:
 _COLUMN = re.compile(r'"((?:[^"]|"")*)"')
 
 
-def found(rows: Iterable[Row], words: str, column: str | None = None) -> Policy | None:
+def find_policy(rows: Iterable[Row], sql_type: str, column: str | None = None) -> AttachedPolicy | None:
     """Return the policy of a type on an object or column, or None. Policies attached through a tag are ignored.
 
     Args:
         rows: Output of POLICY_REFERENCES.
         column: Exact column name, or None for the object itself.
     """
-    own = (row for row in rows if row["ref_column_name"] == column and not row.get("tag_name"))
-    return next(of_type(own, words), None)
+    direct = (row for row in rows if row["ref_column_name"] == column and not row.get("tag_name"))
+    return next(policies_of_type(direct, sql_type), None)
 
 
-def of_type(rows: Iterable[Row], words: str) -> Iterator[Policy]:
+def policies_of_type(rows: Iterable[Row], sql_type: str) -> Iterator[AttachedPolicy]:
     """Yield the policies of a type from POLICY_REFERENCES output."""
     for row in rows:
-        if row["policy_kind"] == words.replace(" ", "_"):
+        if row["policy_kind"] == sql_type.replace(" ", "_"):
             parts = tuple(str(row[each]) for each in ("policy_db", "policy_schema", "policy_name"))
-            given = row.get("ref_arg_column_names")
-            columns = tuple(name.replace('""', '"') for name in _COLUMN.findall(str(given))) if given else None
-            yield Policy(parts, columns)
+            arguments = row.get("ref_arg_column_names")
+            columns = tuple(name.replace('""', '"') for name in _COLUMN.findall(str(arguments))) if arguments else None
+            yield AttachedPolicy(parts, columns)
 
 
-def clause(words: str, policy: Policy, keyword: str = "") -> Sql:
+def clause(sql_type: str, policy: AttachedPolicy, keyword: str = "") -> Sql:
     """Build a clause such as `MASKING POLICY "DB"."S"."P" USING ("A", "B")`.
 
     Args:
         keyword: SQL keyword before the column list.
     """
-    name = sql.sql("{words} {name}", words=sql.words(words), name=sql.identifier(*policy.parts))
+    name = sql.sql("{words} {name}", words=sql.keywords(sql_type), name=sql.identifier(*policy.parts))
     if not policy.columns:
         return name
     columns = sql.join(map(sql.identifier, policy.columns), ", ")
-    return sql.sql("{name} {keyword} ({columns})", name=name, keyword=sql.words(keyword), columns=columns)
+    return sql.sql("{name} {keyword} ({columns})", name=name, keyword=sql.keywords(keyword), columns=columns)
 
 
-class Used(Codec):
+class PolicyCodec(Codec):
     """Codec for an attached policy, which is tracked by name."""
 
-    def canonical(self, value: Any) -> Policy:
-        return named(value)
+    def canonical(self, value: Any) -> AttachedPolicy:
+        return from_spec(value)
 
-    def label(self, canonical: Policy) -> str:
+    def tracking_key(self, canonical: AttachedPolicy) -> str:
         return qualified(canonical.parts)
 
 
 @dataclass(frozen=True, slots=True)
-class PolicyType(Used):
+class PolicyType(PolicyCodec):
     """Codec and statements for a policy type that a table or view can have at most once.
 
     Attributes:
@@ -207,10 +207,10 @@ class PolicyType(Used):
         columns_optional: True if the column list may be empty. Unreported columns then mean an empty list.
     """
 
-    words: str
+    sql_type: str
     columns: str = ""
     keyword: str = ""
-    replaced: bool = False
+    uses_set: bool = False
     dropped_by_name: bool = False
     columns_optional: bool = False
 
@@ -219,7 +219,7 @@ class PolicyType(Used):
         return custom(
             alter=self.alter,
             observe=self.observe,
-            source=f"policies.{self.words}",
+            source=f"policies.{self.sql_type}",
             clause=lambda use: self._clause(self.canonical(use)) if use.policy else None,
             codec=self,
             details=(DETAIL,),
@@ -228,49 +228,55 @@ class PolicyType(Used):
             shared=True,
         )
 
-    def canonical(self, value: Any) -> Policy:
-        return named(value, (self.columns and getattr(value, self.columns)) or ())
+    def canonical(self, value: Any) -> AttachedPolicy:
+        return from_spec(value, (self.columns and getattr(value, self.columns)) or ())
 
     def read(self, raw: object) -> Any:
         return raw
 
     def matches(self, desired: Any, observed: Any) -> bool:
-        return same(desired, observed)
+        return is_same_policy(desired, observed)
 
     def observe(self, observation: Observation) -> object:
         """Return the object's policy of this type, None if it has none, or UNKNOWN if it was not queried."""
         rows = (observation.details or {}).get(DETAIL)
-        policy = UNKNOWN if rows is None else found(rows, self.words)
-        if self.columns_optional and isinstance(policy, Policy):
-            return Policy(policy.parts, policy.columns or ())
+        policy = UNKNOWN if rows is None else find_policy(rows, self.sql_type)
+        if self.columns_optional and isinstance(policy, AttachedPolicy):
+            return AttachedPolicy(policy.parts, policy.columns or ())
         return policy
 
     def alter(self, target: Target, desired: Any, observed: object) -> Sequence[Sql]:
         """Return the statements that attach, replace or detach the policy."""
-        have = observed if isinstance(observed, Policy) else None
+        current = observed if isinstance(observed, AttachedPolicy) else None
         if desired is None:
-            return tuple(target.alter(each) for each in self._off(have))
-        wanted = self._clause(self.canonical(desired))
-        if self.replaced:
-            force = " FORCE" if have else ""
-            return (target.alter(sql.sql("SET {wanted}{force}", wanted=wanted, force=sql.words(force))),)
-        added = sql.sql("ADD {wanted}", wanted=wanted)
-        if have and self.dropped_by_name:
+            return tuple(target.alter(each) for each in self._detach_clauses(current))
+        policy_clause = self._clause(self.canonical(desired))
+        if self.uses_set:
+            force = " FORCE" if current else ""
+            return (target.alter(sql.sql("SET {wanted}{force}", wanted=policy_clause, force=sql.keywords(force))),)
+        add_clause = sql.sql("ADD {wanted}", wanted=policy_clause)
+        if current and self.dropped_by_name:
             # Use a single statement so that the rows are never unprotected.
-            return (target.alter(sql.join((*self._off(have), added), ", ")),)
-        return tuple(target.alter(each) for each in (*self._off(have), added))
+            return (target.alter(sql.join((*self._detach_clauses(current), add_clause), ", ")),)
+        return tuple(target.alter(each) for each in (*self._detach_clauses(current), add_clause))
 
-    def _clause(self, policy: Policy) -> Sql:
-        return clause(self.words, policy, self.keyword)
+    def _clause(self, policy: AttachedPolicy) -> Sql:
+        return clause(self.sql_type, policy, self.keyword)
 
-    def _off(self, have: Policy | None) -> tuple[Sql, ...]:
-        if have is None:
+    def _detach_clauses(self, current: AttachedPolicy | None) -> tuple[Sql, ...]:
+        if current is None:
             return ()
-        bare = clause(self.words, Policy(have.parts)) if self.dropped_by_name else sql.words(self.words)
-        return (sql.sql("{verb} {policy}", verb=sql.words("UNSET" if self.replaced else "DROP"), policy=bare),)
+        target_clause = (
+            clause(self.sql_type, AttachedPolicy(current.parts))
+            if self.dropped_by_name
+            else sql.keywords(self.sql_type)
+        )
+        return (
+            sql.sql("{verb} {policy}", verb=sql.keywords("UNSET" if self.uses_set else "DROP"), policy=target_clause),
+        )
 
 
 ROW_ACCESS = PolicyType("ROW ACCESS POLICY", "columns", "ON", dropped_by_name=True)
 STORAGE_LIFECYCLE = PolicyType("STORAGE LIFECYCLE POLICY", "columns", "ON")
-AGGREGATION = PolicyType("AGGREGATION POLICY", "entity_key", "ENTITY KEY", replaced=True, columns_optional=True)
-JOIN = PolicyType("JOIN POLICY", replaced=True)
+AGGREGATION = PolicyType("AGGREGATION POLICY", "entity_key", "ENTITY KEY", uses_set=True, columns_optional=True)
+JOIN = PolicyType("JOIN POLICY", uses_set=True)

@@ -12,7 +12,7 @@ from pydantic import BaseModel
 from pydantic.config import JsonDict
 
 from freehold import sql
-from freehold.identity import Name, Slot
+from freehold.identity import Binding, Name
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation, Unknown
 from freehold.sql import Sql
@@ -23,7 +23,7 @@ class Change(Enum):
 
     ALTER = "ALTER"
     """An ALTER statement. This is the default."""
-    REDEFINE = "REDEFINE"
+    CREATE_OR_ALTER = "REDEFINE"
     """Only CREATE OR ALTER. Falls back to RECREATE if the account lacks it or unmanaged settings would be lost."""
     IDENTITY = "IDENTITY"
     """None, because another value identifies another object. A CEL rule rejects the change."""
@@ -31,14 +31,14 @@ class Change(Enum):
     """Drop and create. Admission rejects the change, and the reconciler reports ImmutableField."""
     DESTRUCTIVE = "DESTRUCTIVE"
     """A statement that loses data, such as DROP COLUMN. Never sent unless the spec explicitly requests it."""
-    ASKED = "ASKED"
+    CONFIRMED_DESTRUCTIVE = "ASKED"
     """A statement that loses data and that the spec requests by name. Sent after a spec change, never for drift."""
-    TOLD = "TOLD"
+    REPORT_ONLY = "TOLD"
     """None. The difference is only reported, because the value is unmanaged or may be an equivalent spelling."""
 
 
 @dataclass(frozen=True)
-class DoneOn:
+class IgnoredError:
     """A Snowflake error which means that the object is already in the desired state.
 
     Attributes:
@@ -47,7 +47,7 @@ class DoneOn:
     """
 
     number: int
-    saying: str = ""
+    substring: str = ""
 
 
 @dataclass(frozen=True)
@@ -65,14 +65,14 @@ class Reset:
     value: str | int | tuple[()] | None = None
     null: bool = False
     keep: bool = False
-    of: Callable[[Any], Any] | None = None
-    done_on: DoneOn | None = None
+    from_spec: Callable[[Any], Any] | None = None
+    ignored_error: IgnoredError | None = None
 
-    def to(self, spec: Any) -> Any:
+    def value_for(self, spec: Any) -> Any:
         """Return the value to SET, or None to use UNSET."""
         if self.null:
-            return sql.words("NULL")
-        return self.of(spec) if self.of else self.value
+            return sql.keywords("NULL")
+        return self.from_spec(spec) if self.from_spec else self.value
 
 
 UNSET = Reset()
@@ -102,15 +102,15 @@ class Target:
     object_type: str
     parts: tuple[str, ...]
     arguments: tuple[str, ...] | None = None
-    slot: Slot | None = None
+    binding: Binding | None = None
 
     @property
     def type(self) -> Sql:
-        return sql.words(self.object_type)
+        return sql.keywords(self.object_type)
 
     @property
     def name(self) -> Sql:
-        return sql.named(self.slot or Name(self.parts, self.arguments))
+        return sql.name_sql(self.binding or Name(self.parts, self.arguments))
 
     @property
     def bare_name(self) -> Sql:
@@ -130,7 +130,7 @@ class Target:
         return sql.sql("ALTER {type} {name} {clause}", type=self.type, name=self.name, clause=clause)
 
 
-class Place(Enum):
+class ClausePosition(Enum):
     """Position of a clause in a CREATE statement."""
 
     BEFORE_TYPE = 0
@@ -144,7 +144,7 @@ class Place(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Action:
+class AlterAction:
     """An ALTER action on one item of a list field.
 
     Attributes:
@@ -156,12 +156,12 @@ class Action:
 
     verb: str
     clause: Sql
-    alone: bool = False
-    whole: Callable[[Target], Sql] | None = None
+    separate_statement: bool = False
+    statement: Callable[[Target], Sql] | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Deviation:
+class ItemDiff:
     """A difference in one item of a list field, such as a table column.
 
     Attributes:
@@ -175,24 +175,26 @@ class Deviation:
         causes: Other tracked names whose change in the spec leads to this difference, such as `columns[AGE]`.
     """
 
-    place: str
+    path: str
     desired: Any
     observed: Any
     change: Change = Change.ALTER
-    actions: tuple[Action, ...] = ()
-    said: str = ""
+    actions: tuple[AlterAction, ...] = ()
+    message: str = ""
     remedy: str = ""
     causes: tuple[str, ...] = ()
 
 
-NOT_OURS = "another resource, or a person, has set that, and it stays: declare it, or have it taken off first"
+FOREIGN_VALUE_REMEDY = (
+    "another resource, or a person, has set that, and it stays: declare it, or have it taken off first"
+)
 """Remedy for a shared field whose current value was not applied by this resource."""
 
-Differ = Callable[[Any, Any, Collection[str]], Iterable[Deviation]]
+DiffFunction = Callable[[Any, Any, Collection[str]], Iterable[ItemDiff]]
 """Compares one field: (spec, canonical observed value, tracked names) -> item diffs."""
-Observe = Callable[[Observation], object]
+FieldReader = Callable[[Observation], object]
 """Reads a field's raw value from an observation. Returns UNKNOWN if the account or depth does not provide it."""
-OwnStatements = Callable[[Target, Any, Any], Sequence[Sql]]
+AlterBuilder = Callable[[Target, Any, Any], Sequence[Sql]]
 """Builds statements for a field that SET and UNSET cannot change: (target, desired or None if removed, observed)."""
 
 
@@ -241,38 +243,38 @@ class Property:
     """
 
     sql: str = ""
-    joint: str = " = "
+    operator: str = " = "
     codec: Codec = Codec()  # noqa: RUF009 - codecs are immutable
-    observe: Observe | None = None
+    observe: FieldReader | None = None
     source: str = ""
     reset: Reset = UNSET
     change: Change = Change.ALTER
-    unset: Any = None
+    server_default: Any = None
     create: bool = True
     or_alter: bool | None = None
     create_only: bool = False
-    own_statement: bool = False
-    place: Place = Place.PROPERTIES
+    separate_statement: bool = False
+    position: ClausePosition = ClausePosition.PROPERTIES
     clause: Callable[[Any], Sql | None] | None = None
-    redefinition: Callable[[Any], Sql | None] | None = None
-    alter: OwnStatements | None = None
+    create_or_alter_clause: Callable[[Any], Sql | None] | None = None
+    alter: AlterBuilder | None = None
     items: type[BaseModel | str] | None = None
-    differ: Differ | None = None
+    diff: DiffFunction | None = None
     details: tuple[str, ...] = ()
     recreate_when: Callable[[Any, Any], bool] | None = None
     reference: str | None = None
-    instead_of: str | None = None
-    within: tuple[str, ...] = ()
+    resolves_to: str | None = None
+    container_fields: tuple[str, ...] = ()
     qualified: bool = False
-    by_name: bool = False
-    beside: bool = False
+    weak: bool = False
+    same_schema: bool = False
     item: bool = False
     unsupported: str | None = None
     derived: Callable[[Any], Any] | None = None
     check: Callable[[Any], object] | None = None
     secret: bool = False
     on_change: bool = False
-    done_on: DoneOn | None = None
+    ignored_error: IgnoredError | None = None
     shared: bool = False
     members: Mapping[str, Property] = field(default_factory=dict)
 
@@ -285,9 +287,9 @@ class Property:
         elif self.items is not None:
             schema |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
 
-    def meaning(self, value: Any) -> Any:
+    def effective_value(self, value: Any) -> Any:
         """Return the spec value or, if it is unset, the reset value or the server default."""
-        return value if value is not None else self.unset if self.reset.value is None else self.reset.value
+        return value if value is not None else self.server_default if self.reset.value is None else self.reset.value
 
     def canonical(self, value: Any) -> Any:
         """Normalize a spec value for comparison. None is returned unchanged."""
@@ -299,7 +301,7 @@ class Property:
             return Change.RECREATE
         return self.change
 
-    def stands_in_create(self, *, or_alter: bool = False) -> bool:
+    def allowed_in_create(self, *, or_alter: bool = False) -> bool:
         """Return True if the field may appear in CREATE, or with `or_alter` in CREATE OR ALTER."""
         create = self.create and not (or_alter and self.create_only)
         return bool(self.sql or self.clause) and (self.or_alter if or_alter and self.or_alter is not None else create)
@@ -307,7 +309,7 @@ class Property:
     @property
     def managed(self) -> bool:
         """True if the field is a property that is applied and compared."""
-        return bool(self.sql or self.clause or self.alter or self.differ) and not self.create_only
+        return bool(self.sql or self.clause or self.alter or self.diff) and not self.create_only
 
     @property
     def sent_on_change(self) -> bool:
@@ -321,26 +323,26 @@ class Property:
         raw = self.observe(observation)
         return raw if isinstance(raw, Unknown) else self.codec.read(raw)
 
-    def shown(self, value: object) -> str:
+    def format_value(self, value: object) -> str:
         """Format a spec value or canonical value for display. Secret values are masked."""
-        return sql.MASK if self.secret and value is not None and value is not UNKNOWN else _shown(value)
+        return sql.MASK if self.secret and value is not None and value is not UNKNOWN else _format_value(value)
 
     def assignment(self, value: Any) -> Sql:
         """Build `KEYWORD = value`. A value that is already `Sql` is used unchanged."""
         rendered = value if isinstance(value, Sql) else self.codec.render(value)
         if self.secret and not rendered.secrets:
             rendered = sql.masked(rendered, str(value))
-        return sql.join((sql.words(self.sql), rendered), self.joint)
+        return sql.join((sql.keywords(self.sql), rendered), self.operator)
 
     def create_clause(self, value: Any, *, or_alter: bool = False) -> Sql | None:
         """Build the field's CREATE or CREATE OR ALTER clause. Return None if the value needs no clause."""
-        write = (self.redefinition if or_alter else None) or self.clause
-        return write(value) if write is not None else self.assignment(value)
+        render = (self.create_or_alter_clause if or_alter else None) or self.clause
+        return render(value) if render is not None else self.assignment(value)
 
 
-def _shown(value: object) -> str:
+def _format_value(value: object) -> str:
     if isinstance(value, tuple | frozenset):
-        return "[" + ", ".join(sorted(map(_shown, value))) + "]"
+        return "[" + ", ".join(sorted(map(_format_value, value))) + "]"
     if value is None or value is UNKNOWN:
         return "not set" if value is None else "not known"
     return orjson.dumps(value, default=str, option=orjson.OPT_PASSTHROUGH_DATACLASS).decode()

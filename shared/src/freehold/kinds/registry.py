@@ -13,10 +13,10 @@ from freehold.kinds import account, schema
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Domain, Kind
 from freehold.kinds.model import Model
-from freehold.kinds.spec_fields import SpecField, properties
+from freehold.kinds.spec_fields import SpecField, spec_fields
 
 
-def _declared() -> Iterator[Kind]:
+def _discover_kinds() -> Iterator[Kind]:
     for package in (account, schema):
         for module in pkgutil.iter_modules(package.__path__, f"{package.__name__}."):
             for value in vars(importlib.import_module(module.name)).values():
@@ -24,46 +24,48 @@ def _declared() -> Iterator[Kind]:
                     yield value
 
 
-KINDS: Mapping[str, Kind] = MappingProxyType({kind.name: kind for kind in sorted(_declared(), key=lambda k: k.name)})
+KINDS: Mapping[str, Kind] = MappingProxyType(
+    {kind.name: kind for kind in sorted(_discover_kinds(), key=lambda k: k.name)}
+)
 """Snowflake kinds by name."""
 
 
-def kinds_of(domain: Domain) -> tuple[Kind, ...]:
+def kinds_in_domain(domain: Domain) -> tuple[Kind, ...]:
     """Return the kinds that the controller of a domain reconciles."""
     return tuple(kind for kind in KINDS.values() if kind.domain is domain)
 
 
-def refusal(field: SpecField) -> str | None:
+def unsupported_reason(field: SpecField) -> str | None:
     """Return the reason this release rejects a field, or None.
 
     A field is rejected if it is marked unsupported or refers to a kind that this release does not have.
     """
-    if field.facts.unsupported:
-        return field.facts.unsupported
-    if field.facts.reference and field.facts.reference not in KINDS:
-        return f"this release has no kind {field.facts.reference}; use {to_raw(field)} with a name"
+    if field.property.unsupported:
+        return field.property.unsupported
+    if field.property.reference and field.property.reference not in KINDS:
+        return f"this release has no kind {field.property.reference}; use {resolved_field_name(field)} with a name"
     return None
 
 
-def to_raw(field: SpecField) -> str:
+def resolved_field_name(field: SpecField) -> str:
     """Return the manifest name of the field that a reference field resolves to."""
-    return to_camel(str(field.facts.instead_of))
+    return to_camel(str(field.property.resolves_to))
 
 
-def refused(spec: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
+def unsupported_fields(spec: SnowflakeSpec) -> tuple[tuple[str, str], ...]:
     """Return the manifest path and reason for each unsupported field that a spec sets."""
-    return tuple(_refused("", spec))
+    return tuple(_iter_unsupported("", spec))
 
 
-def _refused(place: str, model: Model) -> Iterator[tuple[str, str]]:
-    reasons = {each.attribute: refusal(each) for each in properties(type(model))}
+def _iter_unsupported(prefix: str, model: Model) -> Iterator[tuple[str, str]]:
+    reasons = {each.attribute: unsupported_reason(each) for each in spec_fields(type(model))}
     for attribute, value in model:
-        name = place + (type(model).model_fields[attribute].alias or attribute)
+        name = prefix + (type(model).model_fields[attribute].alias or attribute)
         if value is not None and (reason := reasons.get(attribute)):
             yield name, reason
             continue
-        for at, each in enumerate(value if isinstance(value, list) else ()):
+        for index, each in enumerate(value if isinstance(value, list) else ()):
             if isinstance(each, Model):
-                yield from _refused(f"{name}[{at}].", each)
+                yield from _iter_unsupported(f"{name}[{index}].", each)
         if isinstance(value, Model):
-            yield from _refused(f"{name}.", value)
+            yield from _iter_unsupported(f"{name}.", value)

@@ -15,26 +15,26 @@ from freehold.sql import Sql
 
 _REPLICATION, _ACCOUNT = "replication", "account"
 
-REPLICATION: Mapping[str, Callable[[Target], Sql]] = {
+REPLICATION_QUERIES: Mapping[str, Callable[[Target], Sql]] = {
     _REPLICATION: lambda target: sql.sql("SHOW REPLICATION DATABASES LIKE {name}", name=sql.like(target.parts[-1])),
-    _ACCOUNT: lambda _target: sql.words("SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR"),
+    _ACCOUNT: lambda _target: sql.keywords("SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR"),
 }
 """Detail queries that `find_local_row` requires."""
 
 
-def own_row(observation: Observation) -> Row | Unknown | None:
+def find_local_row(observation: Observation) -> Row | Unknown | None:
     """Return the row of the observed database, None if it is not replicated, or UNKNOWN if it was not queried."""
     details = observation.details or {}
-    if not details.keys() >= REPLICATION.keys():
+    if not details.keys() >= REPLICATION_QUERIES.keys():
         return UNKNOWN
     if not details[_REPLICATION]:
         return None
     (account,) = details[_ACCOUNT]
     # CURRENT_REGION() may have a region group prefix, which SHOW puts in a separate column.
-    here = str(account["region"]).rpartition(".")[2].upper(), str(account["locator"]).upper()
+    local = str(account["region"]).rpartition(".")[2].upper(), str(account["locator"]).upper()
     for row in details[_REPLICATION]:
-        where = str(row.get("snowflake_region")).upper(), str(row.get("account_locator")).upper()
-        if row.get("name") == observation.row["name"] and where == here:
+        location = str(row.get("snowflake_region")).upper(), str(row.get("account_locator")).upper()
+        if row.get("name") == observation.row["name"] and location == local:
             return row
     return None
 

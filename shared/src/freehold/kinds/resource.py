@@ -15,7 +15,7 @@ VERSION = "v1alpha1"
 
 
 @dataclass(frozen=True, slots=True)
-class GroupResource:
+class ResourceType:
     """A resource type in the Kubernetes API.
 
     Attributes:
@@ -34,7 +34,7 @@ class GroupResource:
         return f"{self.group}/{self.version}" if self.group else self.version
 
     @property
-    def definition(self) -> str:
+    def crd_name(self) -> str:
         """Name of the CustomResourceDefinition."""
         return f"{self.plural}.{self.group}"
 
@@ -66,24 +66,24 @@ def plural(word: str) -> str:
     return stem + (ending.upper() if word.isupper() else ending)
 
 
-def ruled(*rules: Rule) -> JsonDict:
+def with_cel_rules(*rules: Rule) -> JsonDict:
     """Return the `json_schema_extra` that adds CEL rules to a nested model."""
     return {"x-kubernetes-validations": [rule.validation for rule in rules]}
 
 
-def exclusive(*fields: str) -> Rule:
+def at_most_one(*fields: str) -> Rule:
     """Return a rule that allows at most one of the fields to be set."""
     count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
-    return Rule(f"{count} <= 1", f"set at most one of {_listed(fields)}")
+    return Rule(f"{count} <= 1", f"set at most one of {_join_fields(fields)}")
 
 
 def exactly_one(*fields: str) -> Rule:
     """Return a rule that requires exactly one of the fields to be set."""
     count = " + ".join(f"(has(self.{field}) ? 1 : 0)" for field in fields)
-    return Rule(f"{count} == 1", f"set exactly one of {_listed(fields)}")
+    return Rule(f"{count} == 1", f"set exactly one of {_join_fields(fields)}")
 
 
-def at_most(low: str, high: str) -> Rule:
+def not_greater_than(low: str, high: str) -> Rule:
     """Return a rule that the field `low` does not exceed the field `high`."""
     return Rule(
         f"!has(self.{low}) || !has(self.{high}) || self.{low} <= self.{high}",
@@ -92,12 +92,12 @@ def at_most(low: str, high: str) -> Rule:
     )
 
 
-def duration_within(field: str, least: str, most: str) -> Rule:
+def duration_within(field: str, minimum: str, maximum: str) -> Rule:
     """Return a rule that a duration field is within inclusive bounds, written like `5m`."""
     value = f"duration(self.{field})"
     return Rule(
-        f"!has(self.{field}) || {value} >= duration('{least}') && {value} <= duration('{most}')",
-        f"{field} must be from {least} to {most}",
+        f"!has(self.{field}) || {value} >= duration('{minimum}') && {value} <= duration('{maximum}')",
+        f"{field} must be from {minimum} to {maximum}",
         field,
     )
 
@@ -108,12 +108,12 @@ def only_when(fields: Sequence[str], condition: str, message: str) -> Rule:
     return Rule(f"({absent}) || ({condition})", message, fields[0] if len(fields) == 1 else None)
 
 
-def _listed(fields: Sequence[str]) -> str:
+def _join_fields(fields: Sequence[str]) -> str:
     return f"{', '.join(fields[:-1])} and {fields[-1]}" if len(fields) > 2 else " and ".join(fields)
 
 
 @dataclass(frozen=True, slots=True)
-class Column:
+class PrinterColumn:
     """A printer column of `kubectl get`.
 
     Attributes:
@@ -128,13 +128,13 @@ class Column:
     priority: int = 0
 
 
-READY = Column("READY", '.status.conditions[?(@.type=="Ready")].status')
-SYNCED = Column("SYNCED", '.status.conditions[?(@.type=="Synced")].status')
-PROVIDER = Column("PROVIDER", ".spec.providerRef.name", priority=1)
+READY = PrinterColumn("READY", '.status.conditions[?(@.type=="Ready")].status')
+SYNCED = PrinterColumn("SYNCED", '.status.conditions[?(@.type=="Synced")].status')
+PROVIDER = PrinterColumn("PROVIDER", ".spec.providerRef.name", priority=1)
 # Taken from Synced, because Ready keeps its previous value during an outage or a pause.
-REASON = Column("REASON", '.status.conditions[?(@.type=="Synced")].reason')
-MESSAGE = Column("MESSAGE", '.status.conditions[?(@.type=="Synced")].message', priority=1)
-AGE = Column("AGE", ".metadata.creationTimestamp", "date")
+REASON = PrinterColumn("REASON", '.status.conditions[?(@.type=="Synced")].reason')
+MESSAGE = PrinterColumn("MESSAGE", '.status.conditions[?(@.type=="Synced")].message', priority=1)
+AGE = PrinterColumn("AGE", ".metadata.creationTimestamp", "date")
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,11 +150,11 @@ class Resource:
         selectable: JSONPaths that field selectors may use (Kubernetes 1.31 and later).
     """
 
-    path: GroupResource
+    path: ResourceType
     spec: type[Model]
     status: type[Model] | None
     short_names: tuple[str, ...] = ()
-    columns: tuple[Column, ...] = (AGE,)
+    columns: tuple[PrinterColumn, ...] = (AGE,)
     rules: tuple[Rule, ...] = ()
     name_rules: tuple[Rule, ...] = ()
     categories: tuple[str, ...] = ("freehold",)

@@ -5,13 +5,13 @@ from __future__ import annotations
 from functools import partial
 
 from freehold import sql
-from freehold.kinds.content import Content
+from freehold.kinds.content import DropBlocker
 from freehold.kinds.property import Target
 from freehold.observation import Row
 from freehold.sql import Sql
 
 
-def ownership_kept(role_type: str) -> tuple[Content, ...]:
+def ownership_drop_blockers(role_type: str) -> tuple[DropBlocker, ...]:
     """Return drop blockers for existing and future objects that a role owns.
 
     DROP ROLE silently transfers ownership to the role that runs it.
@@ -20,38 +20,38 @@ def ownership_kept(role_type: str) -> tuple[Content, ...]:
         role_type: `ROLE` or `DATABASE ROLE`.
     """
     return (
-        Content(
-            partial(_grants, "SHOW GRANTS TO", role_type),
-            counts=_is_ownership,
-            name=_owned_object,
+        DropBlocker(
+            partial(_show_grants, "SHOW GRANTS TO", role_type),
+            is_blocking=_is_ownership,
+            name=_format_owned_object,
             remedy="the DROP would hand this to Freehold's role, so GRANT OWNERSHIP on it to another role, or drop it",
-            told_to_all=True,
-            forced=False,
+            complete=True,
+            forceable=False,
         ),
-        Content(
-            partial(_grants, "SHOW FUTURE GRANTS TO", role_type),
-            counts=_is_ownership,
-            name=_objects_to_come,
+        DropBlocker(
+            partial(_show_grants, "SHOW FUTURE GRANTS TO", role_type),
+            is_blocking=_is_ownership,
+            name=_format_future_ownership,
             remedy="whatever is made there would be the role's, and Freehold's after the DROP, so revoke this first",
-            told_to_all=True,
-            forced=False,
+            complete=True,
+            forceable=False,
         ),
     )
 
 
-def _grants(words: str, role_type: str, target: Target) -> Sql:
-    return sql.sql("{words} {type} {name}", words=sql.words(words), type=sql.words(role_type), name=target.name)
+def _show_grants(command: str, role_type: str, target: Target) -> Sql:
+    return sql.sql("{words} {type} {name}", words=sql.keywords(command), type=sql.keywords(role_type), name=target.name)
 
 
 def _is_ownership(row: Row) -> bool:
     return row["privilege"] == "OWNERSHIP"
 
 
-def _owned_object(row: Row) -> str:
+def _format_owned_object(row: Row) -> str:
     """Format an object from SHOW GRANTS, which prints qualified names."""
     return f"{str(row['granted_on']).lower().replace('_', ' ')} {row['name']}"
 
 
-def _objects_to_come(row: Row) -> str:
+def _format_future_ownership(row: Row) -> str:
     """Format a future ownership grant, which SHOW names by container, as in `DB.<TABLE>`."""
     return f"future OWNERSHIP of {row['name']}"

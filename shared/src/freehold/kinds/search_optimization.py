@@ -33,16 +33,16 @@ def check(text: str) -> None:
     match = _METHOD.fullmatch(text)
     if match is None:
         raise bodies.InvalidBody("EQUALITY, SUBSTRING, GEO or FULL_TEXT of one column is needed, as in EQUALITY(ID)")
-    bodies.expression(match[2])
+    bodies.check_expression(match[2])
     if match[2].strip() == "*":
         raise bodies.InvalidBody("name the columns: Snowflake keeps no star")
 
 
-class Targets(Codec):
+class SearchTargetsCodec(Codec):
     """Codec for a set of METHOD(target) entries in any spelling. An empty list means the whole table."""
 
     def canonical(self, value: Iterable[str]) -> frozenset[str]:
-        return frozenset(_spelling(each) for each in value)
+        return frozenset(_normalize(each) for each in value)
 
     def read(self, raw: object) -> object:
         return raw
@@ -55,11 +55,11 @@ class Targets(Codec):
         return [("listed", True)] if value else []
 
 
-def _spelling(text: str) -> str:
-    return "".join(bodies.canonical(text))
+def _normalize(text: str) -> str:
+    return "".join(bodies.canonical_tokens(text))
 
 
-def observed(observation: Observation) -> object:
+def observe(observation: Observation) -> object:
     """Observe the entries that DESCRIBE SEARCH OPTIMIZATION lists."""
     rows = (observation.details or {}).get(DETAIL)
     if rows is None:
@@ -67,26 +67,28 @@ def observed(observation: Observation) -> object:
     # Snowflake may omit required quotes. Restore them, because these entries are used in DROP statements.
     names = (str(row["name"]) for row in (observation.details or {}).get(columns.DETAIL, ()))
     quoted = {name: quote(name) for name in names if needs_quotes(name)}
-    return frozenset(_spelling(f"{row['method']}({quoted.get(str(row['target']), row['target'])})") for row in rows)
+    return frozenset(_normalize(f"{row['method']}({quoted.get(str(row['target']), row['target'])})") for row in rows)
 
 
 def alter(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
     """Add missing entries, then drop extra entries."""
-    have = observed if isinstance(observed, frozenset) else frozenset[str]()
+    current = observed if isinstance(observed, frozenset) else frozenset[str]()
     if not desired:
-        verbs = {"DROP": bool(have), "ADD": desired is not None}
-        return tuple(target.alter(sql.words(f"{verb} SEARCH OPTIMIZATION")) for verb, due in verbs.items() if due)
-    texts = {_spelling(each): each for each in desired}
-    missing = [text for spelling, text in texts.items() if spelling not in have]
-    surplus = sorted(have - texts.keys())
+        verbs = {"DROP": bool(current), "ADD": desired is not None}
+        return tuple(
+            target.alter(sql.keywords(f"{verb} SEARCH OPTIMIZATION")) for verb, needed in verbs.items() if needed
+        )
+    entries = {_normalize(each): each for each in desired}
+    missing = [text for normalized, text in entries.items() if normalized not in current]
+    extra = sorted(current - entries.keys())
     return tuple(
         target.alter(
             sql.sql(
                 "{verb} SEARCH OPTIMIZATION ON {those}",
-                verb=sql.words(verb),
-                those=sql.join(map(bodies.written, those), ", "),
+                verb=sql.keywords(verb),
+                those=sql.join(map(bodies.to_sql, items), ", "),
             )
         )
-        for verb, those in (("ADD", missing), ("DROP", surplus))
-        if those
+        for verb, items in (("ADD", missing), ("DROP", extra))
+        if items
     )

@@ -16,7 +16,7 @@ from freehold import sql
 from freehold.kinds.common import ObjectName
 from freehold.kinds.fields import prop
 from freehold.kinds.model import Model
-from freehold.kinds.property import UNSET, DoneOn, Observe, Property, Reset
+from freehold.kinds.property import UNSET, FieldReader, IgnoredError, Property, Reset
 from freehold.kinds.values import Codec
 from freehold.sql import Sql
 
@@ -44,29 +44,29 @@ class SecretInput(SecretKeyReference):
     version: str
 
 
-def secret_input(reference: SecretKeyReference, value: str, uid: str) -> SecretInput:
+def build_secret_input(reference: SecretKeyReference, value: str, uid: str) -> SecretInput:
     """Combine a reference with its value. `uid` is the UID of the Secret."""
     version = hmac.digest(uid.encode(), value.encode(), "sha256").hex()
     return SecretInput(name=reference.name, key=reference.key, value=value, version=version)
 
 
-_UNREAD = Sql("<the value of a Secret>", sql.MASK)
+_UNRESOLVED_SECRET = Sql("<the value of a Secret>", sql.MASK)
 """Placeholder for a Secret that has not been read. It is invalid SQL, so it cannot be executed by mistake."""
 
 
-class SecretText(Codec):
+class SecretCodec(Codec):
     """Codec that renders a Secret value as a string literal, masked in all output."""
 
     def render(self, value: Any) -> Sql:
-        return sql.literal(value.value, secret=True) if isinstance(value, SecretInput) else _UNREAD
+        return sql.literal(value.value, secret=True) if isinstance(value, SecretInput) else _UNRESOLVED_SECRET
 
 
 def secret(
     keyword: str,
     *,
-    observe: Observe | None = None,
+    observe: FieldReader | None = None,
     reset: Reset = UNSET,
-    done_on: DoneOn | None = None,
+    ignored_error: IgnoredError | None = None,
 ) -> Any:
     """Declare a `SecretKeyReference` field for a property that Snowflake never returns.
 
@@ -80,18 +80,18 @@ def secret(
     return prop(
         keyword,
         observe=observe,
-        codec=SecretText(),
+        codec=SecretCodec(),
         reset=reset,
-        own_statement=done_on is not None,
+        separate_statement=ignored_error is not None,
         secret=True,
         on_change=True,
-        done_on=done_on,
+        ignored_error=ignored_error,
     )
 
 
-def from_secret(*, instead_of: str) -> Any:
+def from_secret(*, resolves_to: str) -> Any:
     """Declare a `SecretKeyReference` as an alternative to the string attribute `resolves_to`.
 
     Use it for values that are not confidential but are often stored with a secret, such as a public key.
     """
-    return Field(default=None, json_schema_extra=Property(instead_of=instead_of))
+    return Field(default=None, json_schema_extra=Property(resolves_to=resolves_to))

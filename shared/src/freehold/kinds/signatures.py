@@ -14,11 +14,11 @@ from freehold.identifiers import needs_quotes, qualified, quote
 from freehold.kinds import texts
 from freehold.kinds.clauses import clause
 from freehold.kinds.common import Name
-from freehold.kinds.content import Content
+from freehold.kinds.content import DropBlocker
 from freehold.kinds.fields import checked
 from freehold.kinds.model import Model
-from freehold.kinds.property import Change, Place, Target
-from freehold.kinds.values import Codec, Type
+from freehold.kinds.property import Change, ClausePosition, Target
+from freehold.kinds.values import Codec, DataTypeCodec
 from freehold.observation import Row
 from freehold.sql import Sql
 
@@ -31,7 +31,7 @@ class Argument(Model):
 
     name: Name
     """Its name as it is stored. The body names one in lower case, or with blanks, in double quotes."""
-    type: str = checked(datatypes.bare, min_length=1, max_length=1024)
+    type: str = checked(datatypes.parse_without_collation, min_length=1, max_length=1024)
     """Its data type."""
 
 
@@ -44,28 +44,28 @@ class Signature:
     def __str__(self) -> str:
         return f"({', '.join(f'{name} {type_}' for name, type_ in self.arguments)})"
 
-    def printed_as(self, text: str) -> bool:
+    def matches_described(self, text: str) -> bool:
         """Return whether DESCRIBE output matches. Names may be quoted. Length, precision and scale are ignored."""
         pattern = ", ".join(f"(?:{re.escape(quote(name))}|{re.escape(name)}) +(.+?)" for name, _ in self.arguments)
-        found = re.fullmatch(rf"\s*\(\s*{pattern}\s*\)\s*", text)
-        return found is not None and all(
-            type_.signature == datatypes.read(printed).signature
-            for (_, type_), printed in zip(self.arguments, found.groups(), strict=True)
+        match = re.fullmatch(rf"\s*\(\s*{pattern}\s*\)\s*", text)
+        return match is not None and all(
+            type_.signature == datatypes.parse_observed(printed).signature
+            for (_, type_), printed in zip(self.arguments, match.groups(), strict=True)
         )
 
 
-class _Signatures(Codec):
+class _SignatureCodec(Codec):
     def canonical(self, value: Sequence[Argument]) -> Signature:
-        return Signature(tuple((each.name, datatypes.read(each.type)) for each in value))
+        return Signature(tuple((each.name, datatypes.parse_observed(each.type)) for each in value))
 
     def read(self, raw: object) -> str:
         return str(raw)
 
     def matches(self, desired: Signature, observed: str) -> bool:
-        return desired.printed_as(observed)
+        return desired.matches_described(observed)
 
 
-def signature(returned: str = "") -> Any:
+def signature(return_type: str = "") -> Any:
     """Declare the signature field, which ALTER cannot change.
 
     Args:
@@ -74,19 +74,19 @@ def signature(returned: str = "") -> Any:
 
     def write(arguments: Sequence[Argument]) -> Sql:
         declared = [
-            sql.join((sql.identifier(each.name), sql.words(datatypes.parse(each.type).ddl))) for each in arguments
+            sql.join((sql.identifier(each.name), sql.keywords(datatypes.parse(each.type).ddl))) for each in arguments
         ]
-        ending = sql.words(f" RETURNS {returned}" if returned else "")
-        return sql.sql("AS ({all}){ending}", all=sql.join(declared, ", "), ending=ending)
+        suffix = sql.keywords(f" RETURNS {return_type}" if return_type else "")
+        return sql.sql("AS ({all}){ending}", all=sql.join(declared, ", "), ending=suffix)
 
     return clause(
         "AS",
-        write=write,
+        render=write,
         change=Change.RECREATE,
-        codec=_Signatures(),
-        observe=texts.detail(DETAIL, "signature"),
+        codec=_SignatureCodec(),
+        observe=texts.detail_column(DETAIL, "signature"),
         source="describe.signature",
-        place=Place.AFTER_NAME,
+        position=ClausePosition.AFTER_NAME,
         details=(DETAIL,),
         required=True,
         min_length=1,
@@ -96,17 +96,17 @@ def signature(returned: str = "") -> Any:
 
 def returns() -> Any:
     """Declare the return type field, which defaults to the type of the first argument. ALTER cannot change it."""
-    codec = Type()
+    codec = DataTypeCodec()
     return clause(
         "RETURNS",
-        write=lambda value: sql.sql("RETURNS {type}", type=codec.render(value)),
+        render=lambda value: sql.sql("RETURNS {type}", type=codec.render(value)),
         change=Change.RECREATE,
         codec=codec,
-        observe=texts.detail(DETAIL, "return_type"),
+        observe=texts.detail_column(DETAIL, "return_type"),
         source="describe.return_type",
-        place=Place.AFTER_NAME,
+        position=ClausePosition.AFTER_NAME,
         details=(DETAIL,),
-        check=datatypes.bare,
+        check=datatypes.parse_without_collation,
         derived=lambda spec: spec.return_data_type or spec.signature[0].type,
         min_length=1,
         max_length=1024,
@@ -119,10 +119,10 @@ def body(*clauses: str) -> Any:
     Args:
         clauses: Keywords of the `KEYWORD = value` clauses that can follow the body in CREATE.
     """
-    return texts.text(
+    return texts.sql_fragment(
         "->",
-        check=partial(bodies.expression, clauses=clauses),
-        observe=texts.detail(DETAIL, "body"),
+        check=partial(bodies.check_expression, clauses=clauses),
+        observe=texts.detail_column(DETAIL, "body"),
         source="describe.body",
         alter="SET BODY ->",
         details=(DETAIL,),
@@ -133,33 +133,33 @@ def body(*clauses: str) -> Any:
     )
 
 
-class Signed(Protocol):
+class HasSignature(Protocol):
     """A spec with a policy signature."""
 
     @property
     def signature(self) -> list[Argument]: ...
 
 
-def faults(spec: Signed) -> tuple[str, ...]:
+def signature_errors(spec: HasSignature) -> tuple[str, ...]:
     """Return a validation error for each duplicate argument name."""
     names = [each.name for each in spec.signature]
     return tuple(
-        f"spec.signature[{at}].name: {name} is another argument's name, too"
-        for at, name in enumerate(names)
-        if name in names[:at]
+        f"spec.signature[{index}].name: {name} is another argument's name, too"
+        for index, name in enumerate(names)
+        if name in names[:index]
     )
 
 
-def advice(spec: Signed) -> tuple[str, ...]:
+def signature_warnings(spec: HasSignature) -> tuple[str, ...]:
     """Return a warning for each argument name that the body must double-quote."""
     return tuple(
-        f"spec.signature[{at}].name {each.name!r} is stored as written: the body must put it in double quotes"
-        for at, each in enumerate(spec.signature)
+        f"spec.signature[{index}].name {each.name!r} is stored as written: the body must put it in double quotes"
+        for index, each in enumerate(spec.signature)
         if needs_quotes(each.name)
     )
 
 
-def _uses(target: Target) -> Sql:
+def _references_query(target: Target) -> Sql:
     return sql.sql(
         "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.POLICY_REFERENCES(POLICY_NAME => {name}))",
         database=sql.identifier(target.parts[0]),
@@ -167,12 +167,18 @@ def _uses(target: Target) -> Sql:
     )
 
 
-def _use(row: Row) -> str:
+def _format_reference(row: Row) -> str:
     parts = (row.get(f"ref_{part}_name") for part in ("database", "schema", "entity"))
     column = row.get("ref_column_name")
     entity = f"{str(row.get('ref_entity_domain')).lower()} {qualified(str(each) for each in parts if each)}"
     return f"column {quote(str(column))} of {entity}" if column else entity
 
 
-USES = Content(_uses, name=_use, remedy="take it off these first, then it is dropped", refused=True, forced=False)
+ATTACHMENT_BLOCKER = DropBlocker(
+    _references_query,
+    name=_format_reference,
+    remedy="take it off these first, then it is dropped",
+    enforced_by_snowflake=True,
+    forceable=False,
+)
 """Drop blocker for the objects that a policy is attached to. Snowflake does not drop an attached policy."""

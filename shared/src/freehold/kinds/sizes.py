@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Literal, get_args
 
-from freehold.kinds.values import Word
+from freehold.kinds.values import Choice
 
 ServerlessSize = Literal[
     "XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE",
@@ -27,7 +27,7 @@ Size = Literal[
 ORDER = ("XSMALL", "SMALL", "MEDIUM", "LARGE", "XLARGE", "XXLARGE", "XXXLARGE", "X4LARGE", "X5LARGE", "X6LARGE")
 """All sizes in ascending order. Each is twice as large as the previous size."""
 
-SIZE = Word(
+SIZE = Choice(
     spellings={
         "X-SMALL": "XSMALL",
         "X-LARGE": "XLARGE",

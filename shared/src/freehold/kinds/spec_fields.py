@@ -9,21 +9,21 @@ from pydantic import BaseModel
 from pydantic.fields import FieldInfo
 
 from freehold.kinds.property import Property
-from freehold.kinds.values import Boolean, Codec, Number, Word
+from freehold.kinds.values import Boolean, Choice, Codec, Number
 
 INFERRED = Codec()
 """Sentinel for a codec that is inferred from the field's annotation."""
-_BY_TYPE: Mapping[type, Codec] = {bool: Boolean(), int: Number(), str: Codec()}
+_CODEC_BY_TYPE: Mapping[type, Codec] = {bool: Boolean(), int: Number(), str: Codec()}
 
 
-def _infer(info: FieldInfo) -> Codec:
+def _infer_codec(info: FieldInfo) -> Codec:
     annotation = info.annotation
-    for option_ in get_args(annotation) or (annotation,):
-        if option_ is type(None):
+    for candidate in get_args(annotation) or (annotation,):
+        if candidate is type(None):
             continue
-        if get_origin(option_) is Literal:
-            return Word()
-        return _BY_TYPE.get(option_, Codec())
+        if get_origin(candidate) is Literal:
+            return Choice()
+        return _CODEC_BY_TYPE.get(candidate, Codec())
     return Codec()
 
 
@@ -38,76 +38,78 @@ class SpecField:
 
     attribute: str
     name: str
-    facts: Property
+    property: Property
 
     def value(self, spec: BaseModel) -> Any:
         """Return the field's explicit or derived value in the spec, or None if it is unmanaged."""
-        return self.facts.derived(spec) if self.facts.derived else getattr(spec, self.attribute)
+        return self.property.derived(spec) if self.property.derived else getattr(spec, self.attribute)
 
 
 @cache
-def properties(model: type[BaseModel]) -> tuple[SpecField, ...]:
+def spec_fields(model: type[BaseModel]) -> tuple[SpecField, ...]:
     """Return the model's fields in declaration order, omitting those without a `Property` (policies, provider)."""
-    found: list[SpecField] = []
+    fields: list[SpecField] = []
     for attribute, info in model.model_fields.items():
-        facts = info.json_schema_extra
-        if isinstance(facts, Property):
-            if facts.codec is INFERRED:
-                facts = replace(facts, codec=_infer(info))
-            found.append(SpecField(attribute, info.alias or attribute, facts))
-    return tuple(found)
+        prop = info.json_schema_extra
+        if isinstance(prop, Property):
+            if prop.codec is INFERRED:
+                prop = replace(prop, codec=_infer_codec(info))
+            fields.append(SpecField(attribute, info.alias or attribute, prop))
+    return tuple(fields)
 
 
-def sent_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
+def tracked_values(field: SpecField, value: Any) -> Iterator[tuple[str, Any]]:
     """Yield the (name, value) pairs to track for an applied value: the field, its parts, items and item attributes."""
-    if field.facts.members:
-        yield from ((item_name(field.name, key), part) for key, part in value.items())
+    if field.property.members:
+        yield from ((tracked_item_name(field.name, key), part) for key, part in value.items())
         return
     yield field.name, value
-    if field.facts.shared:
-        yield value_name(field.name, field.facts, field.facts.codec.canonical(value)), value
-    for name, part in field.facts.codec.parts(value):
+    if field.property.shared:
+        yield tracked_value_name(field.name, field.property, field.property.codec.canonical(value)), value
+    for name, part in field.property.codec.parts(value):
         yield f"{field.name}.{name}", part
     if isinstance(value, BaseModel):
-        for each in properties(type(value)):
-            if each.facts.item and (part := getattr(value, each.attribute)) is not None:
-                yield f"{field.name}.{each.name}", part
-    for item in value if field.facts.items else ():
+        for attribute in spec_fields(type(value)):
+            if attribute.property.item and (part := getattr(value, attribute.attribute)) is not None:
+                yield f"{field.name}.{attribute.name}", part
+    for item in value if field.property.items else ():
         name = item if isinstance(item, str) else item.name
-        yield item_name(field.name, name), item
-        for each in attributes_of(field):
-            if not each.facts.reset.keep and (part := getattr(item, each.attribute)) is not None:
-                yield from sent_values(replace(each, name=item_name(field.name, name, each.name)), part)
+        yield tracked_item_name(field.name, name), item
+        for attribute in item_attributes(field):
+            if not attribute.property.reset.keep and (part := getattr(item, attribute.attribute)) is not None:
+                yield from tracked_values(
+                    replace(attribute, name=tracked_item_name(field.name, name, attribute.name)), part
+                )
 
 
-def compared(field: SpecField, spec: BaseModel, tracked: Collection[str]) -> Iterator[tuple[SpecField, Any]]:
+def values_to_compare(field: SpecField, spec: BaseModel, tracked: Collection[str]) -> Iterator[tuple[SpecField, Any]]:
     """Yield the field with its spec value. For a map, yield each key separately, with None for removed keys.
 
     Args:
         tracked: Names of the fields that have been applied.
     """
     value = field.value(spec)
-    if not field.facts.members:
+    if not field.property.members:
         yield field, value
-    for key, facts in field.facts.members.items():
-        name = item_name(field.name, key)
+    for key, prop in field.property.members.items():
+        name = tracked_item_name(field.name, key)
         if (part := (value or {}).get(key)) is not None or name in tracked:
-            yield SpecField(field.attribute, name, facts), part
+            yield SpecField(field.attribute, name, prop), part
 
 
-def attributes_of(field: SpecField) -> tuple[SpecField, ...]:
+def item_attributes(field: SpecField) -> tuple[SpecField, ...]:
     """Return the attributes of the field's list items."""
-    model = field.facts.items
+    model = field.property.items
     if model is None or not issubclass(model, BaseModel):
         return ()
-    return tuple(each for each in properties(model) if each.facts.item)
+    return tuple(each for each in spec_fields(model) if each.property.item)
 
 
-def value_name(name: str, facts: Property, canonical: Any) -> str:
+def tracked_value_name(name: str, prop: Property, canonical: Any) -> str:
     """Return the name that tracks a specific applied value, such as `columns[AGE].maskingPolicy["DB"."S"."P"]`."""
-    return item_name(name, facts.codec.label(canonical))
+    return tracked_item_name(name, prop.codec.tracking_key(canonical))
 
 
-def item_name(field: str, item: str, attribute: str = "") -> str:
+def tracked_item_name(field: str, item: str, attribute: str = "") -> str:
     """Return the tracked name of an item or its attribute: `columns[AGE]`, `columns[AGE].comment`."""
     return f"{field}[{item}]" + (f".{attribute}" if attribute else "")

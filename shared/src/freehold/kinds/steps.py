@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.kinds.property import Action, Change, Deviation, DoneOn, Target
+from freehold.kinds.property import AlterAction, Change, IgnoredError, ItemDiff, Target
 from freehold.kinds.spec_fields import SpecField
 from freehold.sql import Sql
 
@@ -24,7 +24,7 @@ class Step:
     """
 
     statement: Sql
-    done_on: DoneOn | None = None
+    ignored_error: IgnoredError | None = None
     wait_for: tuple[str, str] | None = None
     only_if_empty: tuple[Sql, ...] = ()
     resumes: Target | None = None
@@ -32,7 +32,7 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
-class Clearance:
+class DetachPlan:
     """Steps that detach what Snowflake requires to be removed from an object before it is dropped.
 
     Attributes:
@@ -44,7 +44,7 @@ class Clearance:
 
 
 @dataclass(frozen=True, slots=True)
-class Difference:
+class FieldDiff:
     """A managed field whose observed value differs from the desired value.
 
     Attributes:
@@ -62,53 +62,53 @@ class Difference:
     desired: Any
     observed: Any
     change: Change
-    place: str = ""
-    actions: tuple[Action, ...] = ()
-    said: str = ""
+    path: str = ""
+    actions: tuple[AlterAction, ...] = ()
+    message: str = ""
     remedy: str = ""
     causes: tuple[str, ...] = ()
 
     @classmethod
-    def inside(cls, field: SpecField, found: Deviation) -> Difference:
+    def from_item(cls, field: SpecField, item: ItemDiff) -> FieldDiff:
         """Convert an item diff of the given field."""
         return cls(
             field,
-            found.desired,
-            found.observed,
-            found.change,
-            found.place,
-            found.actions,
-            found.said,
-            found.remedy,
-            found.causes,
+            item.desired,
+            item.observed,
+            item.change,
+            item.path,
+            item.actions,
+            item.message,
+            item.remedy,
+            item.causes,
         )
 
     @property
     def name(self) -> str:
         """Full path of the differing value, such as `comment` or `columns[AGE].type`."""
-        return self.field.name + self.place
+        return self.field.name + self.path
 
     @property
     def reset(self) -> bool:
         return self.desired is None
 
     def __str__(self) -> str:
-        if self.said:
-            return f"{self.name} {self.said}"
-        shown = self.field.facts.shown
-        wanted = "to be reset" if self.reset else f"should be {shown(self.desired)}"
-        return f"{self.name} is {shown(self.observed)}, {wanted}"
+        if self.message:
+            return f"{self.name} {self.message}"
+        format_value = self.field.property.format_value
+        expectation = "to be reset" if self.reset else f"should be {format_value(self.desired)}"
+        return f"{self.name} is {format_value(self.observed)}, {expectation}"
 
     @property
-    def advised(self) -> str:
+    def message_with_remedy(self) -> str:
         """The description of the difference, followed by the remedy if there is one."""
         return f"{self}: {self.remedy}" if self.remedy else str(self)
 
     @property
-    def mended(self) -> str:
+    def corrected_message(self) -> str:
         """The description of the difference after it has been corrected."""
-        if self.said:
+        if self.message:
             return f"{self.name} was {'dropped' if self.reset else 'added'}"
-        shown = self.field.facts.shown
-        now = "reset now" if self.reset else f"{shown(self.desired)} now"
-        return f"{self.name} was {shown(self.observed)}, is {now}"
+        format_value = self.field.property.format_value
+        outcome = "reset now" if self.reset else f"{format_value(self.desired)} now"
+        return f"{self.name} was {format_value(self.observed)}, is {outcome}"

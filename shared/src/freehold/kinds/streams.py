@@ -12,8 +12,8 @@ from freehold.identifiers import InvalidName, split, split_in_schema
 from freehold.kinds.clauses import clause
 from freehold.kinds.fields import checked, prop
 from freehold.kinds.model import Model
-from freehold.kinds.property import KEEP, Change, Place
-from freehold.kinds.resource import exactly_one, ruled
+from freehold.kinds.property import KEEP, Change, ClausePosition
+from freehold.kinds.resource import exactly_one, with_cel_rules
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
@@ -22,10 +22,12 @@ VOLATILE = frozenset({"stale_after"})
 """SHOW columns that change whenever the stream is consumed."""
 
 
-class Point(Model):
+class TimeTravelPoint(Model):
     """A Time Travel point in the history of the source object."""
 
-    model_config = ConfigDict(json_schema_extra=ruled(exactly_one("timestamp", "offset", "statement", "stream")))
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(exactly_one("timestamp", "offset", "statement", "stream"))
+    )
 
     mode: Literal["AT", "BEFORE"] = "AT"
     """Whether changes of that very moment are left out (AT), or told (BEFORE)."""
@@ -39,7 +41,7 @@ class Point(Model):
     """Another stream, by its fully-qualified name, whose offset is taken over."""
 
 
-def _where(point: Point) -> Sql:
+def _time_travel_clause(point: TimeTravelPoint) -> Sql:
     if point.timestamp is not None:
         moment = sql.sql("TIMESTAMP => {at}::TIMESTAMP_TZ", at=sql.literal(point.timestamp.isoformat(sep=" ")))
     elif point.offset is not None:
@@ -49,20 +51,22 @@ def _where(point: Point) -> Sql:
     else:
         name = sql.identifier(*split_in_schema(point.stream or ""))
         moment = sql.sql("STREAM => {name}", name=sql.literal(name.text))
-    return sql.sql("{mode} ({moment})", mode=sql.words(point.mode), moment=moment)
+    return sql.sql("{mode} ({moment})", mode=sql.keywords(point.mode), moment=moment)
 
 
-class _Source(Codec):
+class _SourceCodec(Codec):
     """Codec for the exact name parts of the source. A desired part of None matches any value."""
 
     def matches(self, desired: tuple[str | None, ...], observed: tuple[str, ...]) -> bool:
-        return all(want in (None, have) for want, have in zip(desired, observed, strict=True))
+        return all(
+            desired_part in (None, observed_part) for desired_part, observed_part in zip(desired, observed, strict=True)
+        )
 
     def read(self, raw: object) -> object:
         return raw
 
 
-def _named(observation: Observation) -> object:
+def _observe_source(observation: Observation) -> object:
     """Observe the source name. If the source is dropped or invisible, Snowflake prints a message, which gives UNKNOWN."""
     try:
         parts = split(str(observation.row.get("table_name")))
@@ -71,7 +75,7 @@ def _named(observation: Observation) -> object:
     return parts if len(parts) == 3 else UNKNOWN
 
 
-def source(words: str, name: Callable[[Any], str | None]) -> Any:
+def source(object_type: str, name: Callable[[Any], str | None]) -> Any:
     """Declare the field that names a stream's source object.
 
     Args:
@@ -82,27 +86,34 @@ def source(words: str, name: Callable[[Any], str | None]) -> Any:
     def parts(spec: Any) -> tuple[str | None, ...] | None:
         if name(spec) is None:
             return None
-        within = (spec.source_database_name or spec.database_name, spec.source_schema_name or spec.schema_name)
-        return (*within, name(spec))
+        container = (spec.source_database_name or spec.database_name, spec.source_schema_name or spec.schema_name)
+        return (*container, name(spec))
 
     return clause(
-        f"ON {words}",
-        write=lambda value: sql.sql("ON {type} {name}", type=sql.words(words), name=sql.identifier(*value)),
+        f"ON {object_type}",
+        render=lambda value: sql.sql("ON {type} {name}", type=sql.keywords(object_type), name=sql.identifier(*value)),
         change=Change.RECREATE,
-        codec=_Source(),
-        observe=_named,
+        codec=_SourceCodec(),
+        observe=_observe_source,
         source="show.table_name",
-        place=Place.AFTER_NAME,
+        position=ClausePosition.AFTER_NAME,
         derived=parts,
     )
 
 
 def point() -> Any:
     """Declare the field for a stream's start point."""
-    return prop("AT", clause=_where, create_only=True, reset=KEEP, recreate_when=lambda _old, _new: True, codec=Codec())
+    return prop(
+        "AT",
+        clause=_time_travel_clause,
+        create_only=True,
+        reset=KEEP,
+        recreate_when=lambda _old, _new: True,
+        codec=Codec(),
+    )
 
 
-def mode(word: str) -> Any:
+def mode(keyword: str) -> Any:
     """Declare a boolean field for a stream mode.
 
     Args:
@@ -110,10 +121,10 @@ def mode(word: str) -> Any:
     """
 
     def observe(observation: Observation) -> object:
-        told = observation.row.get("mode")
-        return told == word if told else UNKNOWN
+        mode = observation.row.get("mode")
+        return mode == keyword if mode else UNKNOWN
 
-    return clause(word, change=Change.RECREATE, observe=observe, source="show.mode", unset=False)
+    return clause(keyword, change=Change.RECREATE, observe=observe, source="show.mode", server_default=False)
 
 
 def initial_rows() -> Any:
@@ -123,17 +134,17 @@ def initial_rows() -> Any:
     )
 
 
-def adoptable(source_type: str) -> Callable[[Observation], str | None]:
+def adoption_check(source_type: str) -> Callable[[Observation], str | None]:
     """Return an adoption check that accepts only streams with the given `source_type` in SHOW STREAMS."""
 
-    def refusal(observation: Observation) -> str | None:
-        found = observation.row.get("source_type")
-        return None if found == source_type else f"it is a stream on another kind of source: {found}"
+    def check(observation: Observation) -> str | None:
+        actual = observation.row.get("source_type")
+        return None if actual == source_type else f"it is a stream on another kind of source: {actual}"
 
-    return refusal
+    return check
 
 
-def ailment(observation: Observation) -> str | None:
+def broken_reason(observation: Observation) -> str | None:
     """Return the reason a stream is permanently unusable, or None.
 
     A stream becomes stale if it is not consumed in time or its source is replaced.

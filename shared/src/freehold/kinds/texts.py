@@ -6,16 +6,16 @@ from typing import Any
 from pydantic import Field
 
 from freehold import bodies, sql
-from freehold.kinds.property import KEEP, UNSET, Change, Observe, Place, Property, Target
+from freehold.kinds.property import KEEP, UNSET, Change, ClausePosition, FieldReader, Property, Target
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
-MAX_LENGTH = 1_000_000
+MAX_SQL_LENGTH = 1_000_000
 """Maximum length of embedded SQL, in characters. Snowflake limits a statement to 1 MB ("Query size limits")."""
 
 
-class Text(Codec):
+class SqlFragment(Codec):
     """Codec for a SQL fragment. Snowflake never stores an empty one, so an empty result reads as UNKNOWN."""
 
     def __init__(self, *, secret: bool = False, quotable: bool = True) -> None:
@@ -23,38 +23,38 @@ class Text(Codec):
         self._quotable = quotable and not secret
 
     def render(self, value: Any) -> Sql:
-        written = bodies.written(bodies.unended(str(value)))
-        return written if self._quotable else sql.unquotable(written, shown=not self._secret)
+        fragment = bodies.to_sql(bodies.strip_semicolon(str(value)))
+        return fragment if self._quotable else sql.mark_sensitive(fragment, visible=not self._secret)
 
     def canonical(self, value: Any) -> str:
-        return " ".join(bodies.canonical(bodies.unended(str(value))))
+        return " ".join(bodies.canonical_tokens(bodies.strip_semicolon(str(value))))
 
     def read(self, raw: object) -> Any:
         return None if raw is None else self.canonical(str(raw)) if str(raw).strip() else UNKNOWN
 
 
-class Condition(Text):
+class OptionalSqlFragment(SqlFragment):
     """Codec for an optional SQL fragment. NULL and an empty string mean unset."""
 
     def read(self, raw: object) -> str | None:
         return self.canonical(str(raw)) if raw and str(raw).strip() else None
 
 
-def text(
-    words: str,
+def sql_fragment(
+    keyword: str,
     *,
     check: Callable[[str], object],
-    observe: Observe,
+    observe: FieldReader,
     source: str,
     alter: str = "",
     remove: str = "",
-    place: Place = Place.PROPERTIES,
+    position: ClausePosition = ClausePosition.PROPERTIES,
     details: tuple[str, ...] = (),
     change: Change = Change.ALTER,
     required: bool = False,
     secret: bool = False,
     quotable: bool = True,
-    max_length: int = MAX_LENGTH,
+    max_length: int = MAX_SQL_LENGTH,
 ) -> Any:
     """Declare a field that holds a SQL fragment.
 
@@ -70,23 +70,23 @@ def text(
             `secret` is set.
         max_length: Limit in characters.
     """
-    codec: Text = (Condition if remove else Text)(secret=secret, quotable=quotable)
+    codec: SqlFragment = (OptionalSqlFragment if remove else SqlFragment)(secret=secret, quotable=quotable)
 
-    def altered(target: Target, desired: str | None, observed: object) -> Sequence[Sql]:
+    def build_statements(target: Target, desired: str | None, observed: object) -> Sequence[Sql]:
         if desired is not None:
-            return (target.alter(_after(alter, codec.render(desired))),)
-        return (target.alter(sql.words(remove)),) if remove and observed is not None else ()
+            return (target.alter(_with_keyword(alter, codec.render(desired))),)
+        return (target.alter(sql.keywords(remove)),) if remove and observed is not None else ()
 
-    facts = Property(
-        sql=words,
+    metadata = Property(
+        sql=keyword,
         codec=codec,
         observe=observe,
         source=source,
-        clause=lambda value: _after(words, codec.render(value)),
-        alter=altered if alter else None,
-        own_statement=True,
+        clause=lambda value: _with_keyword(keyword, codec.render(value)),
+        alter=build_statements if alter else None,
+        separate_statement=True,
         reset=UNSET if remove else KEEP,
-        place=place,
+        position=position,
         details=details,
         change=change,
         check=check,
@@ -94,14 +94,14 @@ def text(
     )
     return Field(
         default=... if required else None,
-        json_schema_extra=facts,
+        json_schema_extra=metadata,
         repr=not secret,
         min_length=1,
         max_length=max_length,
     )
 
 
-def in_create(column: str) -> Observe:
+def ddl_body(column: str) -> FieldReader:
     """Return a reader for the body of a CREATE statement in the given (lowercase) SHOW column.
 
     The body follows the AS that ends the header. The header is ignored because ALTER does not update it. An empty
@@ -109,13 +109,13 @@ def in_create(column: str) -> Observe:
     """
 
     def read(observation: Observation) -> object:
-        found = bodies.body(str(observation.row.get(column) or ""))
-        return UNKNOWN if found is None else found
+        body = bodies.extract_body(str(observation.row.get(column) or ""))
+        return UNKNOWN if body is None else body
 
     return read
 
 
-def detail(query: str, column: str) -> Observe:
+def detail_column(query: str, column: str) -> FieldReader:
     """Return a reader for a (lowercase) column of a single-row detail query, such as DESCRIBE of a policy."""
 
     def read(observation: Observation) -> object:
@@ -125,5 +125,5 @@ def detail(query: str, column: str) -> Observe:
     return read
 
 
-def _after(words: str, piece: Sql) -> Sql:
-    return sql.sql("{words} {piece}", words=sql.words(words), piece=piece)
+def _with_keyword(keyword: str, fragment: Sql) -> Sql:
+    return sql.sql("{words} {piece}", words=sql.keywords(keyword), piece=fragment)

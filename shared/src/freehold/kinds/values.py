@@ -8,7 +8,7 @@ from typing import Any
 
 from freehold import datatypes, schedules, sql
 from freehold.datatypes import DataType
-from freehold.identifiers import unquoted
+from freehold.identifiers import unquote
 from freehold.observation import UNKNOWN
 from freehold.sql import Sql
 
@@ -32,11 +32,11 @@ class Codec:
         """Return True if the observed value satisfies the desired value. Both are canonical."""
         return bool(desired == observed)
 
-    def seen(self, _desired: Any, observed: Any, /) -> Any:
+    def relevant_part(self, _desired: Any, observed: Any, /) -> Any:
         """Return the part of the observed value that is relevant to the desired one, which is None for a reset."""
         return observed
 
-    def label(self, canonical: Any, /) -> str:
+    def tracking_key(self, canonical: Any, /) -> str:
         """Return the key under which a value of a shared field is tracked."""
         return str(canonical)
 
@@ -56,7 +56,7 @@ class Collation(Codec):
         return str(value).lower()
 
 
-class TextSet(Codec):
+class StringSet(Codec):
     """A set of strings, rendered as a list of literals and returned by Snowflake comma-separated."""
 
     def render(self, value: Any) -> Sql:
@@ -79,14 +79,14 @@ class Comment(Codec):
         return str(raw) if raw and raw != self._absent else ""
 
 
-class Type(Codec):
+class DataTypeCodec(Codec):
     """A data type in any spelling. Omitted arguments take the account's defaults."""
 
     def render(self, value: Any) -> Sql:
-        return sql.words(datatypes.parse(str(value)).ddl)
+        return sql.keywords(datatypes.parse(str(value)).ddl)
 
     def canonical(self, value: Any) -> DataType:
-        return datatypes.read(str(value))
+        return datatypes.parse_observed(str(value))
 
     def matches(self, desired: DataType, observed: DataType) -> bool:
         return datatypes.matches(desired, observed)
@@ -104,10 +104,10 @@ class Identifier(Codec):
     def read(self, raw: object) -> Any:
         if raw is None or raw in ("", self._absent):
             return None
-        return unquoted(str(raw))
+        return unquote(str(raw))
 
 
-class IdentifierText(Identifier):
+class IdentifierLiteral(Identifier):
     """The name of another object inside a string literal, which Snowflake parses as an identifier."""
 
     def render(self, value: Any) -> Sql:
@@ -142,7 +142,7 @@ class Boolean(Codec):
 
 
 @dataclass(frozen=True)
-class Word(Codec):
+class Choice(Codec):
     """A case-insensitive enumerated value.
 
     Attributes:
@@ -162,17 +162,17 @@ class Word(Codec):
 
     def render(self, value: Any) -> Sql:
         word = str(self.canonical(value))
-        return sql.literal(word) if self.quoted else sql.words(word)
+        return sql.literal(word) if self.quoted else sql.keywords(word)
 
     def read(self, raw: object) -> Any:
         return UNKNOWN if raw is None or raw == "" else self.canonical(str(raw))
 
 
-class Schedule(Codec):
+class ScheduleCodec(Codec):
     """An interval or a cron expression in any equivalent spelling."""
 
     def matches(self, desired: Any, observed: Any) -> bool:
         try:
-            return observed is not None and schedules.parse(desired) == schedules.parse(observed)
+            return observed is not None and schedules.parse_schedule(desired) == schedules.parse_schedule(observed)
         except schedules.InvalidSchedule:
             return bool(desired == observed)

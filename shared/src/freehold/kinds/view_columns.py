@@ -12,18 +12,18 @@ from typing import Protocol
 from freehold import sql
 from freehold.datatypes import DataType
 from freehold.kinds import policies
-from freehold.kinds.columns import MASKING, PROJECTION, Live, policy_clause
+from freehold.kinds.columns import MASKING, PROJECTION, ObservedColumn, policy_clause
 from freehold.kinds.common import Name
 from freehold.kinds.fields import attribute
 from freehold.kinds.model import Model
-from freehold.kinds.pairs import Pair, governed
-from freehold.kinds.policies import MaskingPolicyUse, Policy, PolicyUse
-from freehold.kinds.property import Action, Change, Deviation, Target
+from freehold.kinds.pairs import ColumnPair, column_policy_diff
+from freehold.kinds.policies import AttachedPolicy, MaskingPolicyUse, PolicyUse
+from freehold.kinds.property import AlterAction, Change, ItemDiff, Target
 from freehold.kinds.values import Codec
 from freehold.observation import Unknown
 from freehold.sql import Sql
 
-_ANY = DataType("VARIANT")
+_PLACEHOLDER_TYPE = DataType("VARIANT")
 """Placeholder type for view columns, whose real type depends on the query."""
 
 
@@ -34,9 +34,9 @@ class ViewColumn(Model):
     """The column's name as it is stored: case kept, never folded."""
     comment: str | None = attribute(max_length=1_000_000)
     """A note for people."""
-    masking_policy: MaskingPolicyUse | None = policies.attribute_of_column()
+    masking_policy: MaskingPolicyUse | None = policies.column_policy_attribute()
     """The masking policy that hides its values."""
-    projection_policy: PolicyUse | None = policies.attribute_of_column()
+    projection_policy: PolicyUse | None = policies.column_policy_attribute()
     """The projection policy that says who may select it."""
 
     @property
@@ -44,65 +44,71 @@ class ViewColumn(Model):
         """Always None, because view columns cannot be renamed."""
 
     @property
-    def masking(self) -> Policy | None:
+    def masking(self) -> AttachedPolicy | None:
         """The masking policy, with its USING columns other than this column."""
         use = self.masking_policy
-        return policies.named(use, (each for each in use.using or () if each != self.name)) if use else None
+        return policies.from_spec(use, (each for each in use.using or () if each != self.name)) if use else None
 
     @property
-    def projection(self) -> Policy | None:
-        return policies.named(self.projection_policy) if self.projection_policy else None
+    def projection(self) -> AttachedPolicy | None:
+        return policies.from_spec(self.projection_policy) if self.projection_policy else None
 
 
-class ViewColumns(Codec):
+class ViewColumnsCodec(Codec):
     """Codec for view columns. If a spec has none, CREATE OR ALTER would only remove their comments."""
 
-    def canonical(self, value: Sequence[ViewColumn]) -> tuple[Live, ...]:
+    def canonical(self, value: Sequence[ViewColumn]) -> tuple[ObservedColumn, ...]:
         """Return the columns that creating a view from the spec would produce, with placeholder types."""
-        return tuple(Live(each.name, _ANY, comment=each.comment or "", printed=False) for each in value)
+        return tuple(
+            ObservedColumn(each.name, _PLACEHOLDER_TYPE, comment=each.comment or "", printed=False) for each in value
+        )
 
     def read(self, raw: object) -> object:
         return raw
 
-    def matches(self, desired: object, observed: Sequence[Live] | Unknown) -> bool:
+    def matches(self, desired: object, observed: Sequence[ObservedColumn] | Unknown) -> bool:
         return not desired and not isinstance(observed, Unknown) and not any(each.comment for each in observed)
 
 
-class Described(Protocol):
+class HasViewColumns(Protocol):
     """A spec with view columns."""
 
     @property
     def columns(self) -> list[ViewColumn] | None: ...
 
 
-def deviations(spec: Described, have: Sequence[Live], tracked: Collection[str]) -> Iterator[Deviation]:
+def diff_view_columns(
+    spec: HasViewColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
+) -> Iterator[ItemDiff]:
     """Yield the differences in a view's columns.
 
     Args:
         tracked: Names of the fields, columns and column attributes that were ever applied.
     """
     declared = {each.name: each for each in spec.columns or ()}
-    names = tuple(each.name for each in have)
+    names = tuple(each.name for each in observed_columns)
     if declared and tuple(declared) != names:
-        yield Deviation("", ", ".join(declared), ", ".join(names), Change.REDEFINE)
+        yield ItemDiff("", ", ".join(declared), ", ".join(names), Change.CREATE_OR_ALTER)
     # If the spec declares no columns, reset the attributes that were applied earlier.
-    known = have if not declared else [each for each in have if each.name in declared]
-    for live in known:
-        pair = Pair(declared.get(live.name, ViewColumn(name=live.name)), live, tracked)
-        yield from _comment(pair)
-        yield from governed(pair)
+    compared = observed_columns if not declared else [each for each in observed_columns if each.name in declared]
+    for column in compared:
+        pair = ColumnPair(declared.get(column.name, ViewColumn(name=column.name)), column, tracked)
+        yield from _diff_comment(pair)
+        yield from column_policy_diff(pair)
 
 
-def _comment(pair: Pair[ViewColumn]) -> Iterator[Deviation]:
+def _diff_comment(pair: ColumnPair[ViewColumn]) -> Iterator[ItemDiff]:
     """Compare comments. They are set with COMMENT ON COLUMN, because ALTER VIEW has no clause for them."""
-    desired, observed = pair.column.comment, pair.live.comment
-    if (desired or "") == observed or (desired is None and not pair.sent("comment")):
+    desired, observed = pair.column.comment, pair.observed.comment
+    if (desired or "") == observed or (desired is None and not pair.was_applied("comment")):
         return
-    whole = partial(_noted, pair.column.name, desired or "")
-    yield Deviation(pair.place("comment"), desired, observed, actions=(Action("", sql.words(""), whole=whole),))
+    statement = partial(_comment_statement, pair.column.name, desired or "")
+    yield ItemDiff(
+        pair.path("comment"), desired, observed, actions=(AlterAction("", sql.keywords(""), statement=statement),)
+    )
 
 
-def _noted(column: str, comment: str, target: Target) -> Sql:
+def _comment_statement(column: str, comment: str, target: Target) -> Sql:
     return sql.sql(
         "COMMENT ON COLUMN {name} IS {text}",
         name=sql.identifier(*target.parts, column),
@@ -110,21 +116,21 @@ def _noted(column: str, comment: str, target: Target) -> Sql:
     )
 
 
-def definitions(columns: Sequence[ViewColumn], *, governed: bool = True) -> Sql:
+def definitions(columns: Sequence[ViewColumn], *, with_policies: bool = True) -> Sql:
     """Build the column list for CREATE VIEW, without parentheses.
 
     Args:
         with_policies: Include column policies. CREATE OR ALTER does not apply them.
     """
-    return sql.join((_definition(each, governed=governed) for each in columns), ", ")
+    return sql.join((_definition(each, with_policies=with_policies) for each in columns), ", ")
 
 
-def _definition(column: ViewColumn, *, governed: bool) -> Sql:
+def _definition(column: ViewColumn, *, with_policies: bool) -> Sql:
     clauses = [sql.identifier(column.name)]
-    for words, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
+    for sql_type, policy in ((MASKING, column.masking), (PROJECTION, column.projection)):
         # An unresolved reference has no name yet.
-        if governed and policy is not None and policy.parts:
-            clauses.append(policy_clause(words, column.name, policy))
+        if with_policies and policy is not None and policy.parts:
+            clauses.append(policy_clause(sql_type, column.name, policy))
     if column.comment:
         clauses.append(sql.sql("COMMENT {text}", text=sql.literal(column.comment)))
     return sql.join(clauses)

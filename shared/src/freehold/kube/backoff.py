@@ -20,13 +20,13 @@ class Backoff:
         random: Returns a number in [0, 1).
     """
 
-    first: float
-    most: float
+    initial: float
+    maximum: float
     random: Callable[[], float] = _RANDOM
 
     def delay(self, failures: int) -> float:
         """Return the seconds to wait after the given number of consecutive failures, starting at 1."""
-        bound = min(self.most, self.first * 2.0 ** min(failures - 1, 64))
+        bound = min(self.maximum, self.initial * 2.0 ** min(failures - 1, 64))
         return bound * (0.5 + self.random() / 2)
 
 
@@ -35,6 +35,6 @@ def jittered(interval: timedelta, random: Callable[[], float] = _RANDOM) -> floa
     return interval.total_seconds() * (0.9 + random() / 5)
 
 
-def stretched(interval: timedelta, random: Callable[[], float] = _RANDOM) -> float:
+def jitter_up(interval: timedelta, random: Callable[[], float] = _RANDOM) -> float:
     """Return a random number of seconds between the interval and twice the interval, to spread out rare work."""
     return interval.total_seconds() * (1 + random())

@@ -8,22 +8,22 @@ from typing import Any
 import aiohttp
 import orjson
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.errors import refusal
+from freehold.kinds.resource import ResourceType
+from freehold.kube.errors import error_from_response
 from freehold.kube.objects import Object, Page, WatchEvent
-from freehold.kube.transport import Body, Query, Transport, url_of
+from freehold.kube.transport import Body, Query, Transport, build_url
 
-PAGE = 500
+DEFAULT_PAGE_SIZE = 500
 """Default number of objects per page of a list."""
 
-SILENCE = 90.0
+WATCH_IDLE_TIMEOUT_SECONDS = 90.0
 """Time without data after which a watch is considered dead."""
 
 
-class Kube(Transport):
+class KubeClient(Transport):
     """Client for one API server. Failed requests raise a subclass of `ApiError`."""
 
-    async def get(self, path: GroupResource, name: str, namespace: str | None = None) -> Object:
+    async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
         """Read an object.
 
         Raises:
@@ -34,12 +34,12 @@ class Kube(Transport):
 
     async def list(
         self,
-        path: GroupResource,
+        path: ResourceType,
         namespace: str | None = None,
         *,
         label_selector: str | None = None,
         field_selector: str | None = None,
-        limit: int = PAGE,
+        limit: int = DEFAULT_PAGE_SIZE,
     ) -> AsyncGenerator[Page, None]:
         """Yield the pages of a consistent list.
 
@@ -53,16 +53,18 @@ class Kube(Transport):
         query = {"labelSelector": label_selector, "fieldSelector": field_selector, "limit": str(limit)}
         token: str | None = None
         while token != "":
-            answer = await self._call("GET", path, namespace, query={**query, "continue": token})
-            metadata = answer["metadata"]
+            response = await self._call("GET", path, namespace, query={**query, "continue": token})
+            metadata = response["metadata"]
             # Items of built-in types lack apiVersion and kind. Pop them so that they are freed with the caller's page.
-            head = {"apiVersion": path.api_version, "kind": path.kind}
-            yield Page(tuple(Object(head | item) for item in answer.pop("items") or ()), metadata["resourceVersion"])
+            type_meta = {"apiVersion": path.api_version, "kind": path.kind}
+            yield Page(
+                tuple(Object(type_meta | item) for item in response.pop("items") or ()), metadata["resourceVersion"]
+            )
             token = metadata.get("continue") or ""
 
     async def list_all(
         self,
-        path: GroupResource,
+        path: ResourceType,
         namespace: str | None = None,
         *,
         label_selector: str | None = None,
@@ -74,7 +76,7 @@ class Kube(Transport):
 
     async def create(
         self,
-        path: GroupResource,
+        path: ResourceType,
         body: Mapping[str, Any],
         namespace: str | None = None,
         *,
@@ -89,9 +91,7 @@ class Kube(Transport):
         query = {"dryRun": "All" if dry_run else None, "fieldManager": field_manager}
         return Object(await self._call("POST", path, namespace, query=query, body=body))
 
-    async def replace(
-        self, path: GroupResource, body: Mapping[str, Any], *, field_manager: str | None = None
-    ) -> Object:
+    async def replace(self, path: ResourceType, body: Mapping[str, Any], *, field_manager: str | None = None) -> Object:
         """Replace an object by compare-and-set. The body must contain the resourceVersion that was read.
 
         Raises:
@@ -107,7 +107,7 @@ class Kube(Transport):
 
     async def apply(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         namespace: str | None,
         body: Mapping[str, Any],
@@ -126,7 +126,7 @@ class Kube(Transport):
 
     async def patch(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         namespace: str | None,
         body: Body,
@@ -140,7 +140,7 @@ class Kube(Transport):
 
     async def delete(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         namespace: str | None = None,
         *,
@@ -156,24 +156,24 @@ class Kube(Transport):
         Raises:
             Conflict: A precondition failed.
         """
-        conditions = {"uid": uid, "resourceVersion": resource_version}
+        preconditions = {"uid": uid, "resourceVersion": resource_version}
         body = {
             "apiVersion": "v1",
             "kind": "DeleteOptions",
-            "preconditions": {key: value for key, value in conditions.items() if value is not None},
+            "preconditions": {key: value for key, value in preconditions.items() if value is not None},
         }
         await self._call("DELETE", path, namespace, name, body=body)
 
     async def watch(
         self,
-        path: GroupResource,
+        path: ResourceType,
         namespace: str | None = None,
         *,
         resource_version: str,
         label_selector: str | None = None,
         field_selector: str | None = None,
         timeout: float = 300.0,
-        silence: float = SILENCE,
+        idle_timeout: float = WATCH_IDLE_TIMEOUT_SECONDS,
     ) -> AsyncGenerator[WatchEvent, None]:
         """Yield events, including bookmarks, until the server ends the watch. Failures are not retried.
 
@@ -195,15 +195,15 @@ class Kube(Transport):
             "labelSelector": label_selector,
             "fieldSelector": field_selector,
         }
-        patience = aiohttp.ClientTimeout(sock_connect=self._timeout.total, sock_read=silence)
-        request = self._send("GET", path, url_of(path, namespace), query, timeout=patience)
+        client_timeout = aiohttp.ClientTimeout(sock_connect=self._timeout.total, sock_read=idle_timeout)
+        request = self._send("GET", path, build_url(path, namespace), query, timeout=client_timeout)
         async with request as response:
             async for line in response.content:
-                yield _event(line)
+                yield _parse_event(line)
 
     async def _patch(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         namespace: str | None,
         body: Body,
@@ -218,8 +218,8 @@ class Kube(Transport):
         )
 
 
-def _event(line: bytes) -> WatchEvent:
+def _parse_event(line: bytes) -> WatchEvent:
     event = orjson.loads(line)
     if event["type"] == "ERROR":
-        raise refusal(event["object"].get("code") or 500, orjson.dumps(event["object"]))
+        raise error_from_response(event["object"].get("code") or 500, orjson.dumps(event["object"]))
     return WatchEvent(event["type"], Object(event["object"]))

@@ -10,47 +10,47 @@ from pydantic import ValidationError
 
 from freehold.kinds.common import Condition
 from freehold.kube.objects import Object
-from freehold.kube.text import shortened
+from freehold.kube.text import truncate_middle
 
-MESSAGE_LIMIT = 32768
+MAX_MESSAGE_BYTES = 32768
 """Maximum size of a condition's message."""
 
 STALLED = "Stalled"
 """Condition type that signals to kstatus that user action is required."""
 
 
-def conditions_of(resource: Object) -> tuple[Condition, ...]:
+def get_conditions(resource: Object) -> tuple[Condition, ...]:
     """Return the conditions of a resource, skipping malformed ones from other writers."""
-    found = []
+    conditions = []
     for each in resource.status.get("conditions") or ():
         try:
-            found.append(Condition.model_validate(each))
+            conditions.append(Condition.model_validate(each))
         except ValidationError:
             continue
-    return tuple(found)
+    return tuple(conditions)
 
 
-def established(definition: Object) -> bool:
+def is_established(crd: Object) -> bool:
     """Return True if a CustomResourceDefinition has the condition Established."""
-    told = definition.status.get("conditions") or ()
-    return any(each["type"] == "Established" and each["status"] == "True" for each in told)
+    conditions = crd.status.get("conditions") or ()
+    return any(each["type"] == "Established" and each["status"] == "True" for each in conditions)
 
 
-def serves(definition: Object, version: str) -> bool:
+def serves_version(crd: Object, version: str) -> bool:
     """Return True if a CustomResourceDefinition marks the version as served."""
-    return any(each["name"] == version and each["served"] for each in definition.spec.get("versions") or ())
+    return any(each["name"] == version and each["served"] for each in crd.spec.get("versions") or ())
 
 
-def says(resource: Object, message: str, **facts: str) -> bool:
+def has_condition(resource: Object, message: str, **fields: str) -> bool:
     """Return True if the resource has a condition with this message, after truncation, and these field values."""
-    stored = shortened(message, MESSAGE_LIMIT)
+    stored = truncate_middle(message, MAX_MESSAGE_BYTES)
     return any(
-        each.message == stored and all(getattr(each, name) == value for name, value in facts.items())
-        for each in conditions_of(resource)
+        each.message == stored and all(getattr(each, name) == value for name, value in fields.items())
+        for each in get_conditions(resource)
     )
 
 
-def condition(
+def build_condition(
     type: str,  # noqa: A002  # the API field name
     status: Literal["True", "False", "Unknown"],
     reason: str,
@@ -74,7 +74,7 @@ def condition(
         type=type,
         status=status,
         reason=reason,
-        message=shortened(message, MESSAGE_LIMIT),
+        message=truncate_middle(message, MAX_MESSAGE_BYTES),
         last_transition_time=since,
         observed_generation=generation,
     )

@@ -10,25 +10,27 @@ import aiohttp
 from kubernetes_asyncio.client import Configuration
 from yarl import URL
 
-LONGEST_LINE = 2**21
+MAX_EVENT_BYTES = 2**21
 """Maximum size of a watch event. etcd stores objects of up to 1.5 MiB."""
 
-UNACKNOWLEDGED = 10
+TCP_TIMEOUT_SECONDS = 10
 """Time without a packet from the server's kernel after which a connection is considered dead. Kernels answer keep-alive
 probes even when their processes are busy, so load does not end a watch.
 """
 
 
-def session(configuration: Configuration) -> aiohttp.ClientSession:
+def create_session(configuration: Configuration) -> aiohttp.ClientSession:
     """Create an HTTP session with the CA and client certificate of a loaded configuration.
 
     The kubernetes_asyncio session is not used. It reads the environment and ~/.netrc in two threads on every request,
     which takes longer than the request itself, and ~/.netrc entries conflict with the bearer token.
     """
-    return aiohttp.ClientSession(connector=Connector(_tls(configuration)), read_bufsize=LONGEST_LINE)
+    return aiohttp.ClientSession(
+        connector=KeepAliveConnector(_build_tls_context(configuration)), read_bufsize=MAX_EVENT_BYTES
+    )
 
 
-def proxy(configuration: Configuration) -> str | None:
+def resolve_proxy(configuration: Configuration) -> str | None:
     """Return the proxy from a loaded kubeconfig, otherwise from $HTTPS_PROXY and $NO_PROXY, or None."""
     server = URL(configuration.host or "")
     if configuration.proxy or proxy_bypass(server.host or ""):
@@ -36,7 +38,7 @@ def proxy(configuration: Configuration) -> str | None:
     return getproxies().get(server.scheme)
 
 
-class Connector(aiohttp.TCPConnector):
+class KeepAliveConnector(aiohttp.TCPConnector):
     """Connector whose connections detect a network partition."""
 
     def __init__(self, tls: ssl.SSLContext) -> None:
@@ -54,11 +56,11 @@ class Connector(aiohttp.TCPConnector):
                 each.shutdown(socket.SHUT_RDWR)
 
     def _open(self, address: aiohttp.AddrInfoType) -> socket.socket:
-        self._opened.add(made := _probed_socket(address))
-        return made
+        self._opened.add(sock := _create_keepalive_socket(address))
+        return sock
 
 
-def _tls(configuration: Configuration) -> ssl.SSLContext:
+def _build_tls_context(configuration: Configuration) -> ssl.SSLContext:
     context = ssl.create_default_context(cafile=configuration.ssl_ca_cert)
     if not configuration.verify_ssl:
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
@@ -67,16 +69,20 @@ def _tls(configuration: Configuration) -> ssl.SSLContext:
     return context
 
 
-def _probed_socket(address: aiohttp.AddrInfoType) -> socket.socket:
+def _create_keepalive_socket(address: aiohttp.AddrInfoType) -> socket.socket:
     """Create a socket with TCP keep-alive. See Linux tcp(7).
 
     A watch sends nothing that would reveal a partition, and after a long one the server is slow to retransmit. Other
     systems, which run only the CLI, lack some of the options.
     """
-    made = socket.socket(*address[:3])
-    made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-    options = {"TCP_KEEPIDLE": UNACKNOWLEDGED // 2, "TCP_KEEPINTVL": 1, "TCP_USER_TIMEOUT": UNACKNOWLEDGED * 1000}
+    sock = socket.socket(*address[:3])
+    sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    options = {
+        "TCP_KEEPIDLE": TCP_TIMEOUT_SECONDS // 2,
+        "TCP_KEEPINTVL": 1,
+        "TCP_USER_TIMEOUT": TCP_TIMEOUT_SECONDS * 1000,
+    }
     for name, value in options.items():
         if hasattr(socket, name):
-            made.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
-    return made
+            sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
+    return sock

@@ -83,7 +83,7 @@ class Unavailable(ApiError):
     unsent: bool = False
 
 
-_CLASSES: Mapping[int, type[ApiError]] = {
+_ERROR_BY_STATUS: Mapping[int, type[ApiError]] = {
     401: Unauthorized,
     403: Forbidden,
     404: NotFound,
@@ -94,7 +94,7 @@ _CLASSES: Mapping[int, type[ApiError]] = {
 }
 
 
-def refusal(status: int, body: bytes, retry_after: str | None = None) -> ApiError:
+def error_from_response(status: int, body: bytes, retry_after: str | None = None) -> ApiError:
     """Return the exception for an error response.
 
     Args:
@@ -102,37 +102,37 @@ def refusal(status: int, body: bytes, retry_after: str | None = None) -> ApiErro
         body: A Status object as JSON, or any text.
         retry_after: Value of the Retry-After header.
     """
-    answer = _status_object(body)
-    message = answer.get("message") or body[:1024].decode(errors="replace").strip() or f"HTTP status {status}"
-    return _class_of(status, answer)(
+    status_object = _parse_status(body)
+    message = status_object.get("message") or body[:1024].decode(errors="replace").strip() or f"HTTP status {status}"
+    return _error_class(status, status_object)(
         status,
-        answer.get("reason") or "",
+        status_object.get("reason") or "",
         message,
-        answer.get("details"),
+        status_object.get("details"),
         float(retry_after) if retry_after and retry_after.isdecimal() else None,
     )
 
 
-def unavailable(cause: Exception, *, unsent: bool = False) -> Unavailable:
+def connection_error(cause: Exception, *, unsent: bool = False) -> Unavailable:
     """Return the exception for a request without a response. `unsent` means that it never reached the server."""
     error = Unavailable(0, "", f"the API server could not be reached: {str(cause) or type(cause).__name__}")
     error.unsent = unsent
     return error
 
 
-def _class_of(status: int, answer: Mapping[str, Any]) -> type[ApiError]:
-    if status == 404 and not answer:
+def _error_class(status: int, status_object: Mapping[str, Any]) -> type[ApiError]:
+    if status == 404 and not status_object:
         return NotServed
-    if status == 409 and answer.get("reason") == "AlreadyExists":
+    if status == 409 and status_object.get("reason") == "AlreadyExists":
         return AlreadyExists
     if status >= 500:
         return Unavailable
-    return _CLASSES.get(status, ApiError)
+    return _ERROR_BY_STATUS.get(status, ApiError)
 
 
-def _status_object(body: bytes) -> Mapping[str, Any]:
+def _parse_status(body: bytes) -> Mapping[str, Any]:
     try:
-        answer = orjson.loads(body)
+        status_object = orjson.loads(body)
     except orjson.JSONDecodeError:
         return {}
-    return answer if isinstance(answer, dict) and answer.get("kind") == "Status" else {}
+    return status_object if isinstance(status_object, dict) and status_object.get("kind") == "Status" else {}

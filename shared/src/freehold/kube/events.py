@@ -18,40 +18,40 @@ from uuid import uuid4
 
 from prometheus_client import Counter
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, NotFound
 from freehold.kube.objects import EVENTS, Object
-from freehold.kube.text import micro_time, shortened
+from freehold.kube.text import micro_time, truncate_middle
 from freehold.metrics import REGISTRY
 
-NOTE_LIMIT = 1024
+MAX_NOTE_BYTES = 1024
 """The API server's size limit for the note of an Event."""
 
-QUIET = timedelta(minutes=2)
+MIN_WRITE_INTERVAL = timedelta(minutes=2)
 """Minimum time between two writes of the same Event."""
 
-SERIES_LIMIT = timedelta(minutes=6)
+SERIES_TIMEOUT = timedelta(minutes=6)
 """An occurrence after a gap this long starts a new Event."""
 
-DISTINCT = 5
+MAX_DISTINCT_NOTES = 5
 """Events with different notes per object, type and reason within `SERIES_TIMEOUT`. Further notes are only counted,
 because an error that contains an ID or a time differs on every occurrence.
 """
 
-_REMEMBERED = 4096
-_WAITING = 1000
+_CACHE_SIZE = 4096
+_QUEUE_SIZE = 1000
 
 _DROPPED = Counter("freehold_events_dropped", "Events that could not be written.", registry=REGISTRY)
 
 _log = logging.getLogger(__name__)
 
-Type = Literal["Normal", "Warning"]
-Series = tuple[str, str, str]
+EventType = Literal["Normal", "Warning"]
+SeriesKey = tuple[str, str, str]
 """Object UID, type and reason. Occurrences with the same key are similar, and identical if the note matches too."""
 
 
 @dataclass(slots=True)
-class _Told:
+class _EventSeries:
     """State of one Event and its repetitions.
 
     Attributes:
@@ -64,16 +64,21 @@ class _Told:
 
     body: Mapping[str, Any]
     count: int
-    last: datetime
-    written: datetime
+    last_seen: datetime
+    last_queued: datetime
     created: bool = False
 
 
-class Recorder:
+class EventRecorder:
     """Writes Events in the background while `run` is running."""
 
     def __init__(
-        self, kube: Kube, controller: str, instance: str, *, clock: Callable[[], datetime] = lambda: datetime.now(UTC)
+        self,
+        kube: KubeClient,
+        controller: str,
+        instance: str,
+        *,
+        clock: Callable[[], datetime] = lambda: datetime.now(UTC),
     ) -> None:
         """Create a recorder.
 
@@ -85,10 +90,10 @@ class Recorder:
         self._controller = controller
         self._instance = instance
         self._clock = clock
-        self._told: OrderedDict[Series, list[_Told]] = OrderedDict()
-        self._waiting: asyncio.Queue[_Told] = asyncio.Queue(_WAITING)
+        self._recent: OrderedDict[SeriesKey, list[_EventSeries]] = OrderedDict()
+        self._queue: asyncio.Queue[_EventSeries] = asyncio.Queue(_QUEUE_SIZE)
 
-    def record(self, about: Object, type: Type, reason: str, note: str, *, action: str = "Reconcile") -> None:  # noqa: A002
+    def record(self, regarding: Object, type: EventType, reason: str, note: str, *, action: str = "Reconcile") -> None:  # noqa: A002
         """Record an Event about a resource, and log it unless it repeats a recent one.
 
         Args:
@@ -97,95 +102,107 @@ class Recorder:
             action: Operation during which the Event occurred.
         """
         now = self._clock()
-        note = shortened(note, NOTE_LIMIT)
-        similar = self._similar((about.uid, type, reason), now)
-        told = next((each for each in similar if each.body["note"] == note), None)
-        if told is None and len(similar) < DISTINCT:
-            similar.append(told := _Told(self._body(about, type, reason, note, action, now), 1, now, now))
-            self._enqueue(told)
-            about_it = {"kind": about.kind, "namespace": about.namespace, "resource": about.name, "reason": reason}
-            _log.log(logging.INFO if type == "Normal" else logging.WARNING, "%s", note, extra=about_it)
+        note = truncate_middle(note, MAX_NOTE_BYTES)
+        similar = self._recent_similar((regarding.uid, type, reason), now)
+        event = next((each for each in similar if each.body["note"] == note), None)
+        if event is None and len(similar) < MAX_DISTINCT_NOTES:
+            similar.append(
+                event := _EventSeries(self._build_body(regarding, type, reason, note, action, now), 1, now, now)
+            )
+            self._enqueue(event)
+            log_fields = {
+                "kind": regarding.kind,
+                "namespace": regarding.namespace,
+                "resource": regarding.name,
+                "reason": reason,
+            }
+            _log.log(logging.INFO if type == "Normal" else logging.WARNING, "%s", note, extra=log_fields)
             return
-        told = told or similar[-1]
-        told.count, told.last = told.count + 1, now
-        if now - told.written >= QUIET:
-            told.written = now
-            self._enqueue(told)
+        event = event or similar[-1]
+        event.count, event.last_seen = event.count + 1, now
+        if now - event.last_queued >= MIN_WRITE_INTERVAL:
+            event.last_queued = now
+            self._enqueue(event)
 
     async def run(self) -> NoReturn:
         """Write recorded Events until canceled."""
         while True:
-            told = await self._waiting.get()
+            event = await self._queue.get()
             try:
-                await self._write(told)
+                await self._write(event)
             except ApiError as error:
                 _DROPPED.inc()
-                _log.log(_gravity(error), "an event could not be written: %s", error)
+                _log.log(_log_level(error), "an event could not be written: %s", error)
             finally:
-                self._waiting.task_done()
+                self._queue.task_done()
 
     async def flush(self, timeout: timedelta) -> None:
         """Wait up to `timeout` for all recorded Events to be written. `run` must be running."""
         try:
             async with asyncio.timeout(timeout.total_seconds()):
-                await self._waiting.join()
+                await self._queue.join()
         except TimeoutError:
-            _DROPPED.inc(self._waiting.qsize())
+            _DROPPED.inc(self._queue.qsize())
 
-    async def _write(self, told: _Told) -> None:
-        metadata = told.body["metadata"]
-        series = {"count": told.count, "lastObservedTime": micro_time(told.last)}
-        if told.created:
+    async def _write(self, event: _EventSeries) -> None:
+        metadata = event.body["metadata"]
+        series = {"count": event.count, "lastObservedTime": micro_time(event.last_seen)}
+        if event.created:
             # Events expire after an hour. In that case, create it again.
             with suppress(NotFound):
                 await self._kube.patch(EVENTS, metadata["name"], metadata["namespace"], {"series": series})
                 return
-        body = {**told.body, "series": series} if told.count > 1 else told.body
+        body = {**event.body, "series": series} if event.count > 1 else event.body
         # Set first, because the response may be lost. If the create failed, the next patch detects it.
-        told.created = True
+        event.created = True
         await self._kube.create(EVENTS, body, metadata["namespace"])
 
-    def _similar(self, series: Series, now: datetime) -> list[_Told]:
+    def _recent_similar(self, key: SeriesKey, now: datetime) -> list[_EventSeries]:
         """Return the recent Events with this key. The list is cached, so the caller may append to it."""
-        similar = [each for each in self._told.get(series, ()) if now - each.last <= SERIES_LIMIT]
-        self._told[series] = similar
-        self._told.move_to_end(series)
-        if len(self._told) > _REMEMBERED:
-            self._told.popitem(last=False)
+        similar = [each for each in self._recent.get(key, ()) if now - each.last_seen <= SERIES_TIMEOUT]
+        self._recent[key] = similar
+        self._recent.move_to_end(key)
+        if len(self._recent) > _CACHE_SIZE:
+            self._recent.popitem(last=False)
         return similar
 
-    def _enqueue(self, told: _Told) -> None:
+    def _enqueue(self, event: _EventSeries) -> None:
         try:
-            self._waiting.put_nowait(told)
+            self._queue.put_nowait(event)
         except asyncio.QueueFull:
             _DROPPED.inc()
 
-    def _body(self, about: Object, type: Type, reason: str, note: str, action: str, now: datetime) -> Mapping[str, Any]:  # noqa: A002
+    def _build_body(
+        self, regarding: Object, type: EventType, reason: str, note: str, action: str, now: datetime
+    ) -> Mapping[str, Any]:  # noqa: A002
         return {
             "apiVersion": EVENTS.api_version,
             "kind": EVENTS.kind,
             # Events about cluster-scoped objects go in the `default` namespace.
-            "metadata": {"name": f"{about.name[:200]}.{uuid4().hex[:16]}", "namespace": about.namespace or "default"},
+            "metadata": {
+                "name": f"{regarding.name[:200]}.{uuid4().hex[:16]}",
+                "namespace": regarding.namespace or "default",
+            },
             "eventTime": micro_time(now),
             "type": type,
             "reason": reason,
             "action": action,
             "note": note,
             "regarding": {
-                "apiVersion": about.raw["apiVersion"],
-                "kind": about.kind,
-                "namespace": about.namespace,
-                "name": about.name,
-                "uid": about.uid,
-                "resourceVersion": about.resource_version,
+                "apiVersion": regarding.raw["apiVersion"],
+                "kind": regarding.kind,
+                "namespace": regarding.namespace,
+                "name": regarding.name,
+                "uid": regarding.uid,
+                "resourceVersion": regarding.resource_version,
             },
             "reportingController": self._controller,
             "reportingInstance": self._instance,
         }
 
 
-def _gravity(error: ApiError) -> int:
+def _log_level(error: ApiError) -> int:
     """Return the log level for a failed write. A terminating namespace is expected to reject Events."""
     causes = error.details.get("causes") or ()
-    ending = any(each.get("reason") == "NamespaceTerminating" for each in causes)
-    return logging.DEBUG if ending else logging.WARNING
+    terminating = any(each.get("reason") == "NamespaceTerminating" for each in causes)
+    return logging.DEBUG if terminating else logging.WARNING

@@ -13,14 +13,14 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
 from freehold.kube.objects import LEASES, Key, Object
 from freehold.kube.text import micro_time
 
 NEVER = float("-inf")
 
-OUTDATED = (AlreadyExists, Conflict, NotFound)
+STALE_WRITE_ERRORS = (AlreadyExists, Conflict, NotFound)
 """Errors of a write to a Lease that changed after it was read."""
 
 
@@ -29,12 +29,14 @@ def monotonic() -> float:
     return time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
-def seconds_of(lease: Object) -> int:
+def lease_duration_seconds(lease: Object) -> int:
     """Return the seconds for which a Lease is valid after a renewal."""
     return int(lease.spec.get("leaseDurationSeconds") or 0)
 
 
-async def write(kube: Kube, before: Object | None, metadata: Mapping[str, Any], holder: str, seconds: int) -> Object:
+async def write_lease(
+    kube: KubeClient, before: Object | None, metadata: Mapping[str, Any], holder: str, seconds: int
+) -> Object:
     """Create or replace a Lease by compare-and-set.
 
     Args:
@@ -54,7 +56,7 @@ async def write(kube: Kube, before: Object | None, metadata: Mapping[str, Any], 
     return await kube.replace(LEASES, {**body, "metadata": {**before.metadata, **metadata}})
 
 
-async def remove(kube: Kube, lease: Object) -> None:
+async def delete_lease(kube: KubeClient, lease: Object) -> None:
     """Delete a Lease unless it changed after it was read.
 
     Raises:
@@ -64,7 +66,7 @@ async def remove(kube: Kube, lease: Object) -> None:
         await kube.delete(LEASES, lease.name, lease.namespace, uid=lease.uid, resource_version=lease.resource_version)
 
 
-class Sightings:
+class LeaseObserver:
     """Tracks how long Leases have been unchanged, on the local clock."""
 
     def __init__(self, clock: Callable[[], float] = monotonic) -> None:
@@ -83,14 +85,14 @@ class Sightings:
         if lease.resource_version != version:
             since = now
             self._seen[lease.key] = lease.resource_version, since
-        return (now if as_of is None else as_of) - since > seconds_of(lease)
+        return (now if as_of is None else as_of) - since > lease_duration_seconds(lease)
 
     def forget(self, lease: Object) -> None:
         """Stop tracking a Lease."""
         self._seen.pop(lease.key, None)
 
 
-Annotations = Callable[["Lease"], Mapping[str, str]]
+LeaseAnnotations = Callable[["Lease"], Mapping[str, str]]
 """Returns the annotations for this process's Lease. Called just before each renewal."""
 
 
@@ -106,14 +108,14 @@ class Lease:
 
     def __init__(
         self,
-        kube: Kube,
+        kube: KubeClient,
         namespace: str,
         name: str,
         identity: str,
         duration: timedelta,
         *,
         labels: Mapping[str, str] | None = None,
-        annotations: Annotations = lambda _: {},
+        annotations: LeaseAnnotations = lambda _: {},
         clock: Callable[[], float] = monotonic,
     ) -> None:
         """Prepare a Lease without writing it. `clock` returns monotonic seconds."""
@@ -123,7 +125,7 @@ class Lease:
         self.duration = duration
         self.clock = clock
         self.expires = NEVER
-        self.renewed = ""
+        self.renewed_version = ""
         self._kube = kube
         self._metadata = {"name": name, "namespace": namespace, "labels": dict(labels or {})}
         self._annotations = annotations
@@ -140,9 +142,9 @@ class Lease:
         Raises:
             ApiError: The outcome is unknown. `expires` is still valid.
         """
-        begun = self.clock()
-        self.renewed = (await self._write(self.identity)).resource_version
-        self.expires = begun + self.duration.total_seconds()
+        started = self.clock()
+        self.renewed_version = (await self._write(self.identity)).resource_version
+        self.expires = started + self.duration.total_seconds()
 
     async def release(self) -> None:
         """Clear the holder, then delete the Lease. Peers do not trust a deletion alone, which anyone could perform.
@@ -151,18 +153,18 @@ class Lease:
             ApiError: The Lease could not be released and will expire.
         """
         self.expires = NEVER
-        await remove(self._kube, await self._write(""))
+        await delete_lease(self._kube, await self._write(""))
         self._written = None
 
     async def _write(self, holder: str) -> Object:
         metadata = {**self._metadata, "annotations": dict(self._annotations(self))}
         seconds = round(self.duration.total_seconds())
         try:
-            self._written = await write(self._kube, self._written, metadata, holder, seconds)
-        except OUTDATED:
+            self._written = await write_lease(self._kube, self._written, metadata, holder, seconds)
+        except STALE_WRITE_ERRORS:
             # The Lease was edited or deleted externally, or the response to an earlier write was lost.
             self._written = await self._read()
-            self._written = await write(self._kube, self._written, metadata, holder, seconds)
+            self._written = await write_lease(self._kube, self._written, metadata, holder, seconds)
         return self._written
 
     async def _read(self) -> Object | None:

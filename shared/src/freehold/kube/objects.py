@@ -9,20 +9,20 @@ from typing import Any, TypeVar
 
 from pydantic import BaseModel
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 
 M = TypeVar("M", bound=BaseModel)
 
-CONFIG_MAPS = GroupResource("", "v1", "configmaps", "ConfigMap")
-SECRETS = GroupResource("", "v1", "secrets", "Secret")
-ROLE_BINDINGS = GroupResource("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding")
-NAMESPACES = GroupResource("", "v1", "namespaces", "Namespace", namespaced=False)
-LEASES = GroupResource("coordination.k8s.io", "v1", "leases", "Lease")
-EVENTS = GroupResource("events.k8s.io", "v1", "events", "Event")
-DEFINITIONS = GroupResource(
+CONFIG_MAPS = ResourceType("", "v1", "configmaps", "ConfigMap")
+SECRETS = ResourceType("", "v1", "secrets", "Secret")
+ROLE_BINDINGS = ResourceType("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding")
+NAMESPACES = ResourceType("", "v1", "namespaces", "Namespace", namespaced=False)
+LEASES = ResourceType("coordination.k8s.io", "v1", "leases", "Lease")
+EVENTS = ResourceType("events.k8s.io", "v1", "events", "Event")
+CUSTOM_RESOURCE_DEFINITIONS = ResourceType(
     "apiextensions.k8s.io", "v1", "customresourcedefinitions", "CustomResourceDefinition", namespaced=False
 )
-VALIDATING_WEBHOOK_CONFIGURATIONS = GroupResource(
+VALIDATING_WEBHOOK_CONFIGURATIONS = ResourceType(
     "admissionregistration.k8s.io",
     "v1",
     "validatingwebhookconfigurations",

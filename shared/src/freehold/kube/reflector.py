@@ -19,12 +19,12 @@ from typing import NoReturn
 import orjson
 from prometheus_client import Counter
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.backoff import Backoff
-from freehold.kube.client import SILENCE, Kube
+from freehold.kube.client import WATCH_IDLE_TIMEOUT_SECONDS, KubeClient
 from freehold.kube.errors import ApiError, Gone, NotServed, TooManyRequests, Unavailable
 from freehold.kube.objects import Object
-from freehold.kube.packed import Packed
+from freehold.kube.packed import CompressedStore
 from freehold.metrics import REGISTRY
 
 OnChange = Callable[[Object | None, Object | None], None]
@@ -33,18 +33,18 @@ OnChange = Callable[[Object | None, Object | None], None]
 OnFailure = Callable[[ApiError | None], None]
 """Called with a failure whose status differs from the previous one, and with None on recovery."""
 
-HANGING = 300.0
+HANG_TIMEOUT_SECONDS = 300.0
 """Time without a request or response after which a reflector fails the liveness probe."""
 
-_PAGE = 200
+_PAGE_SIZE = 200
 """Objects per page. A decoded object takes tens of KiB, which the process rarely returns to the system."""
 
-_AT_A_TIME = 3
+_OBJECTS_PER_YIELD = 3
 """Objects stored between yields to the event loop in a large list. Otherwise each step of other tasks, including Lease
 renewal, would wait for one page of every type.
 """
 
-_CLIENT_SIDE_APPLY = "kubectl.kubernetes.io/last-applied-configuration"
+_LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration"
 
 WATCH_FAILURES = Counter(
     "freehold_watch_failures",
@@ -56,12 +56,12 @@ WATCH_FAILURES = Counter(
 _log = logging.getLogger(__name__)
 
 
-def without_bookkeeping(received: Object) -> Object:
+def strip_managed_fields(obj: Object) -> Object:
     """Remove managedFields and kubectl's last-applied-configuration, which are large and never read."""
-    metadata = {key: value for key, value in received.metadata.items() if key != "managedFields"}
-    if _CLIENT_SIDE_APPLY in received.annotations:
-        metadata["annotations"] = {k: v for k, v in received.annotations.items() if k != _CLIENT_SIDE_APPLY}
-    return Object({**received.raw, "metadata": metadata})
+    metadata = {key: value for key, value in obj.metadata.items() if key != "managedFields"}
+    if _LAST_APPLIED_ANNOTATION in obj.annotations:
+        metadata["annotations"] = {k: v for k, v in obj.annotations.items() if k != _LAST_APPLIED_ANNOTATION}
+    return Object({**obj.raw, "metadata": metadata})
 
 
 class Reflector:
@@ -77,18 +77,18 @@ class Reflector:
 
     def __init__(
         self,
-        kube: Kube,
-        path: GroupResource,
+        kube: KubeClient,
+        path: ResourceType,
         *,
         namespace: str | None = None,
         label_selector: str | None = None,
         field_selector: str | None = None,
-        keep: Callable[[Object], Object] = without_bookkeeping,
-        packed: bool = False,
+        transform: Callable[[Object], Object] = strip_managed_fields,
+        compressed: bool = False,
         on_change: OnChange | None = None,
         on_failure: OnFailure | None = None,
-        head_start: Callable[[], Awaitable[None]] | None = None,
-        silence: float = SILENCE,
+        after_first_page: Callable[[], Awaitable[None]] | None = None,
+        idle_timeout: float = WATCH_IDLE_TIMEOUT_SECONDS,
         backoff: Backoff | None = None,
     ) -> None:
         """Create a reflector. The cache is filled by `run`.
@@ -107,23 +107,23 @@ class Reflector:
         self.path = path
         self.synced = asyncio.Event()
         self.attempted = asyncio.Event()
-        self.begun = asyncio.Event()
+        self.started = asyncio.Event()
         self.failure: ApiError | None = None
         self._kube = kube
         self._namespace = namespace
         self._label_selector = label_selector
         self._field_selector = field_selector
-        self._keep = keep
+        self._transform = transform
         self._on_change = on_change
         self._on_failure = on_failure
-        self._head_start = head_start
-        self._silence = silence
-        self._backoff = backoff or Backoff(first=0.5, most=30.0)
-        self._objects: MutableMapping[tuple[str, str], Object] = Packed() if packed else {}
+        self._after_first_page = after_first_page
+        self._idle_timeout = idle_timeout
+        self._backoff = backoff or Backoff(initial=0.5, maximum=30.0)
+        self._objects: MutableMapping[tuple[str, str], Object] = CompressedStore() if compressed else {}
         # Version to resume the watch from. Empty before the first list, and None if changes were missed.
         self._version: str | None = ""
         self._progress = False
-        self._hurried = asyncio.Event()
+        self._retry_requested = asyncio.Event()
         self._active_at = time.monotonic()
 
     @property
@@ -136,7 +136,7 @@ class Reflector:
         return self.synced.is_set() and (self._version is not None or isinstance(self.failure, NotServed))
 
     @property
-    def idle(self) -> float:
+    def idle_seconds(self) -> float:
         """Seconds since the last request or response. Several minutes indicate a hang."""
         return time.monotonic() - self._active_at
 
@@ -145,26 +145,26 @@ class Reflector:
         failures = 0
         while True:
             self._progress = False
-            asked_to_wait = await self._attempt()
+            retry_after = await self._list_and_watch()
             failures = 0 if self._progress else failures + 1
             # A watch that ends early without events counts as a failure, to avoid flooding the server with reconnects.
-            if await self._pause(max(self._backoff.delay(failures), asked_to_wait) if failures else 0):
+            if await self._pause(max(self._backoff.delay(failures), retry_after) if failures else 0):
                 failures = 0
 
-    def hurry(self) -> None:
+    def retry_now(self) -> None:
         """Skip the current backoff delay, because the cause of the failure may be gone."""
-        self._hurried.set()
+        self._retry_requested.set()
 
     async def _pause(self, seconds: float) -> bool:
         """Sleep, and return True if `retry_now` interrupted the sleep."""
         with suppress(TimeoutError):
             async with asyncio.timeout(seconds):
-                await self._hurried.wait()
-        hurried = self._hurried.is_set()
-        self._hurried.clear()
-        return hurried
+                await self._retry_requested.wait()
+        interrupted = self._retry_requested.is_set()
+        self._retry_requested.clear()
+        return interrupted
 
-    async def _attempt(self) -> float:
+    async def _list_and_watch(self) -> float:
         """List if necessary, then watch until the watch ends. Return the server's Retry-After in seconds, or 0."""
         self._active_at = time.monotonic()
         try:
@@ -172,7 +172,7 @@ class Reflector:
         except Gone:
             self._version = None
         except ApiError as error:
-            self._fail(error)
+            self._record_failure(error)
             return error.retry_after or 0.0
         except Exception:
             # A bug triggered by the objects of one type must not stop the other reflectors.
@@ -183,32 +183,32 @@ class Reflector:
     async def _list(self) -> str:
         """Store all objects and return the resourceVersion of the list."""
         seen = set[tuple[str, str]]()
-        version, many = "", isinstance(self._objects, Packed)
+        version, compressed = "", isinstance(self._objects, CompressedStore)
         pages = self._kube.list(
             self.path,
             self._namespace,
             label_selector=self._label_selector,
             field_selector=self._field_selector,
-            limit=_PAGE,
+            limit=_PAGE_SIZE,
         )
         async for page in pages:
             self._active_at = time.monotonic()
             seen.update((each.namespace, each.name) for each in page.objects)
-            version, texts = page.resource_version, [orjson.dumps(self._keep(each).raw) for each in page.objects]
+            version, encoded = page.resource_version, [orjson.dumps(self._transform(each).raw) for each in page.objects]
             # A decoded page takes megabytes, and all types may be listing at the same time.
             del page
-            first = not self.begun.is_set()
-            self.begun.set()
-            for count, text in enumerate(texts, 1):
-                self._put(Object(orjson.loads(text)))
-                if many and count % _AT_A_TIME == 0:
+            first = not self.started.is_set()
+            self.started.set()
+            for count, data in enumerate(encoded, 1):
+                self._put(Object(orjson.loads(data)))
+                if compressed and count % _OBJECTS_PER_YIELD == 0:
                     await asyncio.sleep(0)
-            if self._head_start and first and len(texts) == _PAGE:
-                await self._head_start()
-        for gone in self._objects.keys() - seen:
-            self._remove(gone)
+            if self._after_first_page and first and len(encoded) == _PAGE_SIZE:
+                await self._after_first_page()
+        for deleted in self._objects.keys() - seen:
+            self._remove(deleted)
         self._version = version
-        self._recover()
+        self._clear_failure()
         self.synced.set()
         self.attempted.set()
         return version
@@ -216,7 +216,7 @@ class Reflector:
     async def _watch(self, version: str) -> None:
         # The API server sends no bookmark while its cache's resourceVersion is unchanged. Ask it to end the watch
         # before an idle one would be considered dead. The jitter spreads out reconnects.
-        timeout = max(int(self._silence * random.uniform(0.6, 0.85)), 1)  # noqa: S311 - jitter
+        timeout = max(int(self._idle_timeout * random.uniform(0.6, 0.85)), 1)  # noqa: S311 - jitter
         started = time.monotonic()
         events = self._kube.watch(
             self.path,
@@ -225,36 +225,36 @@ class Reflector:
             label_selector=self._label_selector,
             field_selector=self._field_selector,
             timeout=timeout,
-            silence=self._silence,
+            idle_timeout=self._idle_timeout,
         )
         async with aclosing(events):
             async for event in events:
                 self._active_at = time.monotonic()
                 self._progress = True
-                self._recover()
+                self._clear_failure()
                 if event.type in ("ADDED", "MODIFIED"):
-                    self._put(self._keep(event.object))
+                    self._put(self._transform(event.object))
                 elif event.type == "DELETED":
                     self._remove((event.object.namespace, event.object.name))
                 # Resume from the version of any event, including bookmarks and unknown types.
                 self._version = event.object.resource_version or self._version
         if time.monotonic() - started >= timeout:
             self._progress = True
-            self._recover()
+            self._clear_failure()
 
     def _put(self, after: Object) -> None:
         key = (after.namespace, after.name)
         before = self._objects.get(key)
         if before is None or before.resource_version != after.resource_version:
             self._objects[key] = after
-            self._tell(before, after)
+            self._notify(before, after)
 
     def _remove(self, key: tuple[str, str]) -> None:
         before = self._objects.pop(key, None)
         if before is not None:
-            self._tell(before, None)
+            self._notify(before, None)
 
-    def _tell(self, before: Object | None, after: Object | None) -> None:
+    def _notify(self, before: Object | None, after: Object | None) -> None:
         if self._on_change is None:
             return
         try:
@@ -263,21 +263,21 @@ class Reflector:
             changed = after or before
             _log.exception("handling a change of %s failed", changed.key if changed else self.path.plural)
 
-    def _fail(self, error: ApiError) -> None:
+    def _record_failure(self, error: ApiError) -> None:
         WATCH_FAILURES.labels(self.path.plural, error.status).inc()
         if not isinstance(error, Unavailable | TooManyRequests):
             # Only a list can confirm recovery. A resumed watch receives nothing until an object changes.
             self._version = None
-        news = self.failure is None or self.failure.status != error.status
+        is_new = self.failure is None or self.failure.status != error.status
         self.failure = error
-        self.begun.set()
+        self.started.set()
         self.attempted.set()
-        if news:
+        if is_new:
             _log.warning("%s can't be watched: %s", self.path.plural, error)
             if self._on_failure is not None:
                 self._on_failure(error)
 
-    def _recover(self) -> None:
+    def _clear_failure(self) -> None:
         if self.failure is None:
             return
         self.failure = None
@@ -286,7 +286,7 @@ class Reflector:
             self._on_failure(None)
 
 
-def hanging(reflectors: Iterable[Reflector]) -> str | None:
+def hanging_watches_error(reflectors: Iterable[Reflector]) -> str | None:
     """Return a liveness probe error that names the hanging reflectors, or None if there are none."""
-    found = sorted(each.path.plural for each in reflectors if each.idle > HANGING)
-    return f"hanging watches: {', '.join(found)}" if found else None
+    plurals = sorted(each.path.plural for each in reflectors if each.idle_seconds > HANG_TIMEOUT_SECONDS)
+    return f"hanging watches: {', '.join(plurals)}" if plurals else None

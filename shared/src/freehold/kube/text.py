@@ -7,14 +7,14 @@ from datetime import UTC, datetime
 
 import orjson
 
-_NO_YAML = re.compile(r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
+_YAML_UNSAFE = re.compile(r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
 """Characters that JSON allows unescaped but YAML rejects or treats as line breaks."""
 
-_TAIL = 160
+_TAIL_BYTES = 160
 """Length of the end of a string that truncation keeps. The query ID comes last in an error message."""
 
 
-def shortened(text: str, limit: int) -> str:
+def truncate_middle(text: str, limit: int) -> str:
     """Shorten a string by removing its middle.
 
     Args:
@@ -24,16 +24,16 @@ def shortened(text: str, limit: int) -> str:
     if len(encoded) <= limit:
         return text
     gap = " ... "
-    head = encoded[: limit - _TAIL - len(gap)].decode(errors="ignore")
-    return head + gap + encoded[-_TAIL:].decode(errors="ignore")
+    head = encoded[: limit - _TAIL_BYTES - len(gap)].decode(errors="ignore")
+    return head + gap + encoded[-_TAIL_BYTES:].decode(errors="ignore")
 
 
-def serialized(body: object, content_type: str) -> bytes:
+def serialize_body(body: object, content_type: str) -> bytes:
     """Serialize a body as JSON. For YAML content types, as in server-side apply, the result is also equivalent YAML."""
     dumped = orjson.dumps(body)
     if not content_type.endswith("yaml"):
         return dumped
-    return _NO_YAML.sub(lambda found: f"\\u{ord(found[0]):04x}", dumped.decode()).encode()
+    return _YAML_UNSAFE.sub(lambda match: f"\\u{ord(match[0]):04x}", dumped.decode()).encode()
 
 
 def micro_time(moment: datetime) -> str:

@@ -27,18 +27,18 @@ from prometheus_client import Counter
 from yarl import URL
 
 from freehold import tenure
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube import connection
 from freehold.kube.backoff import Backoff
-from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, refusal, unavailable
-from freehold.kube.seats import Seats
-from freehold.kube.text import serialized
+from freehold.kube.errors import ApiError, NotFound, TooManyRequests, Unavailable, connection_error, error_from_response
+from freehold.kube.seats import RequestLimiter
+from freehold.kube.text import serialize_body
 from freehold.metrics import REGISTRY
 
-ATTEMPTS = 5
+MAX_REQUEST_ATTEMPTS = 5
 """Attempts per request before the error is raised to the caller."""
 
-LONGEST_WAIT = 30.0
+MAX_RETRY_WAIT_SECONDS = 30.0
 """Longest wait before a retry. If the server asks for more, the error is raised to the caller."""
 
 _REQUESTS = Counter(
@@ -86,9 +86,9 @@ class Transport:
         self._load = load
         self._timeout = aiohttp.ClientTimeout(total=timeout)
         self._configuration = Configuration()
-        self._seats = Seats()
-        self._reloading = asyncio.Lock()
-        self._backoff = Backoff(first=0.2, most=5.0)
+        self._limiter = RequestLimiter()
+        self._reload_lock = asyncio.Lock()
+        self._backoff = Backoff(initial=0.2, maximum=5.0)
         self._session: aiohttp.ClientSession
         self._proxy: str | None
         self._server_date: str | None = None
@@ -110,7 +110,7 @@ class Transport:
         """Configure from a kubeconfig context, by default the current one. Like $KUBECONFIG, `path` may list files."""
 
         async def load(configuration: Configuration) -> None:
-            if not _is_there(path):
+            if not _kubeconfig_exists(path):
                 # The library would only log this and then fail with a misleading error about an empty configuration.
                 raise ConfigException(f"there is no kubeconfig {path}")
             await load_kube_config(str(path), context=context, client_configuration=configuration, persist_config=False)
@@ -119,8 +119,8 @@ class Transport:
 
     async def __aenter__(self) -> Self:
         await self._load(self._configuration)
-        self._session = connection.session(self._configuration)
-        self._proxy = connection.proxy(self._configuration)
+        self._session = connection.create_session(self._configuration)
+        self._proxy = connection.resolve_proxy(self._configuration)
         return self
 
     async def __aexit__(
@@ -139,13 +139,13 @@ class Transport:
         """
         if self._server_date is None:
             raise RuntimeError("the API server's time is known only after its first answer")
-        passed = timedelta(seconds=time.monotonic() - self._server_date_at)
-        return parsedate_to_datetime(self._server_date).astimezone(UTC) + passed
+        elapsed = timedelta(seconds=time.monotonic() - self._server_date_at)
+        return parsedate_to_datetime(self._server_date).astimezone(UTC) + elapsed
 
     async def _call(
         self,
         method: str,
-        path: GroupResource,
+        path: ResourceType,
         namespace: str | None,
         *names: str | None,
         query: Query | None = None,
@@ -153,11 +153,11 @@ class Transport:
         content_type: str = "application/json",
     ) -> dict[str, Any]:
         """Send a request, retrying if that is safe, and return the decoded response."""
-        url = url_of(path, namespace, *names)
+        url = build_url(path, namespace, *names)
         failures = 0
-        async with self._seats.taken(path, listing=method == "GET" and not names):
+        async with self._limiter.acquire(path, listing=method == "GET" and not names):
             while True:
-                if method != "GET" and tenure.present():
+                if method != "GET" and tenure.current_fencing_token():
                     self.fence()
                 try:
                     async with self._send(
@@ -167,7 +167,11 @@ class Transport:
                 except ApiError as error:
                     failures += 1
                     wait = max(self._backoff.delay(failures), error.retry_after or 0.0)
-                    if failures == ATTEMPTS or wait > LONGEST_WAIT or not _repeatable(method, error):
+                    if (
+                        failures == MAX_REQUEST_ATTEMPTS
+                        or wait > MAX_RETRY_WAIT_SECONDS
+                        or not _is_retryable(method, error)
+                    ):
                         raise
                 await asyncio.sleep(wait)
 
@@ -175,7 +179,7 @@ class Transport:
     async def _send(
         self,
         method: str,
-        path: GroupResource,
+        path: ResourceType,
         url: str,
         query: Query,
         *,
@@ -186,26 +190,26 @@ class Transport:
         """Make one attempt. Error responses and errors while reading the body are raised as `ApiError`."""
         status = 0
         try:
-            response = await self._authorized(method, url, query, timeout, body, content_type)
+            response = await self._send_authenticated(method, url, query, timeout, body, content_type)
             async with response:
                 status = response.status
-                self._take_note(path, response)
+                self._process_headers(path, response)
                 if status >= 400:
-                    raise refusal(status, await response.read(), response.headers.get("Retry-After"))
+                    raise error_from_response(status, await response.read(), response.headers.get("Retry-After"))
                 yield response
         except orjson.JSONDecodeError as error:
             raise Unavailable(0, "", f"the answer is torn, or not the API server's (a proxy's?): {error}") from error
         except aiohttp.ClientConnectorError as error:
-            raise unavailable(error, unsent=True) from error
+            raise connection_error(error, unsent=True) from error
         except (aiohttp.ClientError, TimeoutError) as error:
-            raise unavailable(error) from error
+            raise connection_error(error) from error
         except (ConfigException, OSError) as error:
             # The credentials are temporarily unreadable, for example while the token file is being replaced.
-            raise unavailable(error, unsent=True) from error
+            raise connection_error(error, unsent=True) from error
         finally:
             _REQUESTS.labels(method, path.plural, status).inc()
 
-    async def _authorized(
+    async def _send_authenticated(
         self,
         method: str,
         url: str,
@@ -219,7 +223,11 @@ class Transport:
             {key: value for key, value in query.items() if value is not None}
         )
         # Wrap the bytes to skip the lookup in aiohttp's payload registry.
-        data = None if body is None else aiohttp.BytesPayload(serialized(body, content_type), content_type=content_type)
+        data = (
+            None
+            if body is None
+            else aiohttp.BytesPayload(serialize_body(body, content_type), content_type=content_type)
+        )
         for refreshed in (False, True):
             token = await self._configuration.get_api_key_with_prefix("BearerToken")
             headers = {"Accept": "application/json", "Content-Type": content_type}
@@ -237,16 +245,16 @@ class Transport:
             if response.status != 401 or refreshed:
                 break
             response.release()
-            await self._refresh(token)
+            await self._reload_credentials(token)
         return response
 
-    async def _refresh(self, refused: str | None) -> None:
+    async def _reload_credentials(self, rejected_token: str | None) -> None:
         """Reload the credentials, unless another request already has."""
-        async with self._reloading:
-            if await self._configuration.get_api_key_with_prefix("BearerToken") == refused:
+        async with self._reload_lock:
+            if await self._configuration.get_api_key_with_prefix("BearerToken") == rejected_token:
                 await self._load(self._configuration)
 
-    def _take_note(self, path: GroupResource, response: aiohttp.ClientResponse) -> None:
+    def _process_headers(self, path: ResourceType, response: aiohttp.ClientResponse) -> None:
         """Record the server's time and log the warnings from the response headers."""
         if date := response.headers.get("Date"):
             self._server_date, self._server_date_at = date, time.monotonic()
@@ -255,7 +263,7 @@ class Transport:
             _log.warning("the API server warns about %s: %s", path.plural, warning)
 
 
-def _is_there(kubeconfig: str | Path) -> bool:
+def _kubeconfig_exists(kubeconfig: str | Path) -> bool:
     """Return True if any file in a kubeconfig path list exists."""
     return any(Path(each).expanduser().exists() for each in str(kubeconfig).split(os.pathsep))
 
@@ -264,14 +272,14 @@ async def _load_in_cluster(configuration: Configuration) -> None:
     load_incluster_config(client_configuration=configuration)  # type: ignore[no-untyped-call]  # untyped library
 
 
-def _repeatable(method: str, error: ApiError) -> bool:
+def _is_retryable(method: str, error: ApiError) -> bool:
     """Return True if the request was not processed, is idempotent, or the server asked for a retry."""
     if isinstance(error, TooManyRequests):
         return True
     return isinstance(error, Unavailable) and (method == "GET" or error.unsent or error.retry_after is not None)
 
 
-def url_of(path: GroupResource, namespace: str | None, *names: str | None) -> str:
+def build_url(path: ResourceType, namespace: str | None, *names: str | None) -> str:
     """Return the URL path of a collection, an object or a subresource.
 
     Raises:

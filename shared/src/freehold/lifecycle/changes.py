@@ -4,10 +4,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from freehold import fingerprint
-from freehold.lifecycle.decision import Subject
+from freehold.lifecycle.decision import ReconcileInput
 
 
-def with_changes(subject: Subject, tracked: Mapping[str, str] | None, applied: Mapping[str, str]) -> Subject:
+def with_spec_changes(
+    subject: ReconcileInput, tracked: Mapping[str, str] | None, applied: Mapping[str, str]
+) -> ReconcileInput:
     """Return the reconcile input with the fields that changed since the spec was last applied.
 
     Args:
@@ -15,6 +17,8 @@ def with_changes(subject: Subject, tracked: Mapping[str, str] | None, applied: M
         applied: Value hashes of the current spec, from `field_hashes`.
     """
     # A restore from backup loses the status. Every diff then counts as drift, so that detect-only is honored.
-    changed = fingerprint.changed(tracked, applied) if tracked is not None else frozenset[str]()
-    lost = tracked is None and subject.spec.management_policies.drift_policy == "correct"
-    return replace(subject, tracked=tracked or {}, changed=changed, unsent=frozenset(applied) if lost else changed)
+    changed = fingerprint.changed_fields(tracked, applied) if tracked is not None else frozenset[str]()
+    resend_all = tracked is None and subject.spec.management_policies.drift_policy == "correct"
+    return replace(
+        subject, tracked=tracked or {}, changed=changed, unsent=frozenset(applied) if resend_all else changed
+    )

@@ -12,15 +12,15 @@ from enum import Enum
 from typing import Literal
 
 from freehold import fingerprint, sql
-from freehold.claims import ClaimSpec, Evidence, Holder
+from freehold.claims import ClaimSpec, Holder, OwnershipProof
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
-from freehold.kinds.steps import Difference
+from freehold.kinds.steps import FieldDiff
 from freehold.lifecycle.reasons import Reason
 from freehold.observation import UNKNOWN, Observation
 
-PASSES = 3
+MAX_UPDATE_ATTEMPTS = 3
 """Number of consecutive updates after which a field that still differs is reported instead of retried."""
 
 
@@ -34,15 +34,15 @@ class Absence(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Hidden:
+class NameTaken:
     """CREATE failed because the name is taken, but SHOW returns no row for it."""
 
 
-View = Observation | Absence | Hidden
+ObservedState = Observation | Absence | NameTaken
 
 
 @dataclass(frozen=True, slots=True)
-class Heir:
+class TransferTarget:
     """The resource that should receive the object when its current holder is deleted.
 
     Attributes:
@@ -54,7 +54,7 @@ class Heir:
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class ReconcileInput:
     """The state of a resource that is known before Snowflake is queried.
 
     Attributes:
@@ -83,22 +83,22 @@ class Subject:
     tracked: Collection[str] = frozenset()
     changed: frozenset[str] = frozenset()
     unsent: frozenset[str] = frozenset()
-    order: str | None = None
+    force_new_hash: str | None = None
     spec_hash: str = ""
-    lacking: bool = False
-    passes: int = 0
+    create_or_alter_unsupported: bool = False
+    update_attempts: int = 0
     abandoned: bool = False
-    unclear: str | None = None
-    orphaned: bool = False
-    under_way: Literal["CREATE", "DROP", "CREATE OR ALTER"] | None = None
-    heir: Heir | None = None
+    invalid_annotation: str | None = None
+    orphan_by_default: bool = False
+    in_flight: Literal["CREATE", "DROP", "CREATE OR ALTER"] | None = None
+    transfer_target: TransferTarget | None = None
 
     def __str__(self) -> str:
         return str(self.target)
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class Observe:
     """Observe the object, then decide again."""
 
 
@@ -108,14 +108,14 @@ class Create:
 
 
 @dataclass(frozen=True, slots=True)
-class Record:
+class RecordOwnership:
     """Record the proof of ownership in the claim, then decide again.
 
     Attributes:
         origin: Whether the object was created by an earlier attempt with an unknown outcome, or is adopted.
     """
 
-    how: Literal["created", "adopted"]
+    origin: Literal["created", "adopted"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,9 +128,9 @@ class Update:
         covers_all_diffs: There are no other diffs that must be left uncorrected.
     """
 
-    differences: tuple[Difference, ...]
-    drift: tuple[Difference, ...] = ()
-    whole: bool = False
+    diffs: tuple[FieldDiff, ...]
+    drift: tuple[FieldDiff, ...] = ()
+    covers_all_diffs: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,19 +141,19 @@ class Recreate:
         diffs: The diffs that cannot be corrected in place.
     """
 
-    differences: tuple[Difference, ...]
+    diffs: tuple[FieldDiff, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Withdraw:
+class ClearIntent:
     """Clear the intent of a DROP that had no effect, then decide again."""
 
 
 @dataclass(frozen=True, slots=True)
-class Tell:
+class ReportDrift:
     """Report diffs that must not be corrected."""
 
-    differences: tuple[Difference, ...]
+    diffs: tuple[FieldDiff, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,7 +167,7 @@ class Drop:
 
 
 @dataclass(frozen=True, slots=True)
-class HandOver:
+class TransferClaim:
     """Transfer the claim to another resource without sending a statement."""
 
     to: Holder
@@ -182,12 +182,12 @@ class Release:
         message: Explanation for the user.
     """
 
-    left: bool
-    why: str
+    retained: bool
+    message: str
 
 
 @dataclass(frozen=True, slots=True)
-class Stop:
+class Blocked:
     """Send nothing and report the reason.
 
     Attributes:
@@ -204,85 +204,87 @@ class Stop:
 
     reason: Reason
     message: str
-    passing: bool = False
-    soon: bool = False
-    slowly: bool = False
-    brief: bool = False
+    keeps_ready: bool = False
+    retryable: bool = False
+    delay_first_retry: bool = False
+    suppress_event: bool = False
     condition: str | None = None
     trace: str = ""
     plan: tuple[str, ...] = ()
 
 
-def awaited(subject: Subject) -> Stop:
+def blocked_in_flight(subject: ReconcileInput) -> Blocked:
     """Wait for an in-flight statement, which would affect whichever object has the name when it arrives."""
-    return Stop(Reason.DELETING, f"a {subject.under_way} of {subject} may still be under way, which must be over first")
+    return Blocked(
+        Reason.DELETING, f"a {subject.in_flight} of {subject} may still be under way, which must be over first"
+    )
 
 
-def is_users(subject: Subject, difference: Difference) -> bool:
+def is_spec_change(subject: ReconcileInput, diff: FieldDiff) -> bool:
     """Return True if the diff results from a spec change instead of drift.
 
     An item attribute that is not tracked separately counts as changed if its item changed.
     """
-    name = difference.name
+    name = diff.name
     item, bracket, _ = name.partition("]")
-    if not subject.changed.isdisjoint((name, *difference.causes)):
+    if not subject.changed.isdisjoint((name, *diff.causes)):
         return True
-    if name in subject.unsent and difference.observed is UNKNOWN:
+    if name in subject.unsent and diff.observed is UNKNOWN:
         return True
     return name not in subject.tracked and item + bracket in subject.changed
 
 
-def speaks_of(evidence: Evidence | None, kind: Kind, view: Observation) -> bool:
+def matches_ownership(proof: OwnershipProof | None, kind: Kind, observed: Observation) -> bool:
     """Return True if the proof of ownership matches the observed object instance or binding value."""
-    if evidence is None or evidence.created_on != view.created_on:
+    if proof is None or proof.created_on != observed.created_on:
         return False
-    return evidence.holds is None or fingerprint.held(kind, view) in evidence.holds
+    return proof.holds is None or fingerprint.observed_value_hash(kind, observed) in proof.holds
 
 
-def attempt_unknown(claim: ClaimSpec) -> bool:
+def has_pending_create(claim: ClaimSpec) -> bool:
     return claim.mark is not None and claim.mark.since is not None
 
 
-def made_by_unknown_attempt(subject: Subject, view: Observation) -> bool:
+def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if our create attempt with an unknown outcome may have created the observed object.
 
     An object that could not be adopted, such as one of another kind, does not qualify.
     """
-    mark, kind = subject.claim.mark if subject.claim else None, subject.kind
-    if mark is None or mark.since is None:
+    attempt, kind = subject.claim.mark if subject.claim else None, subject.kind
+    if attempt is None or attempt.since is None:
         return False
-    if held := fingerprint.held(kind, view):
+    if value_hash := fingerprint.observed_value_hash(kind, observed):
         # The binding was unbound before the attempt, so a matching value is attributed to the attempt.
-        return held in (mark.holds or ())
-    late = mark.until is not None and view.created_on > mark.until
-    return view.created_on >= mark.since and not late and kind.adoptable(view) is None
+        return value_hash in (attempt.holds or ())
+    after_deadline = attempt.until is not None and observed.created_on > attempt.until
+    return observed.created_on >= attempt.since and not after_deadline and kind.adoptable(observed) is None
 
 
-def is_roles_own(subject: Subject, view: Observation) -> bool:
+def is_owned_by_role(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if the session role owns the object, or the target is a binding, which has no owner.
 
     An owner that Snowflake does not report counts as a mismatch.
     """
-    return subject.target.slot is not None or view.owner == subject.role
+    return subject.target.binding is not None or observed.owner == subject.role
 
 
-def told(differences: Sequence[Difference]) -> str:
+def format_diffs(diffs: Sequence[FieldDiff]) -> str:
     """Format diffs for a message, each with its observed and desired value."""
-    return "; ".join(str(each) for each in differences)
+    return "; ".join(str(each) for each in diffs)
 
 
-def unseen(subject: Subject) -> str:
+def format_not_visible(subject: ReconcileInput) -> str:
     return f"role {subject.role} doesn't see {subject}"
 
 
-def make_visible(subject: Subject) -> str:
-    return f"Grant the role a privilege on it, or run {grant_that_shows_all(subject)}"
+def visibility_hint(subject: ReconcileInput) -> str:
+    return f"Grant the role a privilege on it, or run {format_resolve_all_grant(subject)}"
 
 
-def grant_that_shows_all(subject: Subject) -> str:
+def format_resolve_all_grant(subject: ReconcileInput) -> str:
     return f"GRANT RESOLVE ALL ON ACCOUNT TO ROLE {sql.identifier(subject.role)}"
 
 
-def listed(names: Sequence[str], most: int = 5) -> str:
-    more = f" and {len(names) - most} more" if len(names) > most else ""
-    return ", ".join(names[:most]) + more
+def format_names(names: Sequence[str], limit: int = 5) -> str:
+    more = f" and {len(names) - limit} more" if len(names) > limit else ""
+    return ", ".join(names[:limit]) + more

@@ -6,55 +6,57 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from freehold import altering, create_or_alter, fingerprint, planning
-from freehold.claims import Evidence
+from freehold.claims import OwnershipProof
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Change, Target
-from freehold.kinds.steps import Difference
+from freehold.kinds.steps import FieldDiff
 from freehold.lifecycle.decision import (
     Absence,
+    Blocked,
+    ClearIntent,
     Create,
     InSync,
-    Look,
-    Record,
+    Observe,
+    ReconcileInput,
+    RecordOwnership,
     Recreate,
-    Stop,
-    Subject,
-    Tell,
+    ReportDrift,
     Update,
-    Withdraw,
 )
 from freehold.lifecycle.upkeep import decide
 from freehold.observation import Observation, Unknown
 from freehold.sql import Sql
 
-Foreseen = Create | Update | Recreate | Tell | InSync | Stop
+FinalDecision = Create | Update | Recreate | ReportDrift | InSync | Blocked
 """A decision that needs no further observation or claim update."""
 
 
-def foreseen(subject: Subject, view: Observation | Absence) -> tuple[Subject, Foreseen]:
+def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[ReconcileInput, FinalDecision]:
     """Decide repeatedly, applying claim updates in memory. Return the updated input and the final decision."""
-    decision, claim = decide(subject, view), subject.claim
-    if isinstance(decision, Withdraw) and claim is not None:
-        return foreseen(replace(subject, claim=claim.model_copy(update={"intent": None})), view)
-    if isinstance(decision, Record) and claim is not None and isinstance(view, Observation):
-        evidence = Evidence(how=decision.how, created_on=view.created_on, role=subject.role, time=view.created_on)
-        ours = claim.model_copy(update={"evidence": evidence, "mark": None, "intent": None})
+    decision, claim = decide(subject, observed), subject.claim
+    if isinstance(decision, ClearIntent) and claim is not None:
+        return simulate(replace(subject, claim=claim.model_copy(update={"intent": None})), observed)
+    if isinstance(decision, RecordOwnership) and claim is not None and isinstance(observed, Observation):
+        proof = OwnershipProof(
+            how=decision.origin, created_on=observed.created_on, role=subject.role, time=observed.created_on
+        )
+        owned_claim = claim.model_copy(update={"evidence": proof, "mark": None, "intent": None})
         # As in a real reconcile, no diff counts as drift right after adoption.
-        everything = frozenset({*subject.tracked, *fingerprint.applied(subject.kind, subject.spec)})
-        return foreseen(replace(subject, claim=ours, changed=everything, unsent=everything), view)
-    if isinstance(decision, Look | Record | Withdraw):
+        all_fields = frozenset({*subject.tracked, *fingerprint.field_hashes(subject.kind, subject.spec)})
+        return simulate(replace(subject, claim=owned_claim, changed=all_fields, unsent=all_fields), observed)
+    if isinstance(decision, Observe | RecordOwnership | ClearIntent):
         raise TypeError(f"{decision} of {subject}, which has been looked at and has a claim")
     return subject, decision
 
 
-def planned(
-    subject: Subject,
-    decision: Foreseen,
-    view: Observation | Absence,
+def plan_statements(
+    subject: ReconcileInput,
+    decision: FinalDecision,
+    observed: Observation | Absence,
     *,
     force: bool = False,
-    dropped: Sequence[Sql] = (),
+    drop_statements: Sequence[Sql] = (),
 ) -> Sequence[Sql]:
     """Return the statements that implement a decision.
 
@@ -63,21 +65,23 @@ def planned(
         drop_statements: Statements that drop the object, if planning them needs queries. Defaults to a plain DROP.
     """
     kind, target, spec = subject.kind, subject.target, subject.spec
-    match decision, view:
+    match decision, observed:
         case ((Create() | Recreate()), _):
-            row = view.row if isinstance(view, Observation) else None
-            first = (
-                (dropped or [planning.drop(kind, target, row, force=force)]) if isinstance(decision, Recreate) else []
+            row = observed.row if isinstance(observed, Observation) else None
+            drops = (
+                (drop_statements or [planning.build_drop(kind, target, row, force=force)])
+                if isinstance(decision, Recreate)
+                else []
             )
-            return [*first, *creation(kind, target, spec)]
-        case Update() as update, Observation() as seen:
-            if whole := as_a_whole(kind, target, spec, seen, update):
-                return [whole]
-            return [each.statement for each in altering.alter(kind, target, spec, seen, update.differences)]
+            return [*drops, *plan_create(kind, target, spec)]
+        case Update() as update, Observation() as observation:
+            if statement := create_or_alter_statement(kind, target, spec, observation, update):
+                return [statement]
+            return [each.statement for each in altering.build_alter(kind, target, spec, observation, update.diffs)]
     return []
 
 
-def creation(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:
+def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:
     """Return CREATE and the statements that follow it, based only on the spec.
 
     Effects of other objects are not predicted, such as a parameter that already inherits the desired value, or the
@@ -87,32 +91,34 @@ def creation(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:
         InvalidName: A field contains an invalid name.
     """
     steps = kind.after_create(target, spec) if kind.after_create else ()
-    if target.slot is None:
-        new = Observation({"name": target.parts[-1], **kind.newborn}, details=dict.fromkeys(kind.details, ()))
-        found = tuple(each for each in _left_by_create(kind, spec, new) if each.change is Change.ALTER)
-        steps += altering.alter(kind, target, spec, new, found)
-    return [planning.create(kind, target, spec), *(each.statement for each in steps)]
+    if target.binding is None:
+        new_object = Observation({"name": target.parts[-1], **kind.newborn}, details=dict.fromkeys(kind.details, ()))
+        diffs = tuple(each for each in _diffs_after_create(kind, spec, new_object) if each.change is Change.ALTER)
+        steps += altering.build_alter(kind, target, spec, new_object, diffs)
+    return [planning.build_create(kind, target, spec), *(each.statement for each in steps)]
 
 
-def _left_by_create(kind: Kind, spec: SnowflakeSpec, new: Observation) -> Iterator[Difference]:
-    for each in kind.fields:
-        facts, value = each.facts, each.value(spec)
-        if value is None or not facts.managed or facts.stands_in_create():
+def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation) -> Iterator[FieldDiff]:
+    for field in kind.fields:
+        prop, value = field.property, field.value(spec)
+        if value is None or not prop.managed or prop.allowed_in_create():
             continue
-        desired, observed = facts.canonical(value), facts.read(new)
-        if facts.differ is None:
-            if isinstance(observed, Unknown) or not facts.codec.matches(desired, observed):
-                yield Difference(each, desired, observed, facts.change)
+        desired, observed = prop.canonical(value), prop.read(new_object)
+        if prop.diff is None:
+            if isinstance(observed, Unknown) or not prop.codec.matches(desired, observed):
+                yield FieldDiff(field, desired, observed, prop.change)
         elif not isinstance(observed, Unknown):
-            yield from (Difference.inside(each, deviation) for deviation in facts.differ(spec, observed, ()))
+            yield from (FieldDiff.from_item(field, item) for item in prop.diff(spec, observed, ()))
 
 
-def as_a_whole(kind: Kind, target: Target, spec: SnowflakeSpec, seen: Observation, decided: Update) -> Sql | None:
+def create_or_alter_statement(
+    kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, update: Update
+) -> Sql | None:
     """Return the CREATE OR ALTER statement for an update if the user prefers it or a field requires it.
 
     Return None if it is not wanted or would change more than was decided, such as drift that is only reported.
     """
-    wanted = spec.management_policies.create_or_alter and decided.whole
-    if not (wanted or create_or_alter.redefines(decided.differences)):
+    preferred = spec.management_policies.create_or_alter and update.covers_all_diffs
+    if not (preferred or create_or_alter.requires_create_or_alter(update.diffs)):
         return None
-    return create_or_alter.statement(kind, target, spec, seen, decided.differences)
+    return create_or_alter.build_create_or_alter(kind, target, spec, observation, update.diffs)

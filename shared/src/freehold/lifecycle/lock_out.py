@@ -4,14 +4,14 @@ from collections.abc import Container, Iterable
 
 from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
-from freehold.kinds.steps import Difference
-from freehold.lifecycle.decision import Stop, told
+from freehold.kinds.steps import FieldDiff
+from freehold.lifecycle.decision import Blocked, format_diffs
 from freehold.lifecycle.reasons import Reason
 
 
-def by_update(
-    kind: Kind, target: Target, differences: Iterable[Difference], user: str, fingerprint: str | None
-) -> Stop | None:
+def check_update_lockout(
+    kind: Kind, target: Target, diffs: Iterable[FieldDiff], user: str, fingerprint: str | None
+) -> Blocked | None:
     """Block an update that would lock Freehold out of the account.
 
     Args:
@@ -20,17 +20,17 @@ def by_update(
     """
     if kind.locks_out is None or target.parts[-1] != user:
         return None
-    those = [each for each in differences if kind.locks_out(each, fingerprint)]
-    if not those:
+    locking = [each for each in diffs if kind.locks_out(each, fingerprint)]
+    if not locking:
         return None
     remedy = "change how the ProviderConfig logs in first, or change the manifest back"
-    message = f"{target}: {told(those)}. Freehold logs in as this user, and would lock itself out: {remedy}"
-    return Stop(Reason.DESTRUCTIVE_CHANGE, message)
+    message = f"{target}: {format_diffs(locking)}. Freehold logs in as this user, and would lock itself out: {remedy}"
+    return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
 
 
-def by_drop(kind: Kind, target: Target, users: Container[str | None]) -> Stop | None:
+def check_drop_lockout(kind: Kind, target: Target, users: Container[str | None]) -> Blocked | None:
     """Block the drop of a user that any ProviderConfig of the account logs in as. `users` has their exact names."""
     if kind.locks_out is None or target.parts[-1] not in users:
         return None
     message = f"a ProviderConfig logs in as {target}: have it log in as another user first, or delete it"
-    return Stop(Reason.DELETE_BLOCKED, message, soon=True)
+    return Blocked(Reason.DELETE_BLOCKED, message, retryable=True)

@@ -160,7 +160,7 @@ class Reason(StrEnum):
     chart value `workloadIdentity`."""
 
 
-PASSING = frozenset(
+RETRYABLE = frozenset(
     {
         Reason.DEPENDENCY_NOT_READY,
         Reason.GRANT_NOT_EXECUTED,
@@ -174,13 +174,13 @@ PASSING = frozenset(
 watch event, so they are retried rarely.
 """
 
-_GONE = frozenset({Reason.VANISHED, Reason.NOT_VISIBLE, Reason.REPLACED, Reason.OWNED_BY_OTHER, Reason.OBSERVE_ONLY})
+_MISSING = frozenset({Reason.VANISHED, Reason.NOT_VISIBLE, Reason.REPLACED, Reason.OWNED_BY_OTHER, Reason.OBSERVE_ONLY})
 
-LOST = _GONE | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECTED, Reason.IDENTITY_CHANGED}
+OBJECT_LOST = _MISSING | {Reason.RESOURCE_ALREADY_EXISTS, Reason.CONFLICT_DETECTED, Reason.IDENTITY_CHANGED}
 """Reasons that mean the object is missing or has another owner. They also affect resources that refer to it."""
 
-OBSERVED = _GONE | {Reason.READ_ONLY, Reason.UNUSABLE}
+POLLED = _MISSING | {Reason.READ_ONLY, Reason.UNUSABLE}
 """Reasons based on state in Snowflake. No watch event reports when they end."""
 
-AWAITED = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.AWAITING_HAND_OVER})
+WAITING = frozenset({Reason.RECONCILE_PAUSED, Reason.OBSERVE_ONLY, Reason.READ_ONLY, Reason.AWAITING_HAND_OVER})
 """Reasons for which no progress is expected, because a user chose so or must act next. They are not failures."""

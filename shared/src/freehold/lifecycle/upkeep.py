@@ -4,270 +4,292 @@ from __future__ import annotations
 
 from freehold import create_or_alter, planning, recreation
 from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.filling import UNDATED
+from freehold.kinds.filling import NO_TIMESTAMP
 from freehold.kinds.property import Change
-from freehold.kinds.steps import Difference
+from freehold.kinds.steps import FieldDiff
 from freehold.lifecycle.decision import (
-    PASSES,
+    MAX_UPDATE_ATTEMPTS,
     Absence,
+    Blocked,
+    ClearIntent,
     Create,
-    Hidden,
     InSync,
-    Look,
-    Record,
+    NameTaken,
+    Observe,
+    ObservedState,
+    ReconcileInput,
+    RecordOwnership,
     Recreate,
-    Stop,
-    Subject,
-    Tell,
+    ReportDrift,
     Update,
-    View,
-    Withdraw,
-    attempt_unknown,
-    awaited,
-    is_roles_own,
-    is_users,
-    made_by_unknown_attempt,
-    make_visible,
-    speaks_of,
-    told,
-    unseen,
+    blocked_in_flight,
+    format_diffs,
+    format_not_visible,
+    has_pending_create,
+    is_owned_by_role,
+    is_spec_change,
+    matches_ownership,
+    matches_pending_create,
+    visibility_hint,
 )
 from freehold.lifecycle.reasons import Reason
-from freehold.lifecycle.removal import kept_on_purpose
+from freehold.lifecycle.removal import retention_reason
 from freehold.lifecycle.wishes import RECONCILE_NOW
 from freehold.observation import Observation
 
-_TAKE_OVER = "Set managementPolicies.adoptionPolicy to adopt"
+_ADOPT_HINT = "Set managementPolicies.adoptionPolicy to adopt"
 
-_CORRECTED = frozenset({Change.ALTER, Change.REDEFINE})
-_BEYOND_ALTER = frozenset({Change.RECREATE, Change.DESTRUCTIVE})
-
-
-Decision = Look | Create | Record | Update | Recreate | Withdraw | Tell | InSync | Stop
+_CORRECTABLE_CHANGES = frozenset({Change.ALTER, Change.CREATE_OR_ALTER})
+_UNSAFE_CHANGES = frozenset({Change.RECREATE, Change.DESTRUCTIVE})
 
 
-def decide(subject: Subject, view: View | None) -> Decision:
+Decision = Observe | Create | RecordOwnership | Update | Recreate | ClearIntent | ReportDrift | InSync | Blocked
+
+
+def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     """Decide the next action for a resource. `observed` is None if Snowflake has not been queried yet."""
-    if stop := paused(subject.spec):
-        return stop
-    evidence = subject.claim.evidence if subject.claim else None
+    if blocked := check_paused(subject.spec):
+        return blocked
+    proof = subject.claim.evidence if subject.claim else None
     observe_only = subject.spec.management_policies.observe_only
-    if subject.under_way == "DROP":
-        return awaited(subject)
-    if view is None:
+    if subject.in_flight == "DROP":
+        return blocked_in_flight(subject)
+    if observed is None:
         # The first CREATE needs no observation, because it fails if the name is taken. After an earlier attempt the
         # object may exist. A binding must be observed because binding silently overwrites it.
-        tried = subject.claim is not None and subject.claim.mark is not None
-        return Look() if evidence or observe_only or tried or subject.target.slot else Create()
+        attempted = subject.claim is not None and subject.claim.mark is not None
+        return Observe() if proof or observe_only or attempted or subject.target.binding else Create()
     if observe_only:
-        return _watched(subject, view)
-    if isinstance(view, Hidden):
-        return _taken_by_something_invisible(subject)
-    if isinstance(view, Absence):
-        return _vanished(subject, view) if evidence else Create()
-    if not view.dated:
-        return _unreadable(subject, view)
-    if speaks_of(evidence, subject.kind, view):
+        return _decide_observe_only(subject, observed)
+    if isinstance(observed, NameTaken):
+        return _block_name_taken(subject)
+    if isinstance(observed, Absence):
+        return _decide_missing(subject, observed) if proof else Create()
+    if not observed.has_created_on:
+        return _block_unreadable(subject, observed)
+    if matches_ownership(proof, subject.kind, observed):
         if subject.claim and subject.claim.intent:
             # The object still exists and no statement is in flight.
-            return Withdraw()
-        return _unreadable(subject, view) if view.unreadable else _compare(subject, view)
-    return _ours_or_a_strangers(subject, view)
+            return ClearIntent()
+        return _block_unreadable(subject, observed) if observed.unreadable else _decide_owned(subject, observed)
+    return _decide_ownership(subject, observed)
 
 
-def paused(spec: SnowflakeSpec) -> Stop | None:
+def check_paused(spec: SnowflakeSpec) -> Blocked | None:
     """Return a blocker if `spec.paused` is true, or None."""
-    return Stop(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent") if spec.paused else None
+    return Blocked(Reason.RECONCILE_PAUSED, "spec.paused is true: nothing is sent") if spec.paused else None
 
 
-def _watched(subject: Subject, view: View) -> InSync | Stop:
-    if isinstance(view, Observation):
+def _decide_observe_only(subject: ReconcileInput, observed: ObservedState) -> InSync | Blocked:
+    if isinstance(observed, Observation):
         return InSync()
-    return Stop(Reason.OBSERVE_ONLY, f"{unseen(subject)}, and it is only observed. {make_visible(subject)}")
+    return Blocked(
+        Reason.OBSERVE_ONLY, f"{format_not_visible(subject)}, and it is only observed. {visibility_hint(subject)}"
+    )
 
 
-def _compare(subject: Subject, view: Observation) -> Update | Recreate | Tell | InSync | Stop:
-    if why := subject.kind.disowned and subject.kind.disowned(view):
-        return Stop(Reason.UNUSABLE, f"{subject} {why}")
-    found = _found(subject, view)
-    beyond = tuple(each for each in found if each.change in _BEYOND_ALTER)
-    ailment = subject.kind.ailment(view)
-    if (beyond or ailment) and _recreation_ordered(subject):
-        return _recreate(subject, beyond, ailment)
-    wanted = tuple(each for each in found if is_users(subject, each))
-    if refused := tuple(each for each in wanted if each.change in _BEYOND_ALTER):
-        return _refuse(subject, refused)
+def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Recreate | ReportDrift | InSync | Blocked:
+    if reason := subject.kind.disowned and subject.kind.disowned(observed):
+        return Blocked(Reason.UNUSABLE, f"{subject} {reason}")
+    diffs = _compute_diffs(subject, observed)
+    unsafe = tuple(each for each in diffs if each.change in _UNSAFE_CHANGES)
+    health_error = subject.kind.ailment(observed)
+    if (unsafe or health_error) and _force_new_pending(subject):
+        return _decide_recreate(subject, unsafe, health_error)
+    spec_changes = tuple(each for each in diffs if is_spec_change(subject, each))
+    if rejected := tuple(each for each in spec_changes if each.change in _UNSAFE_CHANGES):
+        return _block_unsafe_changes(subject, rejected)
     detect_only = subject.spec.management_policies.drift_policy == "detect-only"
-    drift = () if detect_only else tuple(each for each in found if each not in wanted and each.change in _CORRECTED)
-    sent = tuple(each for each in found if each in drift or (each in wanted and each.change is not Change.TOLD))
-    if not sent and ailment:
-        order = recreation.order(subject.spec_hash, carried_out=_carried_out(subject))
-        return Stop(Reason.UNUSABLE, f"{subject} can't be used: {ailment}. To replace it, {order}")
-    if not sent:
-        return Tell(found) if found else _in_use(subject, view)
-    if subject.passes >= PASSES:
-        return Stop(
+    drift = (
+        ()
+        if detect_only
+        else tuple(each for each in diffs if each not in spec_changes and each.change in _CORRECTABLE_CHANGES)
+    )
+    to_apply = tuple(
+        each for each in diffs if each in drift or (each in spec_changes and each.change is not Change.REPORT_ONLY)
+    )
+    if not to_apply and health_error:
+        hint = recreation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+        return Blocked(Reason.UNUSABLE, f"{subject} can't be used: {health_error}. To replace it, {hint}")
+    if not to_apply:
+        return ReportDrift(diffs) if diffs else _check_ready(subject, observed)
+    if subject.update_attempts >= MAX_UPDATE_ATTEMPTS:
+        return Blocked(
             Reason.NOT_CONVERGING,
-            f"{subject}: {told(sent)}, also after {subject.passes} updates. Something changes it back, or Snowflake "
+            f"{subject}: {format_diffs(to_apply)}, also after {subject.update_attempts} updates. Something changes it back, or Snowflake "
             "stores another value: align the manifest or find who changes it",
             condition="Converging",
         )
-    return Update(sent, drift, whole=sent == found)
+    return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
 
 
-def _in_use(subject: Subject, view: Observation) -> InSync | Stop:
-    unready = subject.kind.unready(view)
-    return Stop(Reason.DEPENDENCY_NOT_READY, f"{subject} {unready}") if unready else InSync()
+def _check_ready(subject: ReconcileInput, observed: Observation) -> InSync | Blocked:
+    unready = subject.kind.unready(observed)
+    return Blocked(Reason.DEPENDENCY_NOT_READY, f"{subject} {unready}") if unready else InSync()
 
 
-def drifted(subject: Subject, view: View | None) -> tuple[Difference, ...]:
+def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
     """Return the external changes to an object that we own."""
-    evidence = subject.claim.evidence if subject.claim else None
-    if not isinstance(view, Observation) or view.unreadable or not view.dated:
+    proof = subject.claim.evidence if subject.claim else None
+    if not isinstance(observed, Observation) or observed.unreadable or not observed.has_created_on:
         return ()
-    if not speaks_of(evidence, subject.kind, view):
+    if not matches_ownership(proof, subject.kind, observed):
         return ()
-    found = _found(subject, view)
-    return tuple(each for each in found if not is_users(subject, each))
+    diffs = _compute_diffs(subject, observed)
+    return tuple(each for each in diffs if not is_spec_change(subject, each))
 
 
-def _found(subject: Subject, view: Observation) -> tuple[Difference, ...]:
+def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[FieldDiff, ...]:
     """Return the diffs, each with the operation that it needs in this account."""
     kind, target, spec = subject.kind, subject.target, subject.spec
-    found = planning.differences(kind, spec, view, subject.tracked, subject.unsent)
-    return create_or_alter.settled(kind, target, spec, view, found, lacking=subject.lacking)
+    diffs = planning.diff_fields(kind, spec, observed, subject.tracked, subject.unsent)
+    return create_or_alter.with_recreate_fallback(
+        kind, target, spec, observed, diffs, unsupported=subject.create_or_alter_unsupported
+    )
 
 
-def _recreation_ordered(subject: Subject) -> bool:
+def _force_new_pending(subject: ReconcileInput) -> bool:
     """Return True if force-new names this spec and has not been applied yet.
 
     The annotation stays in the manifest, so later drift must not recreate the object a second time.
     """
-    return subject.order == subject.spec_hash and not _carried_out(subject)
+    return subject.force_new_hash == subject.spec_hash and not _force_new_applied(subject)
 
 
-def _carried_out(subject: Subject) -> bool:
-    evidence = subject.claim.evidence if subject.claim else None
-    return evidence is not None and evidence.force_new == subject.spec_hash
+def _force_new_applied(subject: ReconcileInput) -> bool:
+    proof = subject.claim.evidence if subject.claim else None
+    return proof is not None and proof.force_new == subject.spec_hash
 
 
-def _recreate(subject: Subject, beyond: tuple[Difference, ...], ailment: str | None) -> Recreate | Stop:
-    if kept := kept_on_purpose(subject):
-        return Stop(Reason.IMMUTABLE_FIELD, f"{subject}: {told(beyond) or ailment}. It isn't recreated: {kept}")
-    return awaited(subject) if subject.under_way else Recreate(beyond)
-
-
-def _refuse(subject: Subject, refused: tuple[Difference, ...]) -> Stop:
-    """Block a spec change that requires recreation or loses data."""
-    if any(each.change is Change.RECREATE for each in refused):
-        message = recreation.refusal(
-            (each.advised for each in refused), subject.spec_hash, carried_out=_carried_out(subject)
+def _decide_recreate(
+    subject: ReconcileInput, unsafe: tuple[FieldDiff, ...], health_error: str | None
+) -> Recreate | Blocked:
+    if reason := retention_reason(subject):
+        return Blocked(
+            Reason.IMMUTABLE_FIELD, f"{subject}: {format_diffs(unsafe) or health_error}. It isn't recreated: {reason}"
         )
-        return Stop(Reason.IMMUTABLE_FIELD, f"{subject}: {message}")
-    advised = ". ".join(each.advised for each in refused)
-    order = recreation.order(subject.spec_hash, carried_out=_carried_out(subject))
-    message = f"{subject}: {advised}. Nothing is sent that would lose data. Change the manifest back, or {order}"
-    return Stop(Reason.DESTRUCTIVE_CHANGE, message)
+    return blocked_in_flight(subject) if subject.in_flight else Recreate(unsafe)
 
 
-def _ours_or_a_strangers(subject: Subject, view: Observation) -> Record | Stop:
+def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
+    """Block a spec change that requires recreation or loses data."""
+    if any(each.change is Change.RECREATE for each in rejected):
+        message = recreation.format_recreate_denial(
+            (each.message_with_remedy for each in rejected),
+            subject.spec_hash,
+            already_applied=_force_new_applied(subject),
+        )
+        return Blocked(Reason.IMMUTABLE_FIELD, f"{subject}: {message}")
+    details = ". ".join(each.message_with_remedy for each in rejected)
+    hint = recreation.force_new_hint(subject.spec_hash, already_applied=_force_new_applied(subject))
+    message = f"{subject}: {details}. Nothing is sent that would lose data. Change the manifest back, or {hint}"
+    return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
+
+
+def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordOwnership | Blocked:
     """Decide about an existing object that the proof of ownership, if any, does not match."""
-    if made_by_unknown_attempt(subject, view):
-        if is_roles_own(subject, view):
-            return Record("created")
-        owner = f"role {view.owner}" if view.owner else "another role"
-        return Stop(
+    if matches_pending_create(subject, observed):
+        if is_owned_by_role(subject, observed):
+            return RecordOwnership("created")
+        owner = f"role {observed.owner}" if observed.owner else "another role"
+        return Blocked(
             Reason.OWNED_BY_OTHER,
             f"{subject} belongs to {owner}, not to {subject.role}: a future OWNERSHIP grant may have taken it at "
             f"birth, or somebody else has put it there. GRANT OWNERSHIP on it to role {subject.role}, or use another "
             "name",
         )
     replaced = subject.claim is not None and subject.claim.evidence is not None
-    if _adopts(subject) or _is_free(subject, view):
-        if view.unreadable:
-            return _unreadable(subject, view)
-        refusal = subject.kind.adoptable(view)
-        if refusal is None:
-            return Record("adopted")
-        return Stop(Reason.RESOURCE_ALREADY_EXISTS, f"{subject} can't be adopted: {refusal}")
+    if _should_adopt(subject) or _is_already_ours(subject, observed):
+        if observed.unreadable:
+            return _block_unreadable(subject, observed)
+        denial = subject.kind.adoptable(observed)
+        if denial is None:
+            return RecordOwnership("adopted")
+        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, f"{subject} can't be adopted: {denial}")
     if replaced:
-        return Stop(Reason.REPLACED, f"{subject} {_replaced(view)}. {_TAKE_OVER} to take it over")
-    owner = f", owned by role {view.owner}" if view.owner else ""
-    return Stop(
+        return Blocked(Reason.REPLACED, f"{subject} {_format_replaced(observed)}. {_ADOPT_HINT} to take it over")
+    owner = f", owned by role {observed.owner}" if observed.owner else ""
+    return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,
         f"{subject} exists already{owner}, and Freehold hasn't made it: it is left alone. Use another name, or set "
         "managementPolicies.adoptionPolicy to adopt",
     )
 
 
-def _replaced(view: Observation) -> str:
-    if view.created_on == UNDATED:
+def _format_replaced(observed: Observation) -> str:
+    if observed.created_on == NO_TIMESTAMP:
         return "was set to something else, and not by Freehold: it is neither changed nor taken away"
-    when = view.created_on.isoformat()
-    return f"was replaced by another object at {when}, which isn't Freehold's: it is neither altered nor dropped"
+    created_on = observed.created_on.isoformat()
+    return f"was replaced by another object at {created_on}, which isn't Freehold's: it is neither altered nor dropped"
 
 
-def _unreadable(subject: Subject, view: Observation) -> Stop:
-    owner = f", owned by role {view.owner}" if view.owner else ""
-    return Stop(
+def _block_unreadable(subject: ReconcileInput, observed: Observation) -> Blocked:
+    owner = f", owned by role {observed.owner}" if observed.owner else ""
+    return Blocked(
         Reason.NOT_VISIBLE,
         f"role {subject.role} sees that {subject} is there{owner}, and may read nothing of it: "
-        f"{view.unreadable}. Grant the role the ownership, or a privilege on it",
-        soon=True,
+        f"{observed.unreadable}. Grant the role the ownership, or a privilege on it",
+        retryable=True,
     )
 
 
-def _taken_by_something_invisible(subject: Subject) -> Stop:
-    claim, also = subject.claim, "".join(f", or its {field}" for field in subject.kind.also_unique)
-    if also:
-        return Stop(
+def _block_name_taken(subject: ReconcileInput) -> Blocked:
+    claim, other_unique_fields = subject.claim, "".join(f", or its {field}" for field in subject.kind.also_unique)
+    if other_unique_fields:
+        return Blocked(
             Reason.RESOURCE_ALREADY_EXISTS,
-            f"the name of {subject}{also}, is taken, a CREATE says, and {unseen(subject)}. Choose others, or ask whose "
+            f"the name of {subject}{other_unique_fields}, is taken, a CREATE says, and {format_not_visible(subject)}. Choose others, or ask whose "
             f"they are; once they are free, set the annotation {RECONCILE_NOW} to any new value",
         )
-    if _adopts(subject) or (claim and (claim.evidence or attempt_unknown(claim))):
-        return Stop(Reason.NOT_VISIBLE, f"{unseen(subject)}, but it exists: a CREATE says so. {make_visible(subject)}")
-    return Stop(
+    if _should_adopt(subject) or (claim and (claim.evidence or has_pending_create(claim))):
+        return Blocked(
+            Reason.NOT_VISIBLE,
+            f"{format_not_visible(subject)}, but it exists: a CREATE says so. {visibility_hint(subject)}",
+        )
+    return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,
         f"the name of {subject} is taken by an object that role {subject.role} can't see, a CREATE says. Use another "
         f"name, or ask its owner; once the name is free, set the annotation {RECONCILE_NOW} to any new value",
     )
 
 
-def _vanished(subject: Subject, view: Absence) -> Create | Stop:
+def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Blocked:
     policies, spec = subject.spec.management_policies, subject.spec
     if subject.claim and subject.claim.intent:
         # The object disappeared while we intended to drop it. Either a recreation was interrupted, or the resource was
         # deleted and created again.
         return Create()
-    stop = spec.vanished_policy == "Stop" or (
+    should_stop = spec.vanished_policy == "Stop" or (
         spec.vanished_policy is None and (subject.kind.holds_data or policies.drift_policy == "detect-only")
     )
-    if not stop:
+    if not should_stop:
         return Create()
-    again = "set vanishedPolicy to Recreate to have it made anew"
-    if view is Absence.PROVED:
+    recreate_hint = "set vanishedPolicy to Recreate to have it made anew"
+    if observed is Absence.PROVED:
         undrop = (
             f"UNDROP {subject.kind.object_type} {subject.target.name} may bring it back, or "
             if subject.kind.history
             else ""
         )
-        message = f"{subject} has disappeared from Snowflake: {undrop}{again}"
-        return Stop(Reason.VANISHED, message, condition="DriftDetected")
-    return Stop(Reason.NOT_VISIBLE, f"{unseen(subject)}: it may be gone. {make_visible(subject)}, or {again}")
+        message = f"{subject} has disappeared from Snowflake: {undrop}{recreate_hint}"
+        return Blocked(Reason.VANISHED, message, condition="DriftDetected")
+    return Blocked(
+        Reason.NOT_VISIBLE,
+        f"{format_not_visible(subject)}: it may be gone. {visibility_hint(subject)}, or {recreate_hint}",
+    )
 
 
-def _is_free(subject: Subject, view: Observation) -> bool:
+def _is_already_ours(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if the binding currently points to our role, which may therefore replace it."""
-    filling, policies = subject.kind.filling, subject.spec.management_policies
+    statements, policies = subject.kind.filling, subject.spec.management_policies
     if subject.claim and subject.claim.evidence and policies.drift_policy == "detect-only":
         # It was transferred back to us externally, which is drift.
         return False
-    return filling is not None and filling.free(view.row, subject.role)
+    return statements is not None and statements.free(observed.row, subject.role)
 
 
-def _adopts(subject: Subject) -> bool:
+def _should_adopt(subject: ReconcileInput) -> bool:
     # A built-in name is adopted only once. An object that replaced ours is foreign, regardless of its name.
     owned = subject.claim is not None and subject.claim.evidence is not None
-    named = not subject.kind.adopts.isdisjoint(subject.target.parts[-1:]) and not owned
-    return named or subject.spec.management_policies.adoption_policy == "adopt"
+    is_builtin = not subject.kind.adopts.isdisjoint(subject.target.parts[-1:]) and not owned
+    return is_builtin or subject.spec.management_policies.adoption_policy == "adopt"

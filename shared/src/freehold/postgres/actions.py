@@ -15,75 +15,75 @@ from freehold.identity import digest
 from freehold.kube.objects import Object
 from freehold.kube.text import micro_time
 from freehold.postgres import backup_backends
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.objects import BACKUPS, CNPG_CLUSTERS, Owner, made
-from freehold.postgres.phases import HEALTHY, RESTARTED_AT
+from freehold.postgres.objects import BACKUPS, CNPG_CLUSTERS, ChildOwner, build_child
+from freehold.postgres.phases import HEALTHY_PHASE, RESTARTED_AT
 
-RESTART = "freehold.dev/restart"
+RESTART_ANNOTATION = "freehold.dev/restart"
 """Any new value triggers a rolling restart, with the primary last."""
-SWITCHOVER = "freehold.dev/switchover-to"
+SWITCHOVER_ANNOTATION = "freehold.dev/switchover-to"
 """The value names the instance to promote."""
-BACKUP = "freehold.dev/backup"
+BACKUP_ANNOTATION = "freehold.dev/backup"
 """Any new value triggers a backup."""
 
-ACTIONS = (RESTART, SWITCHOVER, BACKUP)
+OPERATION_ANNOTATIONS = (RESTART_ANNOTATION, SWITCHOVER_ANNOTATION, BACKUP_ANNOTATION)
 
-_SWITCHING = "Switchover in progress"
+_SWITCHOVER_PHASE = "Switchover in progress"
 
 
-def asked(annotations: Mapping[str, str], live: Object) -> dict[str, str | None]:
+def pending_operations(annotations: Mapping[str, str], live: Object) -> dict[str, str | None]:
     """Return the annotations whose value differs from the last handled one. A removed annotation maps to None.
 
     Args:
         annotations: Annotations of the PostgresCluster.
         live: The CloudNativePG Cluster.
     """
-    found = {name: annotations.get(name) for name in ACTIONS}
-    return {name: value for name, value in found.items() if value != live.annotations.get(name)}
+    requested = {name: annotations.get(name) for name in OPERATION_ANNOTATIONS}
+    return {name: value for name, value in requested.items() if value != live.annotations.get(name)}
 
 
-def seen_to(name: str, value: str | None, live: Object) -> dict[str, Any]:
+def mark_handled(name: str, value: str | None, live: Object) -> dict[str, Any]:
     """Return the Cluster patch that records an annotation value as handled. For a restart, it also triggers it.
 
     A value of None removes the record.
     """
     annotations = {name: value}
-    if name == RESTART and value is not None:
+    if name == RESTART_ANNOTATION and value is not None:
         annotations[RESTARTED_AT] = value
     return {"metadata": {"resourceVersion": live.resource_version, "annotations": annotations}}
 
 
-def switchover_fault(live: Object, server: str) -> str | None:
+def switchover_blocker(live: Object, instance: str) -> str | None:
     """Return the reason an instance cannot be promoted now, or None."""
     healthy = (live.status.get("instancesStatus") or {}).get("healthy") or ()
-    if server not in healthy:
+    if instance not in healthy:
         names = ", ".join(sorted(healthy)) or "none now"
-        return f"annotation {SWITCHOVER}: {server} is no healthy server: name one of {names}"
-    if live.status.get("phase") != HEALTHY:
-        return f"annotation {SWITCHOVER}: it waits until the cluster is healthy"
+        return f"annotation {SWITCHOVER_ANNOTATION}: {instance} is no healthy server: name one of {names}"
+    if live.status.get("phase") != HEALTHY_PHASE:
+        return f"annotation {SWITCHOVER_ANNOTATION}: it waits until the cluster is healthy"
     return None
 
 
-def switchover(live: Object, server: str, now: datetime) -> dict[str, Any] | None:
+def switchover_patch(live: Object, instance: str, now: datetime) -> dict[str, Any] | None:
     """Return the status patch that promotes an instance, as `kubectl cnpg promote` does.
 
     Returns None if the instance is already the current or target primary.
     """
-    if server in (live.status.get("targetPrimary"), live.status.get("currentPrimary")):
+    if instance in (live.status.get("targetPrimary"), live.status.get("currentPrimary")):
         return None
     return {
         "metadata": {"resourceVersion": live.resource_version},
         "status": {
-            "targetPrimary": server,
+            "targetPrimary": instance,
             "targetPrimaryTimestamp": micro_time(now),
-            "phase": _SWITCHING,
-            "phaseReason": f"Switching over to {server}",
+            "phase": _SWITCHOVER_PHASE,
+            "phaseReason": f"Switching over to {instance}",
         },
     }
 
 
-def backups(effective: Effective, owner: Owner, live: Object, value: str) -> tuple[dict[str, Any], ...]:
+def build_backups(effective: EffectiveSpec, owner: ChildOwner, live: Object, value: str) -> tuple[dict[str, Any], ...]:
     """Build one on-demand Backup for each enabled method. The Backups are not owned by the PostgresCluster.
 
     Args:
@@ -92,11 +92,11 @@ def backups(effective: Effective, owner: Owner, live: Object, value: str) -> tup
     """
     names = ClusterNames(owner.namespace, owner.name)
     cluster = {"apiVersion": CNPG_CLUSTERS.api_version, "kind": CNPG_CLUSTERS.kind, "name": live.name, "uid": live.uid}
-    found = []
-    for backend in backup_backends.used(effective, names):
+    manifests = []
+    for backend in backup_backends.enabled_backends(effective, names):
         name = f"{owner.name}-{digest(f'{live.uid} {backend.name} {value}')[:10]}"
-        backup = made(BACKUPS, name, owner, spec=backend.backup(effective, names))
+        backup = build_child(BACKUPS, name, owner, spec=backend.backup_spec(effective, names))
         # Like scheduled backups, these are deleted or retained with the CloudNativePG Cluster.
         metadata = {**backup["metadata"], "ownerReferences": [cluster]}
-        found.append({**backup, "metadata": metadata})
-    return tuple(found)
+        manifests.append({**backup, "metadata": metadata})
+    return tuple(manifests)

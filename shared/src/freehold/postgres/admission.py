@@ -5,23 +5,23 @@ from dataclasses import dataclass
 from types import MappingProxyType
 from typing import Any
 
-from freehold.kinds.names import Requested
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.names import ResourceRef
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Key, Object
 from freehold.postgres import consent, effective
-from freehold.postgres.cluster import CLUSTER, PostgresClusterSpec, not_admitted
+from freehold.postgres.cluster import CLUSTER, PostgresClusterSpec, namespace_denial
 from freehold.postgres.clusterclass import PostgresClusterClassSpec
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
-from freehold.postgres.database import DATABASE, PostgresDatabaseSpec, cluster_of
-from freehold.postgres.effective import Effective, merge
+from freehold.postgres.database import DATABASE, PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.effective import EffectiveSpec, merge_with_class
 
 
-def _nothing(*_: object) -> tuple[str, ...]:
+def _no_messages(*_: object) -> tuple[str, ...]:
     return ()
 
 
 @dataclass(frozen=True, slots=True)
-class Basis:
+class ParentCheck:
     """Checks of a PostgreSQL spec against its parent: a cluster's class, or a database's cluster.
 
     Admission, the CLI and the reconcilers share these checks. `validate`, `warnings` and `validate_update` take the
@@ -37,65 +37,69 @@ class Basis:
         validate_update: Returns errors for forbidden updates. Takes the old spec as an additional first argument.
     """
 
-    path: GroupResource
-    of: Callable[[Any, str], Requested]
+    path: ResourceType
+    reference: Callable[[Any, str], ResourceRef]
     required: bool
-    faults: Callable[[Any, Key, Object], tuple[str, ...]]
-    advice: Callable[[Any, Key, Object], tuple[str, ...]] = _nothing
-    refused_change: Callable[[Any, Any, Key, Object], tuple[str, ...]] = _nothing
+    validate: Callable[[Any, Key, Object], tuple[str, ...]]
+    warnings: Callable[[Any, Key, Object], tuple[str, ...]] = _no_messages
+    validate_update: Callable[[Any, Any, Key, Object], tuple[str, ...]] = _no_messages
 
 
-def missing(requested: Requested) -> str:
+def format_parent_missing(reference: ResourceRef) -> str:
     """Format the denial for a resource whose parent does not exist."""
-    return f"spec.{requested.field}: there is no {requested.what}: apply that first, or name another one"
+    return f"spec.{reference.field}: there is no {reference.display_name}: apply that first, or name another one"
 
 
-def going(requested: Requested) -> str:
+def format_parent_deleting(reference: ResourceRef) -> str:
     """Format the denial for a resource whose parent is being deleted."""
-    return f"spec.{requested.field}: {requested.what} is being deleted: name another one, or wait until it is gone"
+    return (
+        f"spec.{reference.field}: {reference.display_name} is being deleted: name another one, or wait until it is gone"
+    )
 
 
-def _class_of(spec: PostgresClusterSpec, _namespace: str) -> Requested:
-    return Requested(CLUSTER_CLASSES.kind, "", spec.class_, "class")
+def _class_reference(spec: PostgresClusterSpec, _namespace: str) -> ResourceRef:
+    return ResourceRef(CLUSTER_CLASSES.kind, "", spec.class_, "class")
 
 
-def _merged(spec: PostgresClusterSpec, class_: Object) -> Effective:
-    return merge(class_.parsed(PostgresClusterClassSpec), spec)
+def _effective_settings(spec: PostgresClusterSpec, class_: Object) -> EffectiveSpec:
+    return merge_with_class(class_.parsed(PostgresClusterClassSpec), spec)
 
 
-def _cluster_faults(spec: PostgresClusterSpec, cluster: Key, class_: Object) -> tuple[str, ...]:
-    return effective.faults(_merged(spec, class_), cluster.name)
+def _validate_cluster(spec: PostgresClusterSpec, cluster: Key, class_: Object) -> tuple[str, ...]:
+    return effective.effective_errors(_effective_settings(spec, class_), cluster.name)
 
 
-def _cluster_advice(spec: PostgresClusterSpec, _cluster: Key, class_: Object) -> tuple[str, ...]:
-    return effective.advice(_merged(spec, class_))
+def _cluster_warnings(spec: PostgresClusterSpec, _cluster: Key, class_: Object) -> tuple[str, ...]:
+    return effective.effective_warnings(_effective_settings(spec, class_))
 
 
-def _cluster_change(
+def _validate_cluster_update(
     old: PostgresClusterSpec, new: PostgresClusterSpec, _cluster: Key, class_: Object
 ) -> tuple[str, ...]:
-    return effective.refused_change(_merged(old, class_), _merged(new, class_))
+    return effective.update_errors(_effective_settings(old, class_), _effective_settings(new, class_))
 
 
-def _database_faults(spec: PostgresDatabaseSpec, databases: Key, cluster: Object) -> tuple[str, ...]:
-    terms = cluster.parsed(PostgresClusterSpec)
-    if refusal := not_admitted(terms, cluster.key, databases.namespace):
-        return (refusal,)
-    refusals = (consent.not_installable(terms, cluster.key, each.extensions) for each in spec.databases)
-    return tuple(f"spec.databases[{index}].{each}" for index, each in enumerate(refusals) if each)
+def _validate_database(spec: PostgresDatabaseSpec, key: Key, cluster: Object) -> tuple[str, ...]:
+    cluster_spec = cluster.parsed(PostgresClusterSpec)
+    if denial := namespace_denial(cluster_spec, cluster.key, key.namespace):
+        return (denial,)
+    denials = (consent.extension_denial(cluster_spec, cluster.key, each.extensions) for each in spec.databases)
+    return tuple(f"spec.databases[{index}].{each}" for index, each in enumerate(denials) if each)
 
 
-BASES: Mapping[str, Basis] = MappingProxyType(
+PARENT_CHECKS: Mapping[str, ParentCheck] = MappingProxyType(
     {
-        CLUSTER.name: Basis(
+        CLUSTER.name: ParentCheck(
             path=CLUSTER_CLASSES,
-            of=_class_of,
+            reference=_class_reference,
             required=True,
-            faults=_cluster_faults,
-            advice=_cluster_advice,
-            refused_change=_cluster_change,
+            validate=_validate_cluster,
+            warnings=_cluster_warnings,
+            validate_update=_validate_cluster_update,
         ),
-        DATABASE.name: Basis(path=CLUSTERS, of=cluster_of, required=False, faults=_database_faults),
+        DATABASE.name: ParentCheck(
+            path=CLUSTERS, reference=referenced_cluster, required=False, validate=_validate_database
+        ),
     }
 )
 """By kind."""

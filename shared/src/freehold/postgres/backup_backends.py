@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from typing import Any
 
 from freehold.postgres.bootstrap import ARCHIVE_PLUGIN
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.objects import present
+from freehold.postgres.objects import omit_none
 
 
 @dataclass(frozen=True, slots=True)
-class Backend:
+class BackupBackend:
     """Adapter for one backup method, so that other code does not depend on specific methods.
 
     Attributes:
@@ -22,44 +22,46 @@ class Backend:
     """
 
     name: str
-    schedule: Callable[[ClusterNames], str]
+    schedule_name: Callable[[ClusterNames], str]
     method: Mapping[str, Any]
-    cluster: Callable[[Effective, ClusterNames], dict[str, Any]]
+    cluster_fields: Callable[[EffectiveSpec, ClusterNames], dict[str, Any]]
 
-    def backup(self, effective: Effective, names: ClusterNames) -> dict[str, Any]:
+    def backup_spec(self, effective: EffectiveSpec, names: ClusterNames) -> dict[str, Any]:
         """Return the spec of a Backup, which is also part of the spec of a ScheduledBackup."""
-        return {"cluster": {"name": names.cluster}, **_target(effective), **self.method}
+        return {"cluster": {"name": names.cluster}, **_target_field(effective), **self.method}
 
 
-def _target(effective: Effective) -> dict[str, Any]:
-    return present(target=effective.cnpg.backup and effective.cnpg.backup.target)
+def _target_field(effective: EffectiveSpec) -> dict[str, Any]:
+    return omit_none(target=effective.cnpg.backup and effective.cnpg.backup.target)
 
 
-def _snapshots(effective: Effective, _names: ClusterNames) -> dict[str, Any]:
+def _snapshot_fields(effective: EffectiveSpec, _names: ClusterNames) -> dict[str, Any]:
     if effective.snapshots is None:
         return {}
     snapshots = effective.snapshots.model_dump(by_alias=True, exclude_none=True)
-    return {"backup": {**_target(effective), "volumeSnapshot": snapshots}}
+    return {"backup": {**_target_field(effective), "volumeSnapshot": snapshots}}
 
 
-def _archiver(effective: Effective, names: ClusterNames) -> dict[str, Any]:
+def _archiver_fields(effective: EffectiveSpec, names: ClusterNames) -> dict[str, Any]:
     if effective.archive is None:
         return {}
     parameters = {"barmanObjectName": names.object_store}
     return {"plugins": [{"name": ARCHIVE_PLUGIN, "enabled": True, "isWALArchiver": True, "parameters": parameters}]}
 
 
-BACKENDS = (
-    Backend("volumeSnapshot", lambda names: names.snapshot_backup, {"method": "volumeSnapshot"}, _snapshots),
-    Backend(
+BACKUP_BACKENDS = (
+    BackupBackend(
+        "volumeSnapshot", lambda names: names.snapshot_backup, {"method": "volumeSnapshot"}, _snapshot_fields
+    ),
+    BackupBackend(
         "objectStore",
         lambda names: names.archive_backup,
         {"method": "plugin", "pluginConfiguration": {"name": ARCHIVE_PLUGIN}},
-        _archiver,
+        _archiver_fields,
     ),
 )
 
 
-def used(effective: Effective, names: ClusterNames) -> tuple[Backend, ...]:
+def enabled_backends(effective: EffectiveSpec, names: ClusterNames) -> tuple[BackupBackend, ...]:
     """Return the backup methods that a cluster uses."""
-    return tuple(each for each in BACKENDS if each.cluster(effective, names))
+    return tuple(each for each in BACKUP_BACKENDS if each.cluster_fields(effective, names))

@@ -9,7 +9,7 @@ from freehold.kinds.model import Model
 from freehold.postgres.common import KeySelector, StringMap, Text
 
 
-class VolumeSnapshots(Model):
+class VolumeSnapshotConfig(Model):
     """Settings for volume snapshot backups."""
 
     class_name: ObjectName | None = None
@@ -64,7 +64,7 @@ class BackupStorage(Model):
 
     target: Literal["primary", "prefer-standby"] = "prefer-standby"
     """Which server backups are taken from."""
-    volume_snapshot: VolumeSnapshots | None = None
+    volume_snapshot: VolumeSnapshotConfig | None = None
     """Snapshots of volumes: fast, but without the log nothing between two of them can be had back."""
     barman_object_store: BarmanObjectStore | None = None
     """Object storage: any moment since the first backup can be had back."""

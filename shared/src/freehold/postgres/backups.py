@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from freehold.postgres import backup_backends
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.normal_form import METADATA, Absent, Leaf, Struct
-from freehold.postgres.objects import OBJECT_STORES, SCHEDULED_BACKUPS, Owner, made, present
+from freehold.postgres.normal_form import METADATA, AbsentPolicy, Leaf, Struct
+from freehold.postgres.objects import OBJECT_STORES, SCHEDULED_BACKUPS, ChildOwner, build_child, omit_none
 
 _SELECTOR = Struct({"name": Leaf(), "key": Leaf()})
 
@@ -21,7 +21,7 @@ SCHEDULE_FIELDS = Struct(
                 "suspend": Leaf(default=False),
                 "target": Leaf(),
                 "method": Leaf(default="barmanObjectStore"),
-                "pluginConfiguration": Struct({"name": Leaf()}, absent=Absent.GONE),
+                "pluginConfiguration": Struct({"name": Leaf()}, absent=AbsentPolicy.REMOVE),
                 "backupOwnerReference": Leaf(default="none"),
             }
         ),
@@ -29,7 +29,7 @@ SCHEDULE_FIELDS = Struct(
 )
 """Managed fields of an existing ScheduledBackup. `spec.cluster` is immutable."""
 
-STORE_FIELDS = Struct(
+OBJECT_STORE_FIELDS = Struct(
     {
         "metadata": METADATA,
         "spec": Struct(
@@ -50,10 +50,10 @@ STORE_FIELDS = Struct(
 """Managed fields of an existing ObjectStore."""
 
 
-def schedules(effective: Effective, owner: Owner) -> tuple[dict[str, Any], ...]:
+def build_schedules(effective: EffectiveSpec, owner: ChildOwner) -> tuple[dict[str, Any], ...]:
     """Build one ScheduledBackup for each enabled backup method."""
     names = ClusterNames(owner.namespace, owner.name)
-    timing = present(
+    timing = omit_none(
         # CloudNativePG's cron format starts with a seconds field.
         schedule=effective.settings.backup and f"0 {effective.settings.backup.schedule}",
         # Backups of a hibernated cluster would fail.
@@ -61,12 +61,14 @@ def schedules(effective: Effective, owner: Owner) -> tuple[dict[str, Any], ...]:
         backupOwnerReference="cluster",
     )
     return tuple(
-        made(SCHEDULED_BACKUPS, each.schedule(names), owner, spec=timing | each.backup(effective, names))
-        for each in backup_backends.used(effective, names)
+        build_child(
+            SCHEDULED_BACKUPS, each.schedule_name(names), owner, spec=timing | each.backup_spec(effective, names)
+        )
+        for each in backup_backends.enabled_backends(effective, names)
     )
 
 
-def object_store(effective: Effective, owner: Owner) -> dict[str, Any] | None:
+def build_object_store(effective: EffectiveSpec, owner: ChildOwner) -> dict[str, Any] | None:
     """Build the ObjectStore, or return None if neither backups nor the bootstrap use one."""
     store = effective.object_store
     if store is None:
@@ -74,5 +76,5 @@ def object_store(effective: Effective, owner: Owner) -> dict[str, Any] | None:
     configuration = store.model_dump(by_alias=True, exclude_none=True, exclude={"retention_policy"})
     # Barman identifies a cluster only by name, which is not unique across namespaces.
     configuration["destinationPath"] = f"{store.destination_path.rstrip('/')}/{owner.namespace}"
-    spec = present(configuration=configuration, retentionPolicy=store.retention_policy)
-    return made(OBJECT_STORES, ClusterNames(owner.namespace, owner.name).object_store, owner, spec=spec)
+    spec = omit_none(configuration=configuration, retentionPolicy=store.retention_policy)
+    return build_child(OBJECT_STORES, ClusterNames(owner.namespace, owner.name).object_store, owner, spec=spec)

@@ -16,7 +16,7 @@ from enum import StrEnum
 from freehold.sql import Sql, join, literal, sql
 
 
-class Scope(StrEnum):
+class PrivilegeScope(StrEnum):
     """Type of object that a privilege applies to."""
 
     DATABASE = "DATABASE"
@@ -37,7 +37,7 @@ METRICS_ROLE = "cnpg_metrics_exporter"
 PUBLIC = ""
 """Grantee value for PUBLIC. No role can have an empty name."""
 
-_QUERY = """
+_PRIVILEGES_QUERY = """
 WITH objects AS (
   SELECT 'DATABASE' AS scope, '' AS schema, datdba AS owner,
          coalesce(datacl, pg_catalog.acldefault('d', datdba)) AS acl
@@ -74,7 +74,7 @@ SELECT 'EXTENSION', '', '', extname, NULL, false, 1 FROM pg_catalog.pg_extension
 """
 
 
-def query(schemas: Iterable[str]) -> Sql:
+def build_privileges_query(schemas: Iterable[str]) -> Sql:
     """Build the query that returns `PrivilegeRow` columns.
 
     Args:
@@ -83,11 +83,11 @@ def query(schemas: Iterable[str]) -> Sql:
     """
     # In an E'' string a backslash is always an escape, whatever settings the database owner has preset.
     names = (sql("E{name}", name=literal(each)) for each in ("", "public", *schemas))
-    return sql(_QUERY, schemas=join(names, ", "))
+    return sql(_PRIVILEGES_QUERY, schemas=join(names, ", "))
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class PrivilegeRow:
     """A row of the privileges query.
 
     Attributes:
@@ -103,12 +103,12 @@ class Row:
     owned_by: str
     grantee: str | None
     privilege: str | None
-    own: bool
+    grantee_is_owner: bool
     objects: int
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class PrivilegeTarget:
     """The objects that a grant applies to.
 
     Attributes:
@@ -116,50 +116,50 @@ class Place:
         creator: The creating role for default privileges, otherwise empty.
     """
 
-    scope: Scope
+    scope: PrivilegeScope
     schema: str = ""
-    maker: str = ""
+    creator: str = ""
 
 
-class Catalogue:
+class Catalog:
     """What is there."""
 
-    def __init__(self, rows: Iterable[Row]) -> None:
+    def __init__(self, rows: Iterable[PrivilegeRow]) -> None:
         self._rows = tuple(rows)
 
-    def owner(self, schema: str) -> str | None:
+    def schema_owner(self, schema: str) -> str | None:
         """Return the owner of a schema, or None if the schema does not exist."""
-        found = (each for each in self._rows if each.scope == Scope.SCHEMA and each.schema == schema)
-        return next((each.owned_by for each in found), None)
+        rows = (each for each in self._rows if each.scope == PrivilegeScope.SCHEMA and each.schema == schema)
+        return next((each.owned_by for each in rows), None)
 
     def has_role(self, role: str) -> bool:
         """Return True if the role exists. The query covers only `METRICS_ROLE`."""
-        return any(each.scope == Scope.ROLE and each.grantee == role for each in self._rows)
+        return any(each.scope == PrivilegeScope.ROLE and each.grantee == role for each in self._rows)
 
     def has_extension(self, name: str) -> bool:
         """Return True if the extension is installed."""
-        return any(each.scope == Scope.EXTENSION and each.grantee == name for each in self._rows)
+        return any(each.scope == PrivilegeScope.EXTENSION and each.grantee == name for each in self._rows)
 
-    def on_all(self, place: Place, grantee: str) -> frozenset[str] | None:
+    def privileges_on_all(self, target: PrivilegeTarget, grantee: str) -> frozenset[str] | None:
         """Return the privileges that a role has on every object of the target, or None if there are no objects."""
-        lines = self._at(place)
-        total = sum(each.objects for each in lines if each.grantee is None)
+        rows = self._rows_for(target)
+        total = sum(each.objects for each in rows if each.grantee is None)
         if total == 0:
             return None
-        held = [each for each in lines if each.grantee == grantee and each.privilege]
+        held = [each for each in rows if each.grantee == grantee and each.privilege]
         names = {each.privilege for each in held if each.privilege}
         return frozenset(
             name for name in names if sum(each.objects for each in held if each.privilege == name) >= total
         )
 
-    def granted(self, place: Place, grantee: str) -> frozenset[str]:
+    def privileges_on_any(self, target: PrivilegeTarget, grantee: str) -> frozenset[str]:
         """Return the privileges granted to a role on any object of the target, excluding those it has as the owner."""
-        lines = (each for each in self._at(place) if each.grantee == grantee and not each.own)
-        return frozenset(each.privilege for each in lines if each.privilege)
+        rows = (each for each in self._rows_for(target) if each.grantee == grantee and not each.grantee_is_owner)
+        return frozenset(each.privilege for each in rows if each.privilege)
 
-    def _at(self, place: Place) -> list[Row]:
+    def _rows_for(self, target: PrivilegeTarget) -> list[PrivilegeRow]:
         return [
             each
             for each in self._rows
-            if each.scope == place.scope and each.schema == place.schema and place.maker in ("", each.owned_by)
+            if each.scope == target.scope and each.schema == target.schema and target.creator in ("", each.owned_by)
         ]

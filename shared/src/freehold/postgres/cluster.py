@@ -11,8 +11,8 @@ from freehold.kinds.common import ObjectName
 from freehold.kinds.fields import immutable, unsupported
 from freehold.kinds.kind import Domain
 from freehold.kinds.model import Model
-from freehold.kinds.resource import READY, Column, Resource, Rule
-from freehold.kinds.utility.declaration import KUBERNETES, Utility
+from freehold.kinds.resource import READY, PrinterColumn, Resource, Rule
+from freehold.kinds.utility.declaration import KUBERNETES_ACCOUNT_KEY, CustomKind
 from freehold.kube.objects import Key
 from freehold.postgres import recovery, setting_faults
 from freehold.postgres.cluster_status import PostgresClusterStatus
@@ -25,13 +25,13 @@ from freehold.postgres.common import (
     LocalReference,
     Opaque,
     Text,
-    grows,
+    grow_only_rule,
 )
 from freehold.postgres.database import Extension, RoleName
 from freehold.postgres.names import NAME_RULES
 from freehold.postgres.objects import BACKUPS, CNPG_CLUSTERS, OBJECT_STORES, POOLERS, SCHEDULED_BACKUPS
 from freehold.postgres.recovery import BootstrapFrom
-from freehold.postgres.settings import SETTINGS_RULES, Settings
+from freehold.postgres.settings import SETTINGS_RULES, ClusterSettings
 
 
 class ClusterMonitoring(Model):
@@ -45,7 +45,7 @@ class ClusterMonitoring(Model):
     """Keys of ConfigMaps with further queries for metrics, as CloudNativePG reads them."""
 
 
-class PasswordConfig(Model):
+class ClusterPasswordConfig(Model):
     """Reference to a user-provided superuser password."""
 
     superuser_external_secret_ref: LocalReference
@@ -61,7 +61,7 @@ class MajorUpgrade(Model):
     """How it is done: by pg_upgrade, in place."""
 
 
-class Adoption(Model):
+class AllowedAdoption(Model):
     """What PostgresDatabases of another namespace may adopt."""
 
     namespace: ObjectName
@@ -72,7 +72,7 @@ class Adoption(Model):
     """Roles, with all that they own or were granted, in whichever database."""
 
 
-class PostgresClusterSpec(Settings):
+class PostgresClusterSpec(ClusterSettings):
     """A PostgreSQL cluster. What it doesn't set is its class's to say; an empty list or map means that there is none,
     whatever the class has."""
 
@@ -87,7 +87,7 @@ class PostgresClusterSpec(Settings):
     """What is scraped by Prometheus."""
     bootstrap_from: BootstrapFrom | None = immutable()
     """What the cluster is made from, in place of nothing."""
-    password_config: PasswordConfig | None = immutable()
+    password_config: ClusterPasswordConfig | None = immutable()
     """A password for the superuser in place of a generated one."""
     postgres_major_upgrade_config: MajorUpgrade | None = None
     """Upgrades to another major version."""
@@ -96,7 +96,7 @@ class PostgresClusterSpec(Settings):
     allowed_extensions: Annotated[list[Extension], Field(max_length=100)] | None = None
     """Extensions that PostgresDatabases may have the superuser install, beside PostgreSQL's own trusted ones and
     pg_stat_statements."""
-    allowed_adoptions: Annotated[list[Adoption], Field(max_length=100)] | None = None
+    allowed_adoptions: Annotated[list[AllowedAdoption], Field(max_length=100)] | None = None
     """What PostgresDatabases of other namespaces may adopt. By default nothing."""
     hibernated: bool = False
     """Whether the servers are stopped. Their volumes stay."""
@@ -108,14 +108,14 @@ class PostgresClusterSpec(Settings):
     """Upgrades by way of a second cluster."""
 
 
-def admits(spec: PostgresClusterSpec, own: str, namespace: str) -> bool:
+def allows_namespace(spec: PostgresClusterSpec, cluster_namespace: str, namespace: str) -> bool:
     """Return True if PostgresDatabases in `namespace` may use the cluster."""
-    return namespace == own or not {namespace, "*"}.isdisjoint(spec.allowed_namespaces or ())
+    return namespace == cluster_namespace or not {namespace, "*"}.isdisjoint(spec.allowed_namespaces or ())
 
 
-def not_admitted(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> str | None:
+def namespace_denial(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> str | None:
     """Return the reason PostgresDatabases in `namespace` may not use the cluster, or None."""
-    if admits(spec, cluster.namespace, namespace):
+    if allows_namespace(spec, cluster.namespace, namespace):
         return None
     return (
         f"spec.clusterRef: {cluster} isn't open to namespace {namespace}: name another one, or ask who runs it to list "
@@ -123,24 +123,24 @@ def not_admitted(spec: PostgresClusterSpec, cluster: Key, namespace: str) -> str
     )
 
 
-def identity(namespace: str, name: str) -> Identity:
+def cluster_identity(namespace: str, name: str) -> Identity:
     """Return the identity that a PostgresCluster claims: the CloudNativePG Cluster with the same name.
 
     No other resource claims this identity. The Cluster's UID is the proof of ownership.
     """
-    return Identity(KUBERNETES, "POSTGRESCLUSTER", Name((namespace, name)))
+    return Identity(KUBERNETES_ACCOUNT_KEY, "POSTGRESCLUSTER", Name((namespace, name)))
 
 
 def _identities(_spec: PostgresClusterSpec, resource: Key, _account: str) -> tuple[Identity, ...]:
-    return (identity(resource.namespace, resource.name),)
+    return (cluster_identity(resource.namespace, resource.name),)
 
 
-def _faults(spec: PostgresClusterSpec) -> tuple[str, ...]:
-    restored = recovery.faults(spec.bootstrap_from) if spec.bootstrap_from else ()
-    return (*setting_faults.faults(spec, "spec"), *restored)
+def _validate(spec: PostgresClusterSpec) -> tuple[str, ...]:
+    bootstrap_errors = recovery.bootstrap_source_errors(spec.bootstrap_from) if spec.bootstrap_from else ()
+    return (*setting_faults.settings_errors(spec, "spec"), *bootstrap_errors)
 
 
-CLUSTER = Utility(
+CLUSTER = CustomKind(
     resource=Resource(
         path=CLUSTERS,
         spec=PostgresClusterSpec,
@@ -148,18 +148,18 @@ CLUSTER = Utility(
         short_names=("pgc",),
         columns=(
             READY,
-            Column("CLASS", ".spec.class"),
+            PrinterColumn("CLASS", ".spec.class"),
             PHASE,
-            Column("INSTANCES", ".status.instances", "integer"),
-            Column("UP", ".status.readyInstances", "integer"),
-            Column("PRIMARY", ".status.currentPrimary"),
-            Column("VERSION", ".status.currentPgVersion", priority=1),
+            PrinterColumn("INSTANCES", ".status.instances", "integer"),
+            PrinterColumn("UP", ".status.readyInstances", "integer"),
+            PrinterColumn("PRIMARY", ".status.currentPrimary"),
+            PrinterColumn("VERSION", ".status.currentPgVersion", priority=1),
             *LAST_COLUMNS,
         ),
         rules=(
             *SETTINGS_RULES,
-            grows("storage"),
-            grows("walStorage"),
+            grow_only_rule("storage"),
+            grow_only_rule("walStorage"),
             Rule(
                 "!has(oldSelf.postgresVersion) || has(self.postgresVersion) && "
                 "int(self.postgresVersion.split('.')[0]) >= int(oldSelf.postgresVersion.split('.')[0])",
@@ -174,6 +174,6 @@ CLUSTER = Utility(
     ),
     domain=Domain.POSTGRES,
     identities=_identities,
-    faults=_faults,
-    makes=(CNPG_CLUSTERS, POOLERS, SCHEDULED_BACKUPS, BACKUPS, OBJECT_STORES),
+    validate=_validate,
+    child_types=(CNPG_CLUSTERS, POOLERS, SCHEDULED_BACKUPS, BACKUPS, OBJECT_STORES),
 )

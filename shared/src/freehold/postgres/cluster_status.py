@@ -3,11 +3,11 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Literal
 
-from freehold.postgres.common import KeySelector, LocalReference, ObjectReference, Phased, Told
+from freehold.postgres.common import AtomicStatus, KeySelector, LocalReference, ObjectReference, PhasedStatus
 from freehold.postgres.recovery import RecoveryTarget
 
 
-class PoolerStatus(Told):
+class PoolerStatus(AtomicStatus):
     """Status of the connection poolers."""
 
     enabled: bool
@@ -18,7 +18,7 @@ class PoolerStatus(Told):
     """Whether there is one to the standbys; there is none without standbys."""
 
 
-class RoleOwner(Told):
+class RoleOwner(AtomicStatus):
     """The PostgresDatabase that a role belongs to."""
 
     namespace: str
@@ -29,7 +29,7 @@ class RoleOwner(Told):
     """Its uid."""
 
 
-class RoleConflict(Told):
+class RoleConflict(AtomicStatus):
     """A role that another PostgresDatabase has already."""
 
     role: str
@@ -40,7 +40,7 @@ class RoleConflict(Told):
     """Who asks for it."""
 
 
-class ManagedRolesStatus(Told):
+class ManagedRolesStatus(AtomicStatus):
     """Status of the roles of all PostgresDatabases on the cluster."""
 
     reconciled: list[str] | None = None
@@ -55,7 +55,7 @@ class ManagedRolesStatus(Told):
     """Roles that more than one asks for."""
 
 
-class ClusterResources(Told):
+class ClusterResources(AtomicStatus):
     """What applications need to connect."""
 
     config_map_ref: LocalReference | None = None
@@ -64,7 +64,7 @@ class ClusterResources(Told):
     """Secret with the superuser's password."""
 
 
-class ScheduleStatus(Told):
+class ScheduleStatus(AtomicStatus):
     """Status of a backup schedule."""
 
     enabled: bool
@@ -75,7 +75,7 @@ class ScheduleStatus(Told):
     """When the next one is due."""
 
 
-class BackupStatus(Told):
+class BackupStatus(AtomicStatus):
     """Backups."""
 
     volume_snapshot: ScheduleStatus | None = None
@@ -84,7 +84,7 @@ class BackupStatus(Told):
     """Backups in object storage."""
 
 
-class RestoreSource(Told):
+class RestoreSource(AtomicStatus):
     """Source of a restored cluster."""
 
     volume_snapshot: str | None = None
@@ -97,7 +97,7 @@ class RestoreSource(Told):
     """Where recovery was to stop."""
 
 
-class CredentialSweep(Told):
+class CredentialSweep(AtomicStatus):
     """Progress of removing the passwords of restored roles."""
 
     completed: bool = False
@@ -106,7 +106,7 @@ class CredentialSweep(Told):
     """uid of the CloudNativePG Cluster that was swept."""
 
 
-class RestoreStatus(Told):
+class RestoreStatus(AtomicStatus):
     """Status of a cluster that was restored from a backup or cloned."""
 
     source: RestoreSource
@@ -115,7 +115,7 @@ class RestoreStatus(Told):
     """How far its old roles have lost their passwords."""
 
 
-class ProvisionerWrite(Told):
+class ProvisionerWrite(AtomicStatus):
     """The last change to the CloudNativePG Cluster."""
 
     generation: int
@@ -132,7 +132,7 @@ class ProvisionerWrite(Told):
     """What CloudNativePG was doing when it was made."""
 
 
-class MajorUpgradeStatus(Told):
+class MajorUpgradeStatus(AtomicStatus):
     """An upgrade to another major version."""
 
     phase: Literal["Held", "Upgrading", "Completed", "Failed"]
@@ -147,7 +147,7 @@ class MajorUpgradeStatus(Told):
     """When it was done."""
 
 
-class PostgresClusterStatus(Phased):
+class PostgresClusterStatus(PhasedStatus):
     """What is known of the cluster.
 
     Its conditions beside Ready: Available (the database can be used, as CloudNativePG says) and Converged (it is as

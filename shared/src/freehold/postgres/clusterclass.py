@@ -10,18 +10,18 @@ from freehold.kinds.common import ObjectName
 from freehold.kinds.fields import immutable, unsupported
 from freehold.kinds.kind import Domain
 from freehold.kinds.model import Model
-from freehold.kinds.resource import Column, Resource, Rule, only_when
-from freehold.kinds.utility.declaration import Utility
+from freehold.kinds.resource import PrinterColumn, Resource, Rule, only_when
+from freehold.kinds.utility.declaration import CustomKind
 from freehold.postgres import pgbouncer, setting_faults
 from freehold.postgres.backup_storage import BackupStorage
-from freehold.postgres.common import CATEGORIES, CLUSTER_CLASSES, LAST_COLUMNS, PHASE, Opaque, Phased, StringMap
+from freehold.postgres.common import CATEGORIES, CLUSTER_CLASSES, LAST_COLUMNS, PHASE, Opaque, PhasedStatus, StringMap
 from freehold.postgres.objects import CNPG_GROUP
 from freehold.postgres.quantities import Quantity
 from freehold.postgres.scheduling import Affinity, TopologySpread
-from freehold.postgres.settings import Settings, Version, with_rules
+from freehold.postgres.settings import ClusterSettings, Version, settings_model_config
 
 
-class Metrics(Model):
+class MetricsConfig(Model):
     """Prometheus scrape annotations on pods."""
 
     enabled: bool = False
@@ -31,16 +31,16 @@ class Metrics(Model):
 class ClassMonitoring(Model):
     """What is scraped by Prometheus."""
 
-    postgresql_metrics: Metrics | None = None
+    postgresql_metrics: MetricsConfig | None = None
     """The servers, at port 9187."""
-    connection_pooler_metrics: Metrics | None = None
+    connection_pooler_metrics: MetricsConfig | None = None
     """The connection poolers, at port 9127."""
 
 
-class ClassConfig(Settings):
+class ClassConfig(ClusterSettings):
     """Settings that clusters may override."""
 
-    model_config = with_rules(
+    model_config = settings_model_config(
         Rule(
             "!has(self.backup) || !has(self.backup.enabled) || !self.backup.enabled || has(self.backup.schedule)",
             "backup.schedule is needed while backup.enabled is true: write when, as in 0 2 * * *",
@@ -65,7 +65,7 @@ class ClassConfig(Settings):
     """What is scraped by Prometheus."""
 
 
-class PoolerSetup(Model):
+class PoolerConfig(Model):
     """Configuration of the PgBouncer connection poolers."""
 
     instances: int = Field(default=3, ge=1, le=10)
@@ -76,12 +76,12 @@ class PoolerSetup(Model):
     """Parameters of PgBouncer, of those that CloudNativePG takes."""
 
 
-class Cnpg(Model):
+class CnpgConfig(Model):
     """CloudNativePG settings. Clusters cannot override them, and changes apply to all clusters of the class."""
 
     primary_update_method: Literal["restart", "switchover"] = "restart"
     """How the primary is updated: restarted, or after a standby has taken over, which needs one."""
-    connection_pooler: PoolerSetup | None = None
+    connection_pooler: PoolerConfig | None = None
     """How connection poolers are set up. Needed by clusters that have any."""
     backup: BackupStorage | None = None
     """Where backups go. Needed by clusters that take any."""
@@ -102,47 +102,47 @@ class PostgresClusterClassSpec(Model):
     """What runs the clusters: postgresql.cnpg.io, which is CloudNativePG."""
     config: ClassConfig = immutable(default=ClassConfig())
     """Settings that clusters may override. Clusters rely on them; make another class for others."""
-    cnpg: Cnpg | None = None
+    cnpg: CnpgConfig | None = None
     """How CloudNativePG runs the clusters."""
     tls: Opaque | None = unsupported("certificates are CloudNativePG's own, and renewed by it; leave tls out")
     """Where certificates come from."""
 
 
-class PostgresClusterClassStatus(Phased):
+class PostgresClusterClassStatus(PhasedStatus):
     """Whether the class can be used, and whether it is."""
 
     clusters: int | None = None
     """How many PostgresClusters are of this class. It isn't let go before there are none."""
 
 
-def _faults(spec: PostgresClusterClassSpec) -> tuple[str, ...]:
+def _validate(spec: PostgresClusterClassSpec) -> tuple[str, ...]:
     pooler = spec.cnpg.connection_pooler if spec.cnpg else None
-    given = pooler.config or {} if pooler else {}
+    pooler_parameters = pooler.config or {} if pooler else {}
     return (
-        *setting_faults.faults(spec.config, "spec.config"),
-        *pgbouncer.faults(given, "spec.cnpg.connectionPooler.config"),
+        *setting_faults.settings_errors(spec.config, "spec.config"),
+        *pgbouncer.pgbouncer_errors(pooler_parameters, "spec.cnpg.connectionPooler.config"),
     )
 
 
-_POOLED = (
+_POOLER_ENABLED = (
     "has(self.config.connectionPooler) && has(self.config.connectionPooler.enabled) && "
     "self.config.connectionPooler.enabled"
 )
-_BACKED_UP = "has(self.config.backup) && has(self.config.backup.enabled) && self.config.backup.enabled"
+_BACKUP_ENABLED = "has(self.config.backup) && has(self.config.backup.enabled) && self.config.backup.enabled"
 
-CLUSTER_CLASS = Utility(
+CLUSTER_CLASS = CustomKind(
     resource=Resource(
         path=CLUSTER_CLASSES,
         spec=PostgresClusterClassSpec,
         status=PostgresClusterClassStatus,
         short_names=("pgclass",),
         columns=(
-            Column("PROVISIONER", ".spec.provisioner"),
-            Column("INSTANCES", ".spec.config.instances", "integer"),
-            Column("STORAGE", ".spec.config.storage"),
-            Column("VERSION", ".spec.config.postgresVersion"),
+            PrinterColumn("PROVISIONER", ".spec.provisioner"),
+            PrinterColumn("INSTANCES", ".spec.config.instances", "integer"),
+            PrinterColumn("STORAGE", ".spec.config.storage"),
+            PrinterColumn("VERSION", ".spec.config.postgresVersion"),
             PHASE,
-            Column("CLUSTERS", ".status.clusters", "integer"),
+            PrinterColumn("CLUSTERS", ".status.clusters", "integer"),
             *LAST_COLUMNS,
         ),
         rules=(
@@ -152,12 +152,12 @@ CLUSTER_CLASS = Utility(
                 f"provisioner {CNPG_GROUP} needs cnpg: write cnpg: {{}}",
             ),
             Rule(
-                f"!({_POOLED}) || has(self.cnpg) && has(self.cnpg.connectionPooler)",
+                f"!({_POOLER_ENABLED}) || has(self.cnpg) && has(self.cnpg.connectionPooler)",
                 "config.connectionPooler.enabled needs cnpg.connectionPooler: write how poolers are set up, {} will do",
                 "config",
             ),
             Rule(
-                f"!({_BACKED_UP}) || has(self.cnpg) && has(self.cnpg.backup) && "
+                f"!({_BACKUP_ENABLED}) || has(self.cnpg) && has(self.cnpg.backup) && "
                 "(has(self.cnpg.backup.volumeSnapshot) || has(self.cnpg.backup.barmanObjectStore))",
                 "config.backup.enabled needs cnpg.backup.volumeSnapshot or cnpg.backup.barmanObjectStore: write where "
                 "backups go",
@@ -167,6 +167,6 @@ CLUSTER_CLASS = Utility(
         categories=CATEGORIES,
     ),
     domain=Domain.POSTGRES,
-    faults=_faults,
+    validate=_validate,
     privileged=True,
 )

@@ -9,43 +9,45 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold.postgres.database import DatabaseDefinition
 from freehold.postgres.names import DatabaseNames
-from freehold.postgres.normal_form import SAME, Items, Keys, Leaf, Struct
-from freehold.postgres.objects import CNPG_DATABASES, Owner, present
-from freehold.postgres.placing import placed
+from freehold.postgres.normal_form import UNCHANGED, KeyedList, Leaf, PartialMap, Struct
+from freehold.postgres.objects import CNPG_DATABASES, ChildOwner, omit_none
+from freehold.postgres.placing import build_child_in_namespace
 
-EXTENSIONS, SCHEMAS = "freehold.dev/extensions", "freehold.dev/schemas"
+EXTENSIONS_ANNOTATION, SCHEMAS_ANNOTATION = "freehold.dev/extensions", "freehold.dev/schemas"
 """Annotations that record the list items we manage. They are written with the lists. Other items are preserved."""
 
-EMPTY = "template0"
+DEFAULT_TEMPLATE = "template0"
 """The template that contains no user data."""
 
 
 @dataclass(frozen=True, slots=True)
-class Returning:
+class ResetToDefault:
     """A field that is reset to PostgreSQL's default when it is unset. CloudNativePG would keep the old value."""
 
     default: Any
 
-    def patch(self, wanted: Any, live: Any) -> Any:
-        if wanted is None:
-            return SAME if live in (None, self.default) else self.default
-        return SAME if wanted == live else wanted
+    def patch(self, desired: Any, live: Any) -> Any:
+        if desired is None:
+            return UNCHANGED if live in (None, self.default) else self.default
+        return UNCHANGED if desired == live else desired
 
 
-FIELDS = Struct(
+DATABASE_FIELDS = Struct(
     {
-        "metadata": Struct({"labels": Keys(), "annotations": Keys(frozenset({EXTENSIONS, SCHEMAS}))}),
+        "metadata": Struct(
+            {"labels": PartialMap(), "annotations": PartialMap(frozenset({EXTENSIONS_ANNOTATION, SCHEMAS_ANNOTATION}))}
+        ),
         "spec": Struct(
             {
                 "owner": Leaf(),
                 "ensure": Leaf(default="present"),
                 "databaseReclaimPolicy": Leaf(default="retain"),
-                "isTemplate": Returning(default=False),
-                "allowConnections": Returning(default=True),
-                "connectionLimit": Returning(default=-1),
-                "tablespace": Returning(default="pg_default"),
-                "schemas": Items(Struct({"ensure": Leaf(default="present"), "owner": Leaf()})),
-                "extensions": Items(Struct({"ensure": Leaf(default="present")})),
+                "isTemplate": ResetToDefault(default=False),
+                "allowConnections": ResetToDefault(default=True),
+                "connectionLimit": ResetToDefault(default=-1),
+                "tablespace": ResetToDefault(default="pg_default"),
+                "schemas": KeyedList(Struct({"ensure": Leaf(default="present"), "owner": Leaf()})),
+                "extensions": KeyedList(Struct({"ensure": Leaf(default="present")})),
             }
         ),
     }
@@ -53,11 +55,11 @@ FIELDS = Struct(
 """Managed fields of an existing Database. The other fields that we set are immutable."""
 
 
-def desired(
+def build_database(
     entry: DatabaseDefinition,
     names: DatabaseNames,
     cluster: str,
-    owner: Owner,
+    owner: ChildOwner,
     live: Object | None = None,
     *,
     granted: bool = False,
@@ -71,7 +73,7 @@ def desired(
             until then.
     """
     extensions, schemas = set(entry.extensions or ()), set(entry.schemas or ())
-    spec = present(
+    spec = omit_none(
         cluster={"name": cluster},
         name=entry.name,
         owner=entry.admin_role,
@@ -79,7 +81,7 @@ def desired(
         # Deleting this object must never drop data. The controller runs DROP DATABASE itself.
         databaseReclaimPolicy="retain",
         # Avoid template1: any role can connect to it, and a database with a session cannot be copied.
-        template=entry.template or EMPTY,
+        template=entry.template or DEFAULT_TEMPLATE,
         encoding=entry.encoding,
         locale=entry.locale,
         localeProvider=entry.locale_provider,
@@ -93,13 +95,24 @@ def desired(
         allowConnections=entry.allow_connections if granted else entry.allow_connections or None,
         connectionLimit=entry.connection_limit,
         tablespace=entry.tablespace,
-        schemas=_items(live, "schemas", SCHEMAS, schemas, {"owner": entry.admin_role}, lambda _: None) or None,
-        extensions=_items(live, "extensions", EXTENSIONS, extensions, {}, _dropped(live)) or None,
+        schemas=_merge_items(live, "schemas", SCHEMAS_ANNOTATION, schemas, {"owner": entry.admin_role}, lambda _: None)
+        or None,
+        extensions=_merge_items(
+            live, "extensions", EXTENSIONS_ANNOTATION, extensions, {}, _removed_extension_handler(live)
+        )
+        or None,
     )
     # A removed extension stays in the annotation until it is dropped.
-    going = {each["name"] for each in spec.get("extensions", ()) if each["name"] in _ours(live, EXTENSIONS)}
-    annotations = {EXTENSIONS: ",".join(sorted(extensions | going)), SCHEMAS: ",".join(sorted(schemas))}
-    return placed(
+    tracked = {
+        each["name"]
+        for each in spec.get("extensions", ())
+        if each["name"] in _managed_names(live, EXTENSIONS_ANNOTATION)
+    }
+    annotations = {
+        EXTENSIONS_ANNOTATION: ",".join(sorted(extensions | tracked)),
+        SCHEMAS_ANNOTATION: ",".join(sorted(schemas)),
+    }
+    return build_child_in_namespace(
         CNPG_DATABASES,
         names.cluster_namespace,
         names.cnpg_database,
@@ -109,50 +122,55 @@ def desired(
     )
 
 
-def _items(
+def _merge_items(
     live: Object | None,
     field: str,
     annotation: str,
-    wanted: Iterable[str],
-    parts: Mapping[str, str],
-    taken_out: Callable[[Mapping[str, Any]], Mapping[str, Any] | None],
+    desired: Iterable[str],
+    fields: Mapping[str, str],
+    on_removed: Callable[[Mapping[str, Any]], Mapping[str, Any] | None],
 ) -> list[dict[str, Any]]:
     """Merge the desired items with foreign items. `on_removed` maps or drops our items that are no longer desired."""
-    found = {each["name"]: each for each in (live.spec.get(field) if live else None) or ()}
-    ours = _ours(live, annotation)
-    items = {name: {**found.get(name, {}), "name": name, "ensure": "present", **parts} for name in wanted}
-    for name, each in found.items():
-        if name not in items and (kept := taken_out(each) if name in ours else each) is not None:
+    existing = {each["name"]: each for each in (live.spec.get(field) if live else None) or ()}
+    managed = _managed_names(live, annotation)
+    items = {name: {**existing.get(name, {}), "name": name, "ensure": "present", **fields} for name in desired}
+    for name, each in existing.items():
+        if name not in items and (kept := on_removed(each) if name in managed else each) is not None:
             items[name] = dict(kept)
     return [items[name] for name in sorted(items)]
 
 
-def _dropped(live: Object | None) -> Callable[[Mapping[str, Any]], Mapping[str, Any] | None]:
+def _removed_extension_handler(live: Object | None) -> Callable[[Mapping[str, Any]], Mapping[str, Any] | None]:
     """Return a handler that marks a removed extension as absent, and omits it once it is dropped."""
 
-    def taken_out(item: Mapping[str, Any]) -> Mapping[str, Any] | None:
-        if item.get("ensure") == "absent" and live is not None and _seen(live) and _applied(live, item["name"]):
+    def on_removed(item: Mapping[str, Any]) -> Mapping[str, Any] | None:
+        if (
+            item.get("ensure") == "absent"
+            and live is not None
+            and _is_generation_observed(live)
+            and _is_extension_applied(live, item["name"])
+        ):
             return None
         return {**item, "ensure": "absent"}
 
-    return taken_out
+    return on_removed
 
 
-def _ours(live: Object | None, annotation: str) -> frozenset[str]:
+def _managed_names(live: Object | None, annotation: str) -> frozenset[str]:
     return frozenset((live.annotations.get(annotation) or "").split(",")) if live else frozenset()
 
 
-def _applied(live: Object, extension: str) -> bool:
-    told = live.status.get("extensions") or ()
-    return any(each.get("name") == extension and each.get("applied") for each in told)
+def _is_extension_applied(live: Object, extension: str) -> bool:
+    statuses = live.status.get("extensions") or ()
+    return any(each.get("name") == extension and each.get("applied") for each in statuses)
 
 
-def _seen(live: Object) -> bool:
+def _is_generation_observed(live: Object) -> bool:
     return bool(live.status.get("observedGeneration") == live.generation)
 
 
 @dataclass(frozen=True, slots=True)
-class Progress:
+class DatabaseProgress:
     """CloudNativePG's progress on a Database.
 
     Attributes:
@@ -166,24 +184,24 @@ class Progress:
     failed: bool = False
 
 
-def progress(live: Object | None) -> Progress:
+def database_progress(live: Object | None) -> DatabaseProgress:
     """Return CloudNativePG's progress on a Database. Success counts only for the current generation."""
     if live is None:
-        return Progress(done=False, message="the CloudNativePG Database isn't there yet")
-    if live.status.get("applied") and _seen(live):
-        return Progress(done=True)
+        return DatabaseProgress(done=False, message="the CloudNativePG Database isn't there yet")
+    if live.status.get("applied") and _is_generation_observed(live):
+        return DatabaseProgress(done=True)
     if live.status.get("applied") is False:
-        texts = [str(live.status.get("message") or "it could not be made"), *_troubles(live)]
-        return Progress(
+        messages = [str(live.status.get("message") or "it could not be made"), *_item_errors(live)]
+        return DatabaseProgress(
             done=False,
             failed=True,
-            message=f"CloudNativePG says: {'; '.join(' '.join(each.split()) for each in texts)}",
+            message=f"CloudNativePG says: {'; '.join(' '.join(each.split()) for each in messages)}",
         )
-    return Progress(done=False, message="waiting for CloudNativePG to make the database")
+    return DatabaseProgress(done=False, message="waiting for CloudNativePG to make the database")
 
 
-def _troubles(live: Object) -> Iterator[str]:
-    for field, what in (("schemas", "schema"), ("extensions", "extension")):
+def _item_errors(live: Object) -> Iterator[str]:
+    for field, label in (("schemas", "schema"), ("extensions", "extension")):
         for each in live.status.get(field) or ():
             if each.get("applied") is False and each.get("message"):
-                yield f"{what} {each.get('name')}: {each['message']}"
+                yield f"{label} {each.get('name')}: {each['message']}"

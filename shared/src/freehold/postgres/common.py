@@ -9,15 +9,15 @@ from pydantic.config import JsonDict
 
 from freehold.kinds.common import ObjectName, Status
 from freehold.kinds.model import Model
-from freehold.kinds.resource import AGE, VERSION, Column, GroupResource, Rule
+from freehold.kinds.resource import AGE, VERSION, PrinterColumn, ResourceType, Rule
 
 POSTGRES_GROUP = "postgres.freehold.dev"
 
-CLUSTER_CLASSES = GroupResource(
+CLUSTER_CLASSES = ResourceType(
     POSTGRES_GROUP, VERSION, "postgresclusterclasses", "PostgresClusterClass", namespaced=False
 )
-CLUSTERS = GroupResource(POSTGRES_GROUP, VERSION, "postgresclusters", "PostgresCluster")
-DATABASES = GroupResource(POSTGRES_GROUP, VERSION, "postgresdatabases", "PostgresDatabase")
+CLUSTERS = ResourceType(POSTGRES_GROUP, VERSION, "postgresclusters", "PostgresCluster")
+DATABASES = ResourceType(POSTGRES_GROUP, VERSION, "postgresdatabases", "PostgresDatabase")
 
 Text = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 StringMap = Annotated[dict[str, Annotated[str, StringConstraints(max_length=4096)]], Field(max_length=500)]
@@ -40,7 +40,7 @@ class KeySelector(LocalReference):
     """Key in its data."""
 
 
-class Told(Model):
+class AtomicStatus(Model):
     """Base class for status objects that are applied atomically.
 
     Otherwise a server-side apply that removes the last field of the object would store null in its place.
@@ -49,7 +49,7 @@ class Told(Model):
     model_config = ConfigDict(json_schema_extra={"x-kubernetes-map-type": "atomic"})
 
 
-class ObjectReference(Told):
+class ObjectReference(AtomicStatus):
     """Reference to an object that Freehold created."""
 
     api_version: str
@@ -62,7 +62,7 @@ class ObjectReference(Told):
     """Its uid, by which it is known to be ours."""
 
 
-class Phased(Status):
+class PhasedStatus(Status):
     """Status fields shared by the PostgreSQL kinds."""
 
     phase: str | None = None
@@ -71,20 +71,20 @@ class Phased(Status):
     """Generation of the spec that was brought about in full."""
 
 
-PHASE = Column("PHASE", ".status.phase")
-READY_REASON = Column("REASON", '.status.conditions[?(@.type=="Ready")].reason')
-READY_MESSAGE = Column("MESSAGE", '.status.conditions[?(@.type=="Ready")].message', priority=1)
+PHASE = PrinterColumn("PHASE", ".status.phase")
+READY_REASON = PrinterColumn("REASON", '.status.conditions[?(@.type=="Ready")].reason')
+READY_MESSAGE = PrinterColumn("MESSAGE", '.status.conditions[?(@.type=="Ready")].message', priority=1)
 LAST_COLUMNS = (READY_REASON, READY_MESSAGE, AGE)
 
 CATEGORIES = ("freehold", "postgres")
 
 
-def keyed(*names: str) -> JsonDict:
+def list_map_keys(*names: str) -> JsonDict:
     """Return the schema extensions for a list whose items are identified by the given fields."""
     return {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [*names]}
 
 
-def grows(field: str) -> Rule:
+def grow_only_rule(field: str) -> Rule:
     """Return a CEL rule that forbids removing or decreasing a quantity."""
     value = "quantity(string({}))"
     new, old = value.format(f"self.{field}"), value.format(f"oldSelf.{field}")
@@ -95,7 +95,7 @@ def grows(field: str) -> Rule:
     )
 
 
-def positive(field: str) -> Rule:
+def positive_quantity_rule(field: str) -> Rule:
     """Return a CEL rule that requires a quantity to be greater than zero."""
     return Rule(
         f"!has(self.{field}) || quantity(string(self.{field})).isGreaterThan(quantity('0'))",

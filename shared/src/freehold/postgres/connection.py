@@ -5,51 +5,53 @@ from typing import Any
 
 from freehold.kube.objects import CONFIG_MAPS, Object
 from freehold.postgres.credentials import SUPERUSER
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.names import ClusterNames
 from freehold.postgres.normal_form import METADATA, Map, Struct
-from freehold.postgres.objects import Owner, made
+from freehold.postgres.objects import ChildOwner, build_child
 
-PORT = 5432
+POSTGRES_PORT = 5432
 
-FIELDS = Struct({"metadata": METADATA, "data": Map()})
+CONFIG_MAP_FIELDS = Struct({"metadata": METADATA, "data": Map()})
 """Managed fields of an existing ConfigMap."""
 
 
-def ca_secret(live: Object) -> str | None:
+def ca_secret_name(live: Object) -> str | None:
     """Return the name of the Secret with the server's `ca.crt`, or None if it does not exist yet."""
     certificates: Mapping[str, str] = live.status.get("certificates") or {}
     return certificates.get("serverCASecret")
 
 
-def endpoints(effective: Effective, names: ClusterNames, live: Object) -> dict[str, str]:
+def cluster_endpoints(effective: EffectiveSpec, names: ClusterNames, live: Object) -> dict[str, str]:
     """Return the cluster's endpoints as ConfigMap data. An unavailable endpoint has an empty value."""
     # The Cluster status names only the Service for all instances, not the standby-only one.
-    standbys = int(live.status.get("readyInstances") or 0) > 1
-    ca = ca_secret(live)
-    found = {
+    has_standbys = int(live.status.get("readyInstances") or 0) > 1
+    ca = ca_secret_name(live)
+    data = {
         "CLUSTER_RW_ENDPOINT": names.host(names.service("rw")),
-        "CLUSTER_RO_ENDPOINT": names.host(names.service("ro")) if standbys else "",
+        "CLUSTER_RO_ENDPOINT": names.host(names.service("ro")) if has_standbys else "",
         "CLUSTER_R_ENDPOINT": names.host(names.service("r")),
-        "DEFAULT_CLUSTER_PORT": str(PORT),
+        "DEFAULT_CLUSTER_PORT": str(POSTGRES_PORT),
         "SERVER_CA_SECRET_REF": f"{ca}/ca.crt" if ca else "",
     }
     if effective.poolers:
-        found |= {
+        data |= {
             "CLUSTER_POOLER_RW_ENDPOINT": names.host(names.pooler("rw")) if "rw" in effective.poolers else "",
             "CLUSTER_POOLER_RO_ENDPOINT": names.host(names.pooler("ro"))
-            if "ro" in effective.poolers and standbys
+            if "ro" in effective.poolers and has_standbys
             else "",
         }
-    return found
+    return data
 
 
-def config_map(effective: Effective, owner: Owner, superuser_secret: str, live: Object) -> dict[str, Any]:
+def build_cluster_config_map(
+    effective: EffectiveSpec, owner: ChildOwner, superuser_secret: str, live: Object
+) -> dict[str, Any]:
     """Build the ConfigMap with the cluster's endpoints and the name of the superuser Secret."""
     names = ClusterNames(owner.namespace, owner.name)
     data = {
-        **endpoints(effective, names, live),
+        **cluster_endpoints(effective, names, live),
         "SUPER_USER_NAME": SUPERUSER,
         "SUPER_USER_SECRET_REF": superuser_secret,
     }
-    return made(CONFIG_MAPS, names.config_map, owner, data=data)
+    return build_child(CONFIG_MAPS, names.config_map, owner, data=data)

@@ -6,7 +6,7 @@ from freehold.kube.objects import Key
 from freehold.postgres.cluster import PostgresClusterSpec
 from freehold.postgres.database import DATABASE_CLASS
 
-HARMLESS = frozenset(
+ALWAYS_ALLOWED_EXTENSIONS = frozenset(
     {
         *("btree_gin", "btree_gist", "citext", "cube", "dict_int", "fuzzystrmatch", "hstore", "intarray", "isn", "lo"),
         *("ltree", "pg_trgm", "pgcrypto", "plpgsql", "seg", "tablefunc", "tcn", "tsm_system_rows", "tsm_system_time"),
@@ -20,15 +20,15 @@ and Extensions"). pg_stat_statements does not reveal one role's queries to anoth
 """
 
 
-def not_installable(spec: PostgresClusterSpec, cluster: Key, extensions: Iterable[str] | None) -> str | None:
+def extension_denial(spec: PostgresClusterSpec, cluster: Key, extensions: Iterable[str] | None) -> str | None:
     """Return the reason the cluster does not allow these extensions, or None."""
-    refused = sorted(set(extensions or ()).difference(HARMLESS, spec.allowed_extensions or ()))
+    denied = sorted(set(extensions or ()).difference(ALWAYS_ALLOWED_EXTENSIONS, spec.allowed_extensions or ()))
     remedy = "take that out, or ask who runs the cluster to list it in its spec.allowedExtensions"
-    return f"extensions: {cluster} doesn't allow {', '.join(refused)}: {remedy}" if refused else None
+    return f"extensions: {cluster} doesn't allow {', '.join(denied)}: {remedy}" if denied else None
 
 
-def not_adoptable(
-    spec: PostgresClusterSpec, cluster: Key, namespace: str, subjects: Iterable[tuple[str, str]]
+def adoption_denial(
+    spec: PostgresClusterSpec, cluster: Key, namespace: str, keys: Iterable[tuple[str, str]]
 ) -> str | None:
     """Return the reason a PostgresDatabase may not adopt these databases and roles, or None.
 
@@ -37,13 +37,13 @@ def not_adoptable(
             the superuser password.
         keys: (namespace class, name) of each database or role.
     """
-    given = [each for each in spec.allowed_adoptions or () if each.namespace == namespace]
-    refused = [
+    allowed = [each for each in spec.allowed_adoptions or () if each.namespace == namespace]
+    denied = [
         f"{class_.lower()} {name}"
-        for class_, name in subjects
-        if not any(name in ((each.databases if class_ == DATABASE_CLASS else each.roles) or ()) for each in given)
+        for class_, name in keys
+        if not any(name in ((each.databases if class_ == DATABASE_CLASS else each.roles) or ()) for each in allowed)
     ]
-    if namespace == cluster.namespace or not refused:
+    if namespace == cluster.namespace or not denied:
         return None
     remedy = "choose other names, or ask who runs the cluster to list these in its spec.allowedAdoptions"
-    return f"adoptionPolicy: {cluster} doesn't let namespace {namespace} adopt {', '.join(refused)}: {remedy}"
+    return f"adoptionPolicy: {cluster} doesn't let namespace {namespace} adopt {', '.join(denied)}: {remedy}"

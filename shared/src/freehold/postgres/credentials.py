@@ -14,15 +14,15 @@ from typing import Any
 from freehold.kube.objects import SECRETS, Object
 from freehold.postgres.cluster import PostgresClusterSpec
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.objects import RELOAD, Owner, encoded, made
+from freehold.postgres.objects import RELOAD_LABEL, ChildOwner, build_child, encode_secret_data
 
 SUPERUSER = "postgres"
 
-LENGTH, DIGITS = 32, 8
+PASSWORD_LENGTH, PASSWORD_DIGITS = 32, 8
 """Length of a generated password and its number of digits. No character needs escaping in a URI."""
 
 
-def superuser_secret(spec: PostgresClusterSpec, published: str | None, names: ClusterNames) -> str:
+def superuser_secret_name(spec: PostgresClusterSpec, published: str | None, names: ClusterNames) -> str:
     """Return the name of the superuser Secret: the user-provided one, else the published one, else the default.
 
     Args:
@@ -33,26 +33,26 @@ def superuser_secret(spec: PostgresClusterSpec, published: str | None, names: Cl
     return published or names.superuser_secret
 
 
-def password(random: Random) -> str:
+def generate_password(random: Random) -> str:
     """A new password.
 
     Args:
         random: where chance comes from: `random.SystemRandom`, but in tests.
     """
     letters = [random.choice(string.ascii_lowercase), random.choice(string.ascii_uppercase)]
-    letters += random.choices(string.ascii_letters, k=LENGTH - DIGITS - len(letters))
-    characters = letters + random.choices(string.digits, k=DIGITS)
+    letters += random.choices(string.ascii_letters, k=PASSWORD_LENGTH - PASSWORD_DIGITS - len(letters))
+    characters = letters + random.choices(string.digits, k=PASSWORD_DIGITS)
     random.shuffle(characters)
     return "".join(characters)
 
 
-def generated(name: str, role: str, secret: str, owner: Owner) -> dict[str, Any]:
+def build_password_secret(name: str, role: str, password: str, owner: ChildOwner) -> dict[str, Any]:
     """Build a password Secret for a role. Its data is written only on creation."""
-    data = encoded({"username": role, "password": secret})
-    return made(SECRETS, name, owner, labels=RELOAD, type="kubernetes.io/basic-auth", data=data)
+    data = encode_secret_data({"username": role, "password": password})
+    return build_child(SECRETS, name, owner, labels=RELOAD_LABEL, type="kubernetes.io/basic-auth", data=data)
 
 
-class Flaw(StrEnum):
+class SecretProblem(StrEnum):
     """A problem with a user-provided Secret. The values are condition reasons."""
 
     MISSING = "ExternalSecretMissing"
@@ -63,45 +63,45 @@ class Flaw(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Unusable:
+class UnusableSecret:
     """A Secret that cannot be used for a role. The message never includes the Secret's data."""
 
-    flaw: Flaw
+    problem: SecretProblem
     name: str
     role: str
 
     def __str__(self) -> str:
-        (label, value), *_ = RELOAD.items()
-        wrong = {
-            Flaw.MISSING: "doesn't exist: create it with the keys username and password",
-            Flaw.MISSING_DATA: "is empty: give it the keys username and password",
-            Flaw.MISSING_KEYS: "lacks username or password: give it both keys",
-            Flaw.INVALID_USERNAME: f"has another username than {self.role}: set its key username to that",
-            Flaw.MISSING_RELOAD_LABEL: f"isn't followed by CloudNativePG: give it the label {label}={value}",
+        (label, value), *_ = RELOAD_LABEL.items()
+        messages = {
+            SecretProblem.MISSING: "doesn't exist: create it with the keys username and password",
+            SecretProblem.MISSING_DATA: "is empty: give it the keys username and password",
+            SecretProblem.MISSING_KEYS: "lacks username or password: give it both keys",
+            SecretProblem.INVALID_USERNAME: f"has another username than {self.role}: set its key username to that",
+            SecretProblem.MISSING_RELOAD_LABEL: f"isn't followed by CloudNativePG: give it the label {label}={value}",
         }
-        return f"Secret {self.name} {wrong[self.flaw]}"
+        return f"Secret {self.name} {messages[self.problem]}"
 
 
-def flaw(name: str, found: Object | None, role: str) -> Unusable | None:
+def check_secret(name: str, secret: Object | None, role: str) -> UnusableSecret | None:
     """Return the problem with a user-provided Secret, or None. `secret` is None if it does not exist."""
-    found_flaw = _flaw(found, role)
-    return Unusable(found_flaw, name, role) if found_flaw else None
+    problem = _find_problem(secret, role)
+    return UnusableSecret(problem, name, role) if problem else None
 
 
-def _flaw(found: Object | None, role: str) -> Flaw | None:
-    if found is None:
-        return Flaw.MISSING
-    data: Mapping[str, str] = found.raw.get("data") or {}
+def _find_problem(secret: Object | None, role: str) -> SecretProblem | None:
+    if secret is None:
+        return SecretProblem.MISSING
+    data: Mapping[str, str] = secret.raw.get("data") or {}
     if not data:
-        return Flaw.MISSING_DATA
+        return SecretProblem.MISSING_DATA
     if not data.get("username") or not data.get("password"):
-        return Flaw.MISSING_KEYS
-    if _decoded(data["username"]) != role:
-        return Flaw.INVALID_USERNAME
-    return None if found.labels.items() >= RELOAD.items() else Flaw.MISSING_RELOAD_LABEL
+        return SecretProblem.MISSING_KEYS
+    if _decode(data["username"]) != role:
+        return SecretProblem.INVALID_USERNAME
+    return None if secret.labels.items() >= RELOAD_LABEL.items() else SecretProblem.MISSING_RELOAD_LABEL
 
 
-def _decoded(text: str) -> str | None:
+def _decode(text: str) -> str | None:
     try:
         return base64.b64decode(text, validate=True).decode()
     except (binascii.Error, UnicodeDecodeError):

@@ -13,9 +13,9 @@ from freehold.kinds.common import Reference
 from freehold.kinds.fields import immutable, unsupported
 from freehold.kinds.kind import Domain
 from freehold.kinds.model import Model
-from freehold.kinds.names import Requested
-from freehold.kinds.resource import READY, Column, Resource, Rule, ruled
-from freehold.kinds.utility.declaration import AccountReference, Utility
+from freehold.kinds.names import ResourceRef
+from freehold.kinds.resource import READY, PrinterColumn, Resource, Rule, with_cel_rules
+from freehold.kinds.utility.declaration import AccountReference, CustomKind
 from freehold.kube.objects import Key
 from freehold.postgres import names
 from freehold.postgres.common import (
@@ -27,7 +27,7 @@ from freehold.postgres.common import (
     KeySelector,
     LocalReference,
     Text,
-    keyed,
+    list_map_keys,
 )
 from freehold.postgres.database_status import PostgresDatabaseStatus
 from freehold.postgres.names import NAME_RULES
@@ -41,14 +41,14 @@ SchemaName = Annotated[str, StringConstraints(pattern=r"^[a-z_][a-z0-9_]{0,62}$"
 Extension = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_][A-Za-z0-9_.@-]*$", max_length=63)]
 
 
-class PasswordConfig(Model):
+class DatabasePasswordConfig(Model):
     """Secrets with user-provided passwords.
 
     Each must have the keys username (set to the role name) and password, and the label cnpg.io/reload=true.
     """
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             Rule(
                 "self.externalAdminSecretRef.name != self.externalRWSecretRef.name && "
                 "(!has(self.externalROSecretRef) || "
@@ -77,7 +77,7 @@ class DatabaseMonitoring(Model):
     """Keys of ConfigMaps with further queries for metrics."""
 
 
-def _provided(field: str, provider: str) -> Rule:
+def _locale_provider_rule(field: str, provider: str) -> Rule:
     return Rule(
         f"!has(self.{field}) || has(self.localeProvider) && self.localeProvider == '{provider}'",
         f"{field} needs localeProvider {provider}",
@@ -89,10 +89,10 @@ class DatabaseDefinition(Model):
     """A database."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
-            _provided("icuLocale", "icu"),
-            _provided("icuRules", "icu"),
-            _provided("builtinLocale", "builtin"),
+        json_schema_extra=with_cel_rules(
+            _locale_provider_rule("icuLocale", "icu"),
+            _locale_provider_rule("icuRules", "icu"),
+            _locale_provider_rule("builtinLocale", "builtin"),
             Rule(
                 "!has(self.allowConnections) || self.allowConnections || "
                 "(!has(self.extensions) || size(self.extensions) == 0) && "
@@ -163,7 +163,7 @@ class DatabaseDefinition(Model):
     """Most connections at once; -1 for any number."""
     tablespace: Text | None = None
     """Tablespace of its tables."""
-    password_config: PasswordConfig | None = immutable()
+    password_config: DatabasePasswordConfig | None = immutable()
     """Passwords in place of generated ones."""
     monitoring: DatabaseMonitoring | None = None
     """What is measured of it."""
@@ -186,8 +186,8 @@ class DatabaseDefinition(Model):
     @property
     def role_fields(self) -> dict[str, str]:
         """Names of all roles, keyed by manifest field."""
-        found = {"adminRoleName": self.admin_role, "rwRoleName": self.rw_role, "roRoleName": self.ro_role}
-        return {field: role for field, role in found.items() if role}
+        roles = {"adminRoleName": self.admin_role, "rwRoleName": self.rw_role, "roRoleName": self.ro_role}
+        return {field: role for field, role in roles.items() if role}
 
 
 class PostgresDatabaseSpec(Model):
@@ -197,17 +197,17 @@ class PostgresDatabaseSpec(Model):
     cluster_ref: Reference = immutable(required=True)
     """The PostgresCluster. One in another namespace must allow this one."""
     databases: Annotated[list[DatabaseDefinition], Field(min_length=1, max_length=10)] = Field(
-        json_schema_extra=keyed("name")
+        json_schema_extra=list_map_keys("name")
     )
     """The databases."""
     paused: bool = False
     """Change nothing until this is false again."""
 
 
-def cluster_of(spec: PostgresDatabaseSpec, namespace: str) -> Requested:
+def referenced_cluster(spec: PostgresDatabaseSpec, namespace: str) -> ResourceRef:
     """Return the referenced PostgresCluster. `namespace` is that of the PostgresDatabase."""
     reference = spec.cluster_ref
-    return Requested(CLUSTERS.kind, reference.namespace or namespace, reference.name, "clusterRef")
+    return ResourceRef(CLUSTERS.kind, reference.namespace or namespace, reference.name, "clusterRef")
 
 
 def _identities(spec: PostgresDatabaseSpec, _resource: Key, account: str) -> tuple[Identity, ...]:
@@ -219,39 +219,39 @@ def _identities(spec: PostgresDatabaseSpec, _resource: Key, account: str) -> tup
     return tuple(sorted(databases | roles))
 
 
-def _called(claimed: ClaimedIdentity) -> str:
+def _describe_identity(claimed: ClaimedIdentity) -> str:
     return f"{claimed.namespace_class.lower()} {claimed.fqn} on PostgresCluster {claimed.account.name}"
 
 
-def _faults(spec: PostgresDatabaseSpec) -> tuple[str, ...]:
-    return (*_wrong_names(spec), *_twice(spec))
+def _validate(spec: PostgresDatabaseSpec) -> tuple[str, ...]:
+    return (*_reserved_name_errors(spec), *_duplicate_role_errors(spec))
 
 
-def _wrong_names(spec: PostgresDatabaseSpec) -> Iterator[str]:
-    for index, each in enumerate(spec.databases):
-        place = f"spec.databases[{index}]"
-        if fault := names.database_fault(each.name):
-            yield f"{place}.name: {fault}"
-        for field, role in each.role_fields.items():
-            if fault := names.role_fault(role):
-                yield f"{place}.{field}: {fault}"
-        for at, schema in enumerate(each.schemas or ()):
-            if fault := names.schema_fault(schema):
-                yield f"{place}.schemas[{at}]: {fault}"
+def _reserved_name_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
+    for index, entry in enumerate(spec.databases):
+        field_path = f"spec.databases[{index}]"
+        if error := names.database_name_error(entry.name):
+            yield f"{field_path}.name: {error}"
+        for field, role in entry.role_fields.items():
+            if error := names.role_name_error(role):
+                yield f"{field_path}.{field}: {error}"
+        for schema_index, schema in enumerate(entry.schemas or ()):
+            if error := names.schema_name_error(schema):
+                yield f"{field_path}.schemas[{schema_index}]: {error}"
 
 
-def _twice(spec: PostgresDatabaseSpec) -> Iterator[str]:
+def _duplicate_role_errors(spec: PostgresDatabaseSpec) -> Iterator[str]:
     """Yield an error for each role that is named more than once, because its privileges would be ambiguous."""
     seen: dict[str, str] = {}
-    for index, each in enumerate(spec.databases):
-        for field, role in each.role_fields.items():
-            place = f"spec.databases[{index}].{field}"
+    for index, entry in enumerate(spec.databases):
+        for field, role in entry.role_fields.items():
+            field_path = f"spec.databases[{index}].{field}"
             if role in seen:
-                yield f"{place}: {role} is {seen[role]}, too: name another role"
-            seen.setdefault(role, place)
+                yield f"{field_path}: {role} is {seen[role]}, too: name another role"
+            seen.setdefault(role, field_path)
 
 
-DATABASE = Utility(
+DATABASE = CustomKind(
     resource=Resource(
         path=DATABASES,
         spec=PostgresDatabaseSpec,
@@ -259,8 +259,8 @@ DATABASE = Utility(
         short_names=("pgdb",),
         columns=(
             READY,
-            Column("CLUSTER", ".spec.clusterRef.name"),
-            Column("DATABASES", ".spec.databases[*].name", priority=1),
+            PrinterColumn("CLUSTER", ".spec.clusterRef.name"),
+            PrinterColumn("DATABASES", ".spec.databases[*].name", priority=1),
             PHASE,
             *LAST_COLUMNS,
         ),
@@ -269,9 +269,9 @@ DATABASE = Utility(
         selectable=(".spec.clusterRef.name", ".spec.clusterRef.namespace"),
     ),
     domain=Domain.POSTGRES,
-    account=AccountReference(CLUSTERS, cluster_of),
+    account=AccountReference(CLUSTERS, referenced_cluster),
     identities=_identities,
-    faults=_faults,
-    calls=_called,
-    makes=(CNPG_DATABASES,),
+    validate=_validate,
+    format_identity=_describe_identity,
+    child_types=(CNPG_DATABASES,),
 )

@@ -5,10 +5,17 @@ from typing import Literal
 
 from pydantic import Field
 
-from freehold.postgres.common import KeySelector, LocalReference, ObjectReference, Phased, Told, keyed
+from freehold.postgres.common import (
+    AtomicStatus,
+    KeySelector,
+    LocalReference,
+    ObjectReference,
+    PhasedStatus,
+    list_map_keys,
+)
 
 
-class RoleStatus(Told):
+class RoleStatus(AtomicStatus):
     """A role that the cluster is asked for."""
 
     name: str
@@ -19,7 +26,7 @@ class RoleStatus(Told):
     """Whether it is wanted, or to be dropped."""
 
 
-class DatabaseStatus(Told):
+class DatabaseStatus(AtomicStatus):
     """What is known of a database."""
 
     name: str
@@ -44,10 +51,10 @@ class DatabaseStatus(Told):
     """Roles that the cluster is asked for."""
 
 
-class PostgresDatabaseStatus(Phased):
+class PostgresDatabaseStatus(PhasedStatus):
     """What is known of the databases."""
 
     last_transition_time: datetime | None = None
     """When they last began to be made ready."""
-    databases: list[DatabaseStatus] | None = Field(default=None, json_schema_extra=keyed("name"))
+    databases: list[DatabaseStatus] | None = Field(default=None, json_schema_extra=list_map_keys("name"))
     """Each of them."""

@@ -8,7 +8,7 @@ from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 Destinations = Mapping[str, tuple[str, str]]
 """CloudNativePG kind and field path by spec path. An empty field path means the whole object."""
 
-_SETTINGS: Destinations = {
+_SETTINGS_DESTINATIONS: Destinations = {
     "instances": ("Cluster", "spec.instances"),
     "storage": ("Cluster", "spec.storage.size"),
     "walStorage": ("Cluster", "spec.walStorage.size"),
@@ -26,8 +26,8 @@ _SETTINGS: Destinations = {
     "synchronousReplication": ("Cluster", "spec.postgresql.synchronous"),
 }
 
-_CLASS: Destinations = {
-    **{f"config.{field}": place for field, place in _SETTINGS.items()},
+_CLASS_DESTINATIONS: Destinations = {
+    **{f"config.{field}": place for field, place in _SETTINGS_DESTINATIONS.items()},
     "config.monitoring.postgresqlMetrics.enabled": ("Cluster", "spec.inheritedMetadata.annotations"),
     "config.monitoring.connectionPoolerMetrics.enabled": ("Pooler", "spec.template.metadata.annotations"),
     "cnpg.primaryUpdateMethod": ("Cluster", "spec.primaryUpdateMethod"),
@@ -44,8 +44,8 @@ _CLASS: Destinations = {
     "cnpg.topologySpreadConstraints": ("Cluster", "spec.topologySpreadConstraints"),
 }
 
-_CLUSTER: Destinations = {
-    **_SETTINGS,
+_CLUSTER_DESTINATIONS: Destinations = {
+    **_SETTINGS_DESTINATIONS,
     "monitoring.postgresqlMetrics": ("Cluster", "spec.inheritedMetadata.annotations"),
     "monitoring.connectionPoolerMetrics": ("Pooler", "spec.template.metadata.annotations"),
     "monitoring.customQueriesConfigMap": ("Cluster", "spec.monitoring.customQueriesConfigMap"),
@@ -54,15 +54,15 @@ _CLUSTER: Destinations = {
     "hibernated": ("Cluster", "metadata.annotations"),
 }
 
-_ROLES = ("Cluster", "spec.managed.roles")
-_DATABASE: Destinations = {
+_MANAGED_ROLES = ("Cluster", "spec.managed.roles")
+_DATABASE_DESTINATIONS: Destinations = {
     "clusterRef": ("Database", "spec.cluster"),
     "databases[].name": ("Database", "spec.name"),
     "databases[].adminRoleName": ("Database", "spec.owner"),
-    "databases[].rwRoleName": _ROLES,
-    "databases[].readOnlyRole": _ROLES,
-    "databases[].roRoleName": _ROLES,
-    "databases[].passwordConfig": _ROLES,
+    "databases[].rwRoleName": _MANAGED_ROLES,
+    "databases[].readOnlyRole": _MANAGED_ROLES,
+    "databases[].roRoleName": _MANAGED_ROLES,
+    "databases[].passwordConfig": _MANAGED_ROLES,
     **{
         f"databases[].{field}": ("Database", f"spec.{field}")
         for field in (
@@ -74,6 +74,10 @@ _DATABASE: Destinations = {
 }
 
 DESTINATIONS: Mapping[str, Destinations] = MappingProxyType(
-    {CLUSTER_CLASSES.kind: _CLASS, CLUSTERS.kind: _CLUSTER, DATABASES.kind: _DATABASE}
+    {
+        CLUSTER_CLASSES.kind: _CLASS_DESTINATIONS,
+        CLUSTERS.kind: _CLUSTER_DESTINATIONS,
+        DATABASES.kind: _DATABASE_DESTINATIONS,
+    }
 )
 """By kind."""

@@ -8,17 +8,17 @@ from typing import TypeVar
 
 from freehold.kinds.model import Model
 from freehold.postgres import images, pgbouncer, quantities, recovery, setting_faults, versions
-from freehold.postgres.backup_storage import BarmanObjectStore, VolumeSnapshots
+from freehold.postgres.backup_storage import BarmanObjectStore, VolumeSnapshotConfig
 from freehold.postgres.cluster import ClusterMonitoring, PostgresClusterSpec
-from freehold.postgres.clusterclass import ClassMonitoring, Cnpg, Metrics, PostgresClusterClassSpec
-from freehold.postgres.names import Access
-from freehold.postgres.settings import BackupSchedule, PoolerSwitches, Settings, SynchronousReplication
+from freehold.postgres.clusterclass import ClassMonitoring, CnpgConfig, MetricsConfig, PostgresClusterClassSpec
+from freehold.postgres.names import AccessMode
+from freehold.postgres.settings import BackupSchedule, ClusterSettings, PoolerSettings, SynchronousReplication
 
 M = TypeVar("M", bound=Model)
 
 
 @dataclass(frozen=True, slots=True)
-class Effective:
+class EffectiveSpec:
     """A cluster spec merged with its class.
 
     Attributes:
@@ -30,8 +30,8 @@ class Effective:
     """
 
     spec: PostgresClusterSpec
-    settings: Settings
-    cnpg: Cnpg
+    settings: ClusterSettings
+    cnpg: CnpgConfig
     class_version: str
     postgresql_metrics: bool
     pooler_metrics: bool
@@ -49,119 +49,128 @@ class Effective:
     @property
     def image(self) -> str:
         """Container image of the instances."""
-        return self.settings.postgres_image or f"{images.DEFAULT}:{self.version}"
+        return self.settings.postgres_image or f"{images.DEFAULT_IMAGE}:{self.version}"
 
     @property
     def synchronous(self) -> SynchronousReplication | None:
         """Synchronous replication settings, or None if commits wait for no standby."""
-        found = self.settings.synchronous_replication
-        return found if found and found.number else None
+        replication = self.settings.synchronous_replication
+        return replication if replication and replication.number else None
 
     @property
-    def poolers(self) -> tuple[Access, ...]:
+    def poolers(self) -> tuple[AccessMode, ...]:
         """The enabled poolers. The read-only pooler requires standbys."""
-        switches = self.settings.connection_pooler or PoolerSwitches()
-        if not switches.enabled:
+        pooler = self.settings.connection_pooler or PoolerSettings()
+        if not pooler.enabled:
             return ()
-        standbys = switches.read_only is not False and self.instances > 1
-        wanted: dict[Access, bool] = {"rw": switches.read_write is not False, "ro": standbys}
-        return tuple(access for access, there in wanted.items() if there)
+        standbys = pooler.read_only is not False and self.instances > 1
+        enabled: dict[AccessMode, bool] = {"rw": pooler.read_write is not False, "ro": standbys}
+        return tuple(access for access, is_enabled in enabled.items() if is_enabled)
 
     @property
-    def backs_up(self) -> bool:
+    def backup_enabled(self) -> bool:
         """True if backups are enabled."""
         return bool(self.settings.backup and self.settings.backup.enabled)
 
     @property
-    def snapshots(self) -> VolumeSnapshots | None:
+    def snapshots(self) -> VolumeSnapshotConfig | None:
         """Snapshot settings, or None if no snapshot backups are taken."""
-        return self.cnpg.backup.volume_snapshot if self.backs_up and self.cnpg.backup else None
+        return self.cnpg.backup.volume_snapshot if self.backup_enabled and self.cnpg.backup else None
 
     @property
     def archive(self) -> BarmanObjectStore | None:
         """Object storage that receives backups, or None."""
-        return self.cnpg.backup.barman_object_store if self.backs_up and self.cnpg.backup else None
+        return self.cnpg.backup.barman_object_store if self.backup_enabled and self.cnpg.backup else None
 
     @property
     def object_store(self) -> BarmanObjectStore | None:
         """Object storage used for backups or for bootstrapping, or None."""
         source = self.spec.bootstrap_from
-        reads = source is not None and source.archive is not None
-        return self.cnpg.backup.barman_object_store if (self.backs_up or reads) and self.cnpg.backup else None
+        reads_archive = source is not None and source.archive is not None
+        return (
+            self.cnpg.backup.barman_object_store
+            if (self.backup_enabled or reads_archive) and self.cnpg.backup
+            else None
+        )
 
 
-def merge(class_: PostgresClusterClassSpec, cluster: PostgresClusterSpec) -> Effective:
+def merge_with_class(class_: PostgresClusterClassSpec, cluster: PostgresClusterSpec) -> EffectiveSpec:
     """Merge a cluster spec over its class.
 
     A list or map in the cluster replaces that of the class, even if it is empty. Pooler, backup and monitoring settings
     are merged field by field.
     """
     config = class_.config
-    chosen = {
-        name: getattr(config, name) if (own := getattr(cluster, name)) is None else own
-        for name in Settings.model_fields
+    merged = {
+        name: getattr(config, name) if (override := getattr(cluster, name)) is None else override
+        for name in ClusterSettings.model_fields
     }
-    chosen["connection_pooler"] = _over(config.connection_pooler or PoolerSwitches(), cluster.connection_pooler)
-    chosen["backup"] = _over(config.backup or BackupSchedule(), cluster.backup)
-    given, switches = config.monitoring or ClassMonitoring(), cluster.monitoring or ClusterMonitoring()
-    return Effective(
+    merged["connection_pooler"] = _overlay(config.connection_pooler or PoolerSettings(), cluster.connection_pooler)
+    merged["backup"] = _overlay(config.backup or BackupSchedule(), cluster.backup)
+    class_monitoring, cluster_monitoring = (
+        config.monitoring or ClassMonitoring(),
+        cluster.monitoring or ClusterMonitoring(),
+    )
+    return EffectiveSpec(
         cluster,
-        Settings.model_construct(None, **chosen),
-        class_.cnpg or Cnpg(),
+        ClusterSettings.model_construct(None, **merged),
+        class_.cnpg or CnpgConfig(),
         config.postgres_version,
-        _chosen(switches.postgresql_metrics, given.postgresql_metrics),
-        _chosen(switches.connection_pooler_metrics, given.connection_pooler_metrics),
+        _metrics_enabled(cluster_monitoring.postgresql_metrics, class_monitoring.postgresql_metrics),
+        _metrics_enabled(cluster_monitoring.connection_pooler_metrics, class_monitoring.connection_pooler_metrics),
     )
 
 
-def _over(given: M, own: M | None) -> M:
+def _overlay(base: M, override: M | None) -> M:
     """Return `base` with the fields that are set in `override`."""
-    return given.model_copy(update={name: value for name, value in own or () if value is not None})
+    return base.model_copy(update={name: value for name, value in override or () if value is not None})
 
 
-def _chosen(own: bool | None, given: Metrics | None) -> bool:
-    return own if own is not None else bool(given and given.enabled)
+def _metrics_enabled(override: bool | None, base: MetricsConfig | None) -> bool:
+    return override if override is not None else bool(base and base.enabled)
 
 
-def faults(effective: Effective, name: str) -> tuple[str, ...]:
+def effective_errors(effective: EffectiveSpec, name: str) -> tuple[str, ...]:
     """Return the validation errors of a merged spec. Each is fixed in either the cluster or its class."""
     pooler = effective.cnpg.connection_pooler
     return (
-        *setting_faults.faults(effective.settings, "spec"),
-        *setting_faults.joint_faults(effective.settings, effective.image, effective.version),
-        *_of_name(name),
-        *_of_instances(effective),
-        *_of_poolers(effective),
-        *pgbouncer.faults((pooler.config or {}) if pooler else {}, "cnpg.connectionPooler.config of the class"),
-        *_of_backups(effective),
-        *_of_source(effective, name),
+        *setting_faults.settings_errors(effective.settings, "spec"),
+        *setting_faults.cross_field_errors(effective.settings, effective.image, effective.version),
+        *_name_errors(name),
+        *_instance_errors(effective),
+        *_pooler_errors(effective),
+        *pgbouncer.pgbouncer_errors(
+            (pooler.config or {}) if pooler else {}, "cnpg.connectionPooler.config of the class"
+        ),
+        *_backup_errors(effective),
+        *_source_errors(effective, name),
     )
 
 
-def _of_name(name: str) -> Iterator[str]:
+def _name_errors(name: str) -> Iterator[str]:
     if (other := name.removesuffix("-pooler")) != name:
         yield f"metadata.name: {name} would take the Services of the poolers of a cluster {other}: choose another name"
 
 
-def _of_instances(effective: Effective) -> Iterator[str]:
+def _instance_errors(effective: EffectiveSpec) -> Iterator[str]:
     if effective.cnpg.primary_update_method == "switchover" and effective.instances == 1:
         yield (
             "spec.instances: 1 leaves no standby to switch over to, as the class has it done at updates "
             "(cnpg.primaryUpdateMethod): set it to 2 or more"
         )
-    own, least = versions.parse(effective.version), versions.parse(effective.class_version)
-    common = min(len(own), len(least))
-    if own[:common] < least[:common]:
+    version, minimum = versions.parse_version(effective.version), versions.parse_version(effective.class_version)
+    common = min(len(version), len(minimum))
+    if version[:common] < minimum[:common]:
         yield (
             f"spec.postgresVersion: {effective.version} is older than the class's {effective.class_version}: leave it "
             "out, or use a class that has the older version"
         )
 
 
-def _of_poolers(effective: Effective) -> Iterator[str]:
-    switches = effective.settings.connection_pooler or PoolerSwitches()
+def _pooler_errors(effective: EffectiveSpec) -> Iterator[str]:
+    pooler = effective.settings.connection_pooler or PoolerSettings()
     metrics = effective.spec.monitoring
-    if not switches.enabled:
+    if not pooler.enabled:
         if metrics and metrics.connection_pooler_metrics:
             yield (
                 "spec.monitoring.connectionPoolerMetrics: there is no pooler to scrape: set "
@@ -173,7 +182,7 @@ def _of_poolers(effective: Effective) -> Iterator[str]:
             "spec.connectionPooler.enabled: the class doesn't say how poolers are set up (cnpg.connectionPooler): set "
             "it to false, or use another class"
         )
-    if switches.read_only and effective.instances == 1:
+    if pooler.read_only and effective.instances == 1:
         yield (
             "spec.connectionPooler.readOnly: there are no standbys with 1 instance: leave it out, or set "
             "spec.instances to 2 or more"
@@ -185,8 +194,8 @@ def _of_poolers(effective: Effective) -> Iterator[str]:
         )
 
 
-def _of_backups(effective: Effective) -> Iterator[str]:
-    if not effective.backs_up:
+def _backup_errors(effective: EffectiveSpec) -> Iterator[str]:
+    if not effective.backup_enabled:
         return
     if not (effective.settings.backup and effective.settings.backup.schedule):
         yield "spec.backup.schedule: it is needed while backups are enabled: write when, as in 0 2 * * *"
@@ -197,11 +206,11 @@ def _of_backups(effective: Effective) -> Iterator[str]:
         )
 
 
-def _of_source(effective: Effective, name: str) -> Iterator[str]:
+def _source_errors(effective: EffectiveSpec, name: str) -> Iterator[str]:
     source = effective.spec.bootstrap_from
     if source is None:
         return
-    yield from recovery.faults(source)
+    yield from recovery.bootstrap_source_errors(source)
     if source.archive and effective.object_store is None:
         yield (
             "spec.bootstrapFrom: the class has no object storage to read from (cnpg.backup.barmanObjectStore): use a "
@@ -222,32 +231,32 @@ def _of_source(effective: Effective, name: str) -> Iterator[str]:
         )
 
 
-def refused_change(before: Effective, after: Effective) -> tuple[str, ...]:
+def update_errors(before: EffectiveSpec, after: EffectiveSpec) -> tuple[str, ...]:
     """Return errors for volumes that an update would shrink or remove, including sizes inherited from the class."""
     return tuple(
-        fault
+        error
         for field, old, new in (
             ("storage", before.settings.storage, after.settings.storage),
             ("walStorage", before.settings.wal_storage, after.settings.wal_storage),
         )
-        if (fault := _shrunk(field, old, new))
+        if (error := _shrink_error(field, old, new))
     )
 
 
-def _shrunk(field: str, old: str | None, new: str | None) -> str | None:
-    if old is None or (new is not None and quantities.parse(new) >= quantities.parse(old)):
+def _shrink_error(field: str, old: str | None, new: str | None) -> str | None:
+    if old is None or (new is not None and quantities.parse_quantity(new) >= quantities.parse_quantity(old)):
         return None
     return (
         f"spec.{field}: {new or 'nothing'} is less than the {old} that there is: volumes only grow; set {old} or more"
     )
 
 
-def advice(effective: Effective) -> tuple[str, ...]:
+def effective_warnings(effective: EffectiveSpec) -> tuple[str, ...]:
     """Return warnings about valid but risky settings."""
-    return tuple(_advised(effective))
+    return tuple(_iter_warnings(effective))
 
 
-def _advised(effective: Effective) -> Iterator[str]:
+def _iter_warnings(effective: EffectiveSpec) -> Iterator[str]:
     synchronous = effective.synchronous
     if synchronous and synchronous.data_durability == "required" and synchronous.number == effective.instances - 1:
         yield (
@@ -260,6 +269,6 @@ def _advised(effective: Effective) -> Iterator[str]:
             "cnpg.backup.barmanObjectStore, too"
         )
     for index, line in enumerate(effective.settings.pg_hba or ()):
-        words = line.split()
-        if "trust" in words and words[0] != "local":
+        fields = line.split()
+        if "trust" in fields and fields[0] != "local":
             yield f"spec.pgHBA[{index}]: trust lets anybody in from there without a password: use scram-sha-256"

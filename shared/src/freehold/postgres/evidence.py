@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from enum import Enum
 
 from freehold.claims import ClaimSpec
-from freehold.sql import Sql, words
+from freehold.sql import Sql, keywords
 
-QUERY: Sql = words(
+OBJECTS_QUERY: Sql = keywords(
     "SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner, "
     "datallowconn AS open, datistemplate AS template, false AS privileged FROM pg_catalog.pg_database "
     "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
@@ -18,7 +18,7 @@ QUERY: Sql = words(
 
 
 @dataclass(frozen=True, slots=True)
-class Observed:
+class CatalogObject:
     """An existing database or role.
 
     Attributes:
@@ -31,36 +31,38 @@ class Observed:
 
     oid: int
     owner: str = ""
-    open: bool = True
+    can_connect: bool = True
     template: bool = False
     privileged: bool = False
 
-    def uid(self, server: str) -> str:
+    def uid(self, cluster_uid: str) -> str:
         """Return the identifier that a claim stores as proof of ownership."""
-        return f"{server}/{self.oid}"
+        return f"{cluster_uid}/{self.oid}"
 
 
-Observation = Mapping[tuple[str, str], Observed]
+CatalogObjects = Mapping[tuple[str, str], CatalogObject]
 """All databases and roles of a server, keyed by (namespace class, name)."""
 
 
-class Standing(Enum):
+class OwnershipState(Enum):
     """Relationship between a database or role and the holder of its claim."""
 
     ABSENT = "it isn't there, and wasn't, or we have dropped it"
-    VANISHED = "it was ours, and somebody else has dropped it"
-    OURS = "the evidence is of this very one"
-    MADE = "it was made at our request, and the claim has yet to say so"
+    MISSING = "it was ours, and somebody else has dropped it"
+    OWNED = "the evidence is of this very one"
+    CREATED = "it was made at our request, and the claim has yet to say so"
     FOREIGN = "it is there, and never was ours"
     REPLACED = "another one is in the place of ours"
 
 
-def proven_on(claim: ClaimSpec, server: str) -> bool:
+def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:
     """Return True if the claim proves ownership of a database or role in the provisioner's cluster with this UID."""
-    return claim.evidence is not None and (claim.evidence.uid or "").startswith(f"{server}/")
+    return claim.evidence is not None and (claim.evidence.uid or "").startswith(f"{cluster_uid}/")
 
 
-def standing(claim: ClaimSpec | None, found: Observed | None, server: str, *, requested: bool) -> Standing:
+def classify_ownership(
+    claim: ClaimSpec | None, observed: CatalogObject | None, cluster_uid: str, *, requested: bool
+) -> OwnershipState:
     """Return the ownership state of a database or role.
 
     Args:
@@ -70,12 +72,12 @@ def standing(claim: ClaimSpec | None, found: Observed | None, server: str, *, re
         requested: True if the object appears to have been created by the provisioner at our request.
     """
     proof = claim.evidence.uid if claim and claim.evidence else None
-    had = claim is not None and proven_on(claim, server)
-    if found is None:
-        return Standing.VANISHED if had and claim and claim.intent is None else Standing.ABSENT
-    if proof == found.uid(server):
-        return Standing.OURS
+    was_owned = claim is not None and has_proof_in_cluster(claim, cluster_uid)
+    if observed is None:
+        return OwnershipState.MISSING if was_owned and claim and claim.intent is None else OwnershipState.ABSENT
+    if proof == observed.uid(cluster_uid):
+        return OwnershipState.OWNED
     # The provisioner recreates a missing role without notice. It creates a database only once.
-    if claim and requested and (claim.mark is not None or (had and not found.owner)):
-        return Standing.MADE
-    return Standing.REPLACED if had else Standing.FOREIGN
+    if claim and requested and (claim.mark is not None or (was_owned and not observed.owner)):
+        return OwnershipState.CREATED
+    return OwnershipState.REPLACED if was_owned else OwnershipState.FOREIGN

@@ -15,14 +15,14 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold.postgres import names
 from freehold.postgres.cluster_status import RoleConflict, RoleOwner
-from freehold.postgres.cnpg_cluster import ROLES
-from freehold.postgres.normal_form import changes
+from freehold.postgres.cnpg_cluster import ROLE_FIELDS
+from freehold.postgres.normal_form import build_merge_patch
 
 PRESENT, ABSENT = "present", "absent"
 
 
 @dataclass(frozen=True, slots=True)
-class Intent:
+class RoleIntent:
     """A PostgresDatabase's request for one role.
 
     Attributes:
@@ -34,11 +34,11 @@ class Intent:
     role: str
     secret: str
     exists: bool = True
-    adopts: bool = False
+    owned: bool = False
 
 
 @dataclass(frozen=True, slots=True)
-class Claimant:
+class RoleRequester:
     """A PostgresDatabase and its role requests.
 
     Attributes:
@@ -48,21 +48,21 @@ class Claimant:
 
     owner: RoleOwner
     created: datetime
-    intents: tuple[Intent, ...] | None
+    intents: tuple[RoleIntent, ...] | None
 
     @property
-    def age(self) -> tuple[datetime, str]:
+    def sort_key(self) -> tuple[datetime, str]:
         """Key that sorts the oldest resource first."""
         return self.created, self.owner.uid
 
-    def intent(self, role: str) -> Intent | None:
+    def intent(self, role: str) -> RoleIntent | None:
         """Return the request for a role, or None. If the role moves between databases, the request to keep it wins."""
-        found = [each for each in self.intents or () if each.role == role]
-        return min(found, key=lambda each: (not each.exists, each.secret)) if found else None
+        matches = [each for each in self.intents or () if each.role == role]
+        return min(matches, key=lambda each: (not each.exists, each.secret)) if matches else None
 
 
 @dataclass(frozen=True, slots=True)
-class Known:
+class RoleState:
     """Current state of a cluster's roles.
 
     Attributes:
@@ -75,9 +75,9 @@ class Known:
 
     owners: Mapping[str, RoleOwner]
     listed: Sequence[Mapping[str, Any]] = ()
-    gone: Collection[str] = frozenset()
+    deleted_uids: Collection[str] = frozenset()
     missing: Collection[str] = frozenset()
-    strangers: Collection[str] = frozenset()
+    existing: Collection[str] = frozenset()
 
     def item(self, role: str) -> Mapping[str, Any] | None:
         """Return the role's item in the list, or None."""
@@ -85,7 +85,7 @@ class Known:
 
 
 @dataclass(frozen=True, slots=True)
-class Arbitration:
+class MergedRoles:
     """Result of merging role requests.
 
     Attributes:
@@ -97,124 +97,128 @@ class Arbitration:
     items: tuple[Mapping[str, Any], ...]
     owners: Mapping[str, RoleOwner]
     conflicts: tuple[RoleConflict, ...]
-    refused: Mapping[str, str]
+    rejected: Mapping[str, str]
 
-    def change(self, live: Object) -> dict[str, Any] | None:
+    def build_patch(self, live: Object) -> dict[str, Any] | None:
         """Return the patch that writes the role list to the Cluster, or None if it is up to date."""
-        return changes(ROLES, {"spec": {"managed": {"roles": [dict(each) for each in self.items]}}}, live)
+        return build_merge_patch(
+            ROLE_FIELDS, {"spec": {"managed": {"roles": [dict(each) for each in self.items]}}}, live
+        )
 
 
 @dataclass(slots=True)
-class _Ledger:
+class _MergeBuilder:
     items: dict[str, Mapping[str, Any]] = field(default_factory=dict)
     owners: dict[str, RoleOwner] = field(default_factory=dict)
     conflicts: list[RoleConflict] = field(default_factory=list)
-    refused: dict[str, str] = field(default_factory=dict)
+    rejected: dict[str, str] = field(default_factory=dict)
 
 
-def arbitrate(claimants: Iterable[Claimant], known: Known) -> Arbitration:
+def merge_roles(requesters: Iterable[RoleRequester], state: RoleState) -> MergedRoles:
     """Assign each role to an owner and build the role list. The order of `requesters` does not matter."""
-    ordered = sorted(claimants, key=lambda each: each.age)
-    ledger = _Ledger()
-    asked = {intent.role for each in ordered for intent in each.intents or ()}
-    for role in sorted(asked | known.owners.keys()):
-        _decide(role, ordered, known, ledger)
-    ours = ledger.items.keys() | ledger.owners.keys() | known.owners.keys()
-    theirs = {str(each.get("name")): each for each in known.listed if each.get("name") not in ours}
-    items = theirs | ledger.items
-    return Arbitration(
+    ordered = sorted(requesters, key=lambda each: each.sort_key)
+    builder = _MergeBuilder()
+    requested = {intent.role for each in ordered for intent in each.intents or ()}
+    for role in sorted(requested | state.owners.keys()):
+        _merge_role(role, ordered, state, builder)
+    ours = builder.items.keys() | builder.owners.keys() | state.owners.keys()
+    foreign_items = {str(each.get("name")): each for each in state.listed if each.get("name") not in ours}
+    items = foreign_items | builder.items
+    return MergedRoles(
         items=tuple(items[role] for role in sorted(items)),
-        owners=ledger.owners,
-        conflicts=tuple(ledger.conflicts),
-        refused=ledger.refused,
+        owners=builder.owners,
+        conflicts=tuple(builder.conflicts),
+        rejected=builder.rejected,
     )
 
 
-def _decide(role: str, claimants: Sequence[Claimant], known: Known, ledger: _Ledger) -> None:
-    if fault := names.role_fault(role):
-        ledger.refused[role] = fault
+def _merge_role(role: str, requesters: Sequence[RoleRequester], state: RoleState, builder: _MergeBuilder) -> None:
+    if error := names.role_name_error(role):
+        builder.rejected[role] = error
         return
-    incumbent = known.owners.get(role)
-    if incumbent is not None and not _released(role, incumbent, claimants, known):
-        _hold(role, incumbent, claimants, known, ledger)
+    current_owner = state.owners.get(role)
+    if current_owner is not None and not _is_released(role, current_owner, requesters, state):
+        _assign(role, current_owner, requesters, state, builder)
         return
-    asking = [each for each in claimants if _asks(each, role, known)]
+    candidates = [each for each in requesters if _is_candidate(each, role, state)]
     # A released role still exists and was created for another resource, so it counts as foreign.
-    stranger = incumbent is not None or role in known.strangers or known.item(role) is not None
-    winner = next((each for each in asking if _evidence(each, role, known)), None)
-    winner = winner or next((each for each in asking if not stranger or _adopts(each, role)), None)
+    foreign = current_owner is not None or role in state.existing or state.item(role) is not None
+    winner = next((each for each in candidates if _is_listed_with_secret(each, role, state)), None)
+    winner = winner or next((each for each in candidates if not foreign or _has_proof(each, role)), None)
     if winner is not None:
-        _hold(role, winner.owner, claimants, known, ledger)
-    elif asking:
-        ledger.refused[role] = (
+        _assign(role, winner.owner, requesters, state, builder)
+    elif candidates:
+        builder.rejected[role] = (
             f"role {role} is there already and isn't ours: choose another name, or set adoptionPolicy to adopt"
         )
 
 
-def _released(role: str, owner: RoleOwner, claimants: Sequence[Claimant], known: Known) -> bool:
-    if owner.uid in known.gone:
+def _is_released(role: str, owner: RoleOwner, requesters: Sequence[RoleRequester], state: RoleState) -> bool:
+    if owner.uid in state.deleted_uids:
         return True
-    holder = _find(owner, claimants)
+    holder = _find_requester(owner, requesters)
     return holder is not None and holder.intents is not None and holder.intent(role) is None
 
 
-def _hold(role: str, owner: RoleOwner, claimants: Sequence[Claimant], known: Known, ledger: _Ledger) -> None:
+def _assign(
+    role: str, owner: RoleOwner, requesters: Sequence[RoleRequester], state: RoleState, builder: _MergeBuilder
+) -> None:
     """Record a role's owner and list item, and a conflict for every other resource that requests it."""
-    holder = _find(owner, claimants)
-    item = _item(role, holder, known)
-    if item is None and holder and _drops(holder, role):
+    holder = _find_requester(owner, requesters)
+    item = _build_item(role, holder, state)
+    if item is None and holder and _requests_drop(holder, role):
         return
-    ledger.owners[role] = owner
+    builder.owners[role] = owner
     if item is not None:
-        ledger.items[role] = item
-    ledger.conflicts += [
+        builder.items[role] = item
+    builder.conflicts += [
         RoleConflict(role=role, claimed_by=owner, attempted_by=each.owner)
-        for each in claimants
-        if each.owner.uid != owner.uid and _wants(each, role)
+        for each in requesters
+        if each.owner.uid != owner.uid and _requests_presence(each, role)
     ]
 
 
-def _item(role: str, holder: Claimant | None, known: Known) -> Mapping[str, Any] | None:
+def _build_item(role: str, holder: RoleRequester | None, state: RoleState) -> Mapping[str, Any] | None:
     """Return the list item for a role, or None if it needs none."""
     intent = holder.intent(role) if holder else None
-    found = known.item(role)
+    listed = state.item(role)
     if intent is None:
-        return found
+        return listed
     if intent.exists:
         return {"name": role, "ensure": PRESENT, "login": True, "passwordSecret": {"name": intent.secret}}
     # While the role is listed as present, CloudNativePG may be about to create it.
-    if role in known.missing and (found is None or found.get("ensure") == ABSENT):
+    if role in state.missing and (listed is None or listed.get("ensure") == ABSENT):
         return None
     return {"name": role, "ensure": ABSENT}
 
 
-def _asks(claimant: Claimant, role: str, known: Known) -> bool:
-    intent = claimant.intent(role)
-    return intent is not None and (intent.exists or intent.adopts or _evidence(claimant, role, known))
+def _is_candidate(requester: RoleRequester, role: str, state: RoleState) -> bool:
+    intent = requester.intent(role)
+    return intent is not None and (intent.exists or intent.owned or _is_listed_with_secret(requester, role, state))
 
 
-def _evidence(claimant: Claimant, role: str, known: Known) -> bool:
+def _is_listed_with_secret(requester: RoleRequester, role: str, state: RoleState) -> bool:
     """Return True if the role is listed with the requester's Secret, which means we wrote it and lost the status."""
-    intent, found = claimant.intent(role), known.item(role)
-    secret = (found or {}).get("passwordSecret") or {}
+    intent, listed = requester.intent(role), state.item(role)
+    secret = (listed or {}).get("passwordSecret") or {}
     return intent is not None and secret.get("name") == intent.secret
 
 
-def _adopts(claimant: Claimant, role: str) -> bool:
-    intent = claimant.intent(role)
-    return intent is not None and intent.adopts
+def _has_proof(requester: RoleRequester, role: str) -> bool:
+    intent = requester.intent(role)
+    return intent is not None and intent.owned
 
 
-def _wants(claimant: Claimant, role: str) -> bool:
-    intent = claimant.intent(role)
+def _requests_presence(requester: RoleRequester, role: str) -> bool:
+    intent = requester.intent(role)
     return intent is not None and intent.exists
 
 
-def _drops(claimant: Claimant, role: str) -> bool:
-    intent = claimant.intent(role)
+def _requests_drop(requester: RoleRequester, role: str) -> bool:
+    intent = requester.intent(role)
     return intent is not None and not intent.exists
 
 
-def _find(owner: RoleOwner, claimants: Sequence[Claimant]) -> Claimant | None:
+def _find_requester(owner: RoleOwner, requesters: Sequence[RoleRequester]) -> RoleRequester | None:
     """Find the owner by UID. A recreated resource with the same name is a different owner."""
-    return next((each for each in claimants if each.owner.uid == owner.uid), None)
+    return next((each for each in requesters if each.owner.uid == owner.uid), None)

@@ -6,19 +6,19 @@ from typing import Literal
 from freehold.identity import digest
 from freehold.kinds.resource import Rule
 
-LONGEST_NAME = 50
+MAX_NAME_LENGTH = 50
 """Maximum length of a resource name. This is CloudNativePG's limit, and child names add suffixes."""
 
-_LONGEST_SCHEDULE = 63 - len("-20260930021500")
+_MAX_SCHEDULE_NAME_LENGTH = 63 - len("-20260930021500")
 """CloudNativePG names a Backup after its schedule plus a timestamp, and uses both names as label values."""
 
-LABEL = r"^[a-z]([-a-z0-9]*[a-z0-9])?$"
+NAME_PATTERN = r"^[a-z]([-a-z0-9]*[a-z0-9])?$"
 """Resource names must be RFC 1035 labels, because Services are named after them."""
 
 NAME_RULES = (
     Rule(
-        f"size(self.metadata.name) <= {LONGEST_NAME} && self.metadata.name.matches('{LABEL}')",
-        f"metadata.name must have at most {LONGEST_NAME} characters, begin with a small letter, and hold but small "
+        f"size(self.metadata.name) <= {MAX_NAME_LENGTH} && self.metadata.name.matches('{NAME_PATTERN}')",
+        f"metadata.name must have at most {MAX_NAME_LENGTH} characters, begin with a small letter, and hold but small "
         "letters, digits and hyphens: objects made for it are named after it",
     ),
 )
@@ -29,7 +29,7 @@ _RESERVED_DATABASES = frozenset({"postgres", "template0", "template1"})
 _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 
 
-def role_fault(name: str) -> str | None:
+def role_name_error(name: str) -> str | None:
     """Return an error if the role name is reserved, otherwise None.
 
     A single reserved name makes CloudNativePG reject all roles of the cluster.
@@ -40,24 +40,24 @@ def role_fault(name: str) -> str | None:
     return f"{name} begins with {prefix}, which is reserved: name another role" if prefix else None
 
 
-def database_fault(name: str) -> str | None:
+def database_name_error(name: str) -> str | None:
     """Return an error if the database name is reserved, otherwise None."""
     return f"{name} is a database of PostgreSQL's own: name another one" if name in _RESERVED_DATABASES else None
 
 
-def schema_fault(name: str) -> str | None:
+def schema_name_error(name: str) -> str | None:
     """Return an error if the schema name is reserved, otherwise None."""
     if name in _RESERVED_SCHEMAS or name.startswith("pg_"):
         return f"{name} is a schema of PostgreSQL's own, which is there already: take it out"
     return None
 
 
-DOMAIN = "svc.cluster.local"
+SERVICE_DOMAIN = "svc.cluster.local"
 
-Access = Literal["rw", "ro"]
+AccessMode = Literal["rw", "ro"]
 """Target of an endpoint: the primary (`rw`) or only the standbys (`ro`)."""
 
-Part = Literal["admin", "rw", "ro"]
+RoleType = Literal["admin", "rw", "ro"]
 """The roles of a database: owner, read-write and read-only."""
 
 
@@ -72,34 +72,34 @@ class ClusterNames:
     namespace: str
     cluster: str
 
-    def pooler(self, access: Access) -> str:
+    def pooler(self, access: AccessMode) -> str:
         """Return the name of a Pooler and its Service."""
         return f"{self.cluster}-pooler-{access}"
 
-    def service(self, access: Access | Literal["r"]) -> str:
+    def service(self, access: AccessMode | Literal["r"]) -> str:
         """Return the name of a Service that CloudNativePG creates. `r` targets any instance."""
         return f"{self.cluster}-{access}"
 
     def host(self, service: str) -> str:
         """Return the DNS name of a Service."""
-        return f"{service}.{self.namespace}.{DOMAIN}"
+        return f"{service}.{self.namespace}.{SERVICE_DOMAIN}"
 
     @property
     def snapshot_backup(self) -> str:
         """Name of the ScheduledBackup for volume snapshots."""
-        return self._schedule("backup")
+        return self._schedule_name("backup")
 
     @property
     def archive_backup(self) -> str:
         """Name of the ScheduledBackup for object storage."""
-        return self._schedule("backup-objectstore")
+        return self._schedule_name("backup-objectstore")
 
-    def _schedule(self, suffix: str) -> str:
+    def _schedule_name(self, suffix: str) -> str:
         name = f"{self.cluster}-{suffix}"
-        if len(name) <= _LONGEST_SCHEDULE:
+        if len(name) <= _MAX_SCHEDULE_NAME_LENGTH:
             return name
         end = f"-{digest(self.cluster)[:6]}-{suffix}"
-        return self.cluster[: _LONGEST_SCHEDULE - len(end)] + end
+        return self.cluster[: _MAX_SCHEDULE_NAME_LENGTH - len(end)] + end
 
     @property
     def object_store(self) -> str:
@@ -135,7 +135,7 @@ class DatabaseNames:
     cluster_namespace: str
 
     @property
-    def foreign(self) -> bool:
+    def cross_namespace(self) -> bool:
         """True if the cluster is in another namespace, where owner references to the PostgresDatabase do not work."""
         return self.namespace != self.cluster_namespace
 
@@ -143,18 +143,18 @@ class DatabaseNames:
     def cnpg_database(self) -> str:
         """Name of the CloudNativePG Database, in the cluster's namespace."""
         base = f"{self.resource}-{self.database}"
-        return f"{base}-{digest(self.namespace)[:8]}" if self.foreign else base
+        return f"{base}-{digest(self.namespace)[:8]}" if self.cross_namespace else base
 
-    def role_secret(self, part: Part) -> str:
+    def role_secret(self, role_type: RoleType) -> str:
         """Return the name of the password Secret that CloudNativePG reads, in the cluster's namespace."""
-        return f"{self.cnpg_database}-{part}"
+        return f"{self.cnpg_database}-{role_type}"
 
-    def application_secret(self, part: Part) -> str:
+    def application_secret(self, role_type: RoleType) -> str:
         """Return the name of the Secret that applications read, in the PostgresDatabase's namespace.
 
         This is the role Secret itself, or a synchronized copy if the namespaces differ.
         """
-        return f"{self.resource}-{self.database}-{part}"
+        return f"{self.resource}-{self.database}-{role_type}"
 
     @property
     def config_map(self) -> str:

@@ -7,33 +7,33 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Object
 
 CNPG_GROUP = "postgresql.cnpg.io"
 """API group of CloudNativePG, also used as its provisioner name."""
 
-CNPG_CLUSTERS = GroupResource(CNPG_GROUP, "v1", "clusters", "Cluster")
-POOLERS = GroupResource(CNPG_GROUP, "v1", "poolers", "Pooler")
-SCHEDULED_BACKUPS = GroupResource(CNPG_GROUP, "v1", "scheduledbackups", "ScheduledBackup")
-BACKUPS = GroupResource(CNPG_GROUP, "v1", "backups", "Backup")
-CNPG_DATABASES = GroupResource(CNPG_GROUP, "v1", "databases", "Database")
-OBJECT_STORES = GroupResource("barmancloud.cnpg.io", "v1", "objectstores", "ObjectStore")
+CNPG_CLUSTERS = ResourceType(CNPG_GROUP, "v1", "clusters", "Cluster")
+POOLERS = ResourceType(CNPG_GROUP, "v1", "poolers", "Pooler")
+SCHEDULED_BACKUPS = ResourceType(CNPG_GROUP, "v1", "scheduledbackups", "ScheduledBackup")
+BACKUPS = ResourceType(CNPG_GROUP, "v1", "backups", "Backup")
+CNPG_DATABASES = ResourceType(CNPG_GROUP, "v1", "databases", "Database")
+OBJECT_STORES = ResourceType("barmancloud.cnpg.io", "v1", "objectstores", "ObjectStore")
 
-LABELS: Mapping[str, str] = {"app.kubernetes.io/managed-by": "freehold-postgres"}
-RELOAD: Mapping[str, str] = {"cnpg.io/reload": "true"}
+MANAGED_BY_LABELS: Mapping[str, str] = {"app.kubernetes.io/managed-by": "freehold-postgres"}
+RELOAD_LABEL: Mapping[str, str] = {"cnpg.io/reload": "true"}
 """Label that makes CloudNativePG reload a Secret or ConfigMap when it changes."""
 
 
 @dataclass(frozen=True, slots=True)
-class Owner:
+class ChildOwner:
     """The resource that owns a child object.
 
     Attributes:
         claim: Owner reference to the claim that the resource holds on its children, or None if there is none.
     """
 
-    path: GroupResource
+    resource_type: ResourceType
     namespace: str
     name: str
     uid: str
@@ -43,8 +43,8 @@ class Owner:
     def reference(self) -> dict[str, Any]:
         """The controller owner reference."""
         return {
-            "apiVersion": self.path.api_version,
-            "kind": self.path.kind,
+            "apiVersion": self.resource_type.api_version,
+            "kind": self.resource_type.kind,
             "name": self.name,
             "uid": self.uid,
             "controller": True,
@@ -61,14 +61,14 @@ class Owner:
         return [self.reference, *([self.claim] if self.claim else [])]
 
 
-def made(
-    path: GroupResource,
+def build_child(
+    resource_type: ResourceType,
     name: str,
-    owner: Owner,
+    owner: ChildOwner,
     *,
     labels: Mapping[str, str] | None = None,
     annotations: Mapping[str, str] | None = None,
-    **parts: Any,
+    **fields: Any,
 ) -> dict[str, Any]:
     """Build the manifest of a child object in the owner's namespace.
 
@@ -79,11 +79,11 @@ def made(
     metadata: dict[str, Any] = {
         "name": name,
         "namespace": owner.namespace,
-        "labels": {**LABELS, **(labels or {})},
+        "labels": {**MANAGED_BY_LABELS, **(labels or {})},
         **({"annotations": dict(annotations)} if annotations else {}),
         "ownerReferences": owner.references,
     }
-    return {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata, **parts}
+    return {"apiVersion": resource_type.api_version, "kind": resource_type.kind, "metadata": metadata, **fields}
 
 
 def controller_of(live: Object) -> Mapping[str, Any] | None:
@@ -92,11 +92,11 @@ def controller_of(live: Object) -> Mapping[str, Any] | None:
     return next((each for each in references if each.get("controller")), None)
 
 
-def present(**fields: Any) -> dict[str, Any]:
+def omit_none(**fields: Any) -> dict[str, Any]:
     """Return the keyword arguments whose value is not None."""
     return {name: value for name, value in fields.items() if value is not None}
 
 
-def encoded(data: Mapping[str, str]) -> dict[str, str]:
+def encode_secret_data(data: Mapping[str, str]) -> dict[str, str]:
     """Base64-encode the values for the `data` field of a Secret."""
     return {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}

@@ -14,24 +14,24 @@ from enum import Enum
 from typing import Any
 
 from freehold.kube.objects import Object
-from freehold.postgres.objects import Owner, controller_of
+from freehold.postgres.objects import ChildOwner, controller_of
 
 
 class Ownership(Enum):
     """Whose an object is."""
 
-    OURS = "OURS"
+    OWNED = "OURS"
     """The object has our owner reference or owner label."""
-    RETURNING = "RETURNING"
+    RETAINED = "RETURNING"
     """The object is unowned but was ours. It is reclaimed."""
-    ADOPTED = "ADOPTED"
+    ADOPTABLE = "ADOPTED"
     """The object is unowned and the spec allows adoption."""
-    TAKEN = "TAKEN"
+    FOREIGN = "TAKEN"
     """The object must not be modified."""
 
 
 @dataclass(frozen=True, slots=True)
-class Judgement:
+class OwnershipCheck:
     """Result of an ownership check.
 
     Attributes:
@@ -39,10 +39,12 @@ class Judgement:
     """
 
     ownership: Ownership
-    why: str = ""
+    message: str = ""
 
 
-def judge(live: Object, owner: Owner, evidence: str | None, *, adopts: bool, restores: bool = False) -> Judgement:
+def check_cluster_ownership(
+    live: Object, owner: ChildOwner, owned_uid: str | None, *, adopt: bool, restore_pending: bool = False
+) -> OwnershipCheck:
     """Check the ownership of an existing CloudNativePG Cluster.
 
     Args:
@@ -50,76 +52,78 @@ def judge(live: Object, owner: Owner, evidence: str | None, *, adopts: bool, res
         adopt: True if the spec allows adopting an unowned Cluster.
         restore_pending: True if the Cluster must be created from `bootstrapFrom`, which rules out an existing one.
     """
-    what = f"{live.kind} {live.name}"
+    description = f"{live.kind} {live.name}"
     controller = controller_of(live)
     if controller is not None:
         if controller.get("uid") == owner.uid:
-            return Judgement(Ownership.OURS)
-        theirs = f"{controller.get('kind')} {controller.get('name')}"
-        return Judgement(Ownership.TAKEN, f"{what} belongs to {theirs}: delete it there, or choose another name")
-    if restores:
-        why = (
-            f"{what} is there with data of its own, which spec.bootstrapFrom would not replace: delete it, choose "
+            return OwnershipCheck(Ownership.OWNED)
+        other_owner = f"{controller.get('kind')} {controller.get('name')}"
+        return OwnershipCheck(
+            Ownership.FOREIGN, f"{description} belongs to {other_owner}: delete it there, or choose another name"
+        )
+    if restore_pending:
+        message = (
+            f"{description} is there with data of its own, which spec.bootstrapFrom would not replace: delete it, choose "
             "another name, or make this resource anew without bootstrapFrom to have that data"
         )
-        return Judgement(Ownership.TAKEN, why)
-    if evidence == live.uid:
-        return Judgement(Ownership.RETURNING)
-    if adopts:
-        return Judgement(Ownership.ADOPTED)
-    why = f"{what} is there already and isn't ours: delete it, choose another name, or set spec.adoptionPolicy to adopt"
-    return Judgement(Ownership.TAKEN, why)
+        return OwnershipCheck(Ownership.FOREIGN, message)
+    if owned_uid == live.uid:
+        return OwnershipCheck(Ownership.RETAINED)
+    if adopt:
+        return OwnershipCheck(Ownership.ADOPTABLE)
+    message = f"{description} is there already and isn't ours: delete it, choose another name, or set spec.adoptionPolicy to adopt"
+    return OwnershipCheck(Ownership.FOREIGN, message)
 
 
-def restores(cluster: Object, live: Object | None) -> bool:
+def is_restore_pending(cluster: Object, live: Object | None) -> bool:
     """Return True if a PostgresCluster has `bootstrapFrom` and its Cluster has not been created from it yet.
 
     Args:
         live: The CloudNativePG Cluster with the same name, if any. It may be the result of the restore.
     """
-    made = (cluster.status.get("provisionerRef") or {}).get("uid")
-    return "bootstrapFrom" in cluster.spec and (live is None or live.uid != made)
+    provisioned_uid = (cluster.status.get("provisionerRef") or {}).get("uid")
+    return "bootstrapFrom" in cluster.spec and (live is None or live.uid != provisioned_uid)
 
 
-def taken_over(live: Object, owner: Owner, **metadata: Any) -> dict[str, Any]:
+def add_owner_patch(live: Object, owner: ChildOwner, **metadata: Any) -> dict[str, Any]:
     """Return the merge patch that adds our owner references and applies any other `metadata` changes."""
-    return owned_by(live, ownerReferences=[*owners_beside(live, owner), *owner.references], **metadata)
+    return metadata_patch(live, ownerReferences=[*other_owners(live, owner), *owner.references], **metadata)
 
 
-def kept(live: Object, owner: Owner) -> dict[str, Any] | None:
+def repair_owner_patch(live: Object, owner: ChildOwner) -> dict[str, Any] | None:
     """Return the merge patch that adds missing owner references to an owned object, or None."""
     # The garbage collector treats an owner in another namespace as deleted.
     referable = owner.claim is not None and live.namespace == owner.namespace
-    lacking = referable and {each["uid"] for each in owner.references} - _uids(live)
-    return taken_over(live, owner) if lacking else None
+    missing = referable and {each["uid"] for each in owner.references} - _owner_uids(live)
+    return add_owner_patch(live, owner) if missing else None
 
 
-def held(live: Object, owner: Owner) -> bool:
+def is_owned_by_claim(live: Object, owner: ChildOwner) -> bool:
     """Return True if the object has lost its controller reference but still references the owner's claim."""
-    return owner.claim is not None and controller_of(live) is None and owner.claim["uid"] in _uids(live)
+    return owner.claim is not None and controller_of(live) is None and owner.claim["uid"] in _owner_uids(live)
 
 
-def released(live: Object, owner: Owner) -> dict[str, Any] | None:
+def remove_owner_patch(live: Object, owner: ChildOwner) -> dict[str, Any] | None:
     """Return the merge patch that removes our owner references, or None if there are none."""
-    others = owners_beside(live, owner)
-    return None if len(others) == len(_references(live)) else owned_by(live, ownerReferences=others)
+    others = other_owners(live, owner)
+    return None if len(others) == len(_owner_references(live)) else metadata_patch(live, ownerReferences=others)
 
 
-def _references(live: Object) -> list[dict[str, Any]]:
+def _owner_references(live: Object) -> list[dict[str, Any]]:
     return live.metadata.get("ownerReferences") or []
 
 
-def _uids(live: Object) -> set[str]:
-    return {str(each.get("uid")) for each in _references(live)}
+def _owner_uids(live: Object) -> set[str]:
+    return {str(each.get("uid")) for each in _owner_references(live)}
 
 
-def owners_beside(live: Object, owner: Owner) -> list[dict[str, Any]]:
+def other_owners(live: Object, owner: ChildOwner) -> list[dict[str, Any]]:
     """Return the owner references that point to neither the owner nor its claim."""
     ours = {each["uid"] for each in owner.references}
-    return [each for each in _references(live) if each.get("uid") not in ours]
+    return [each for each in _owner_references(live) if each.get("uid") not in ours]
 
 
-def owned_by(live: Object, **metadata: Any) -> dict[str, Any]:
+def metadata_patch(live: Object, **metadata: Any) -> dict[str, Any]:
     """Return a metadata merge patch with UID and resourceVersion preconditions."""
     # The UID guards against a recreated object, the resourceVersion against a concurrently added owner.
     return {"metadata": {"uid": live.uid, "resourceVersion": live.resource_version, **metadata}}

@@ -17,16 +17,16 @@ from typing import Any
 from freehold.kinds.kind import Domain
 from freehold.kube.objects import Object
 
-MANAGER = "freehold-postgres-parameters"
+PARAMETERS_MANAGER = "freehold-postgres-parameters"
 """Field manager of the parameters from `spec.postgresqlConfig`."""
 
-_YIELDING = frozenset({f"freehold-{Domain.POSTGRES.value}", "manager"})
+_OVERRIDABLE_MANAGERS = frozenset({f"freehold-{Domain.POSTGRES.value}", "manager"})
 """Field managers whose values we overwrite: our main manager and the CloudNativePG operator.
 
 The operator writes its defaults if its webhook is disabled. Values written by the webhook have no manager.
 """
 
-FIXED = frozenset({
+FIXED_PARAMETERS = frozenset({
     *("allow_system_table_mods", "archive_cleanup_command", "archive_command", "archive_mode", "bonjour"),
     *("bonjour_name", "cluster_name", "config_file", "data_directory", "data_sync_retry", "event_source"),
     *("external_pid_file", "hba_file", "hot_standby", "ident_file", "jit_provider", "listen_addresses"),
@@ -44,29 +44,29 @@ FIXED = frozenset({
 })  # fmt: skip
 """Parameters that CloudNativePG sets itself or forbids."""
 
-_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
+_PARAMETER_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*(\.[A-Za-z_][A-Za-z0-9_$]*)?")
 _REMEDIES: Mapping[str, str] = {
     "synchronous_standby_names": "set synchronousReplication",
     "shared_preload_libraries": "set a parameter of the extension, which has CloudNativePG load it",
 }
 
 
-def faults(parameters: Mapping[str, str], place: str) -> tuple[str, ...]:
+def parameter_errors(parameters: Mapping[str, str], field_path: str) -> tuple[str, ...]:
     """Return errors for the parameters that CloudNativePG would reject."""
-    return tuple(_found(parameters, place))
+    return tuple(_iter_parameter_errors(parameters, field_path))
 
 
-def _found(parameters: Mapping[str, str], place: str) -> Iterator[str]:
+def _iter_parameter_errors(parameters: Mapping[str, str], field_path: str) -> Iterator[str]:
     for name in sorted(parameters):
-        if not _NAME.fullmatch(name):
-            yield f"{place}: {name!r} is no name of a parameter: take it out, or write a name such as work_mem"
-        elif name in FIXED:
+        if not _PARAMETER_NAME.fullmatch(name):
+            yield f"{field_path}: {name!r} is no name of a parameter: take it out, or write a name such as work_mem"
+        elif name in FIXED_PARAMETERS:
             remedy = _REMEDIES.get(name, "take it out")
-            yield f"{place}: {name} is CloudNativePG's own to set: {remedy}"
+            yield f"{field_path}: {name} is CloudNativePG's own to set: {remedy}"
 
 
 @dataclass(frozen=True, slots=True)
-class Contested:
+class ParameterConflict:
     """A parameter that another field manager has set to a different value.
 
     Attributes:
@@ -75,19 +75,19 @@ class Contested:
     """
 
     name: str
-    wanted: str
-    found: str
+    desired: str
+    actual: str
     manager: str
 
     def __str__(self) -> str:
         return (
-            f"{self.name} was set to {self.found!r} by {self.manager} in the CloudNativePG Cluster, and not to "
-            f"{self.wanted!r}: take it out there, or have postgresqlConfig say the same"
+            f"{self.name} was set to {self.actual!r} by {self.manager} in the CloudNativePG Cluster, and not to "
+            f"{self.desired!r}: take it out there, or have postgresqlConfig say the same"
         )
 
 
 @dataclass(frozen=True, slots=True)
-class Application:
+class ParameterPlan:
     """Planned change to the parameters.
 
     Attributes:
@@ -96,30 +96,30 @@ class Application:
     """
 
     apply: Mapping[str, str] | None
-    contested: tuple[Contested, ...]
+    conflicts: tuple[ParameterConflict, ...]
 
 
-def application(wanted: Mapping[str, str], live: Object) -> Application:
+def plan_parameters(desired: Mapping[str, str], live: Object) -> ParameterPlan:
     """Plan the change to the Cluster's parameters. Values set by other field managers are not overwritten."""
-    found = (live.spec.get("postgresql") or {}).get("parameters") or {}
+    actual = (live.spec.get("postgresql") or {}).get("parameters") or {}
     others: dict[str, str] = {}
     ours: set[str] = set()
-    for manager, applied, names in _managers(live):
-        if manager == MANAGER and applied:
+    for manager, applied, names in _parameter_managers(live):
+        if manager == PARAMETERS_MANAGER and applied:
             ours = names
-        elif manager not in _YIELDING | {MANAGER}:
+        elif manager not in _OVERRIDABLE_MANAGERS | {PARAMETERS_MANAGER}:
             others |= dict.fromkeys(names, manager)
-    contested = tuple(
-        Contested(name, value, found[name], others[name])
-        for name, value in sorted(wanted.items())
-        if name in others and found.get(name, value) != value
+    conflicts = tuple(
+        ParameterConflict(name, value, actual[name], others[name])
+        for name, value in sorted(desired.items())
+        if name in others and actual.get(name, value) != value
     )
-    rest = {name: value for name, value in wanted.items() if name not in {each.name for each in contested}}
-    same = ours == rest.keys() and all(found.get(name) == value for name, value in rest.items())
-    return Application(None if same else rest, contested)
+    applicable = {name: value for name, value in desired.items() if name not in {each.name for each in conflicts}}
+    unchanged = ours == applicable.keys() and all(actual.get(name) == value for name, value in applicable.items())
+    return ParameterPlan(None if unchanged else applicable, conflicts)
 
 
-def body(parameters: Mapping[str, str], live: Object) -> dict[str, Any]:
+def build_apply_body(parameters: Mapping[str, str], live: Object) -> dict[str, Any]:
     """Build the server-side apply body for `PARAMETERS_MANAGER`.
 
     The resourceVersion makes the apply fail if the Cluster has changed since its field managers were checked.
@@ -132,7 +132,7 @@ def body(parameters: Mapping[str, str], live: Object) -> dict[str, Any]:
     }
 
 
-def _managers(live: Object) -> Iterator[tuple[str, bool, set[str]]]:
+def _parameter_managers(live: Object) -> Iterator[tuple[str, bool, set[str]]]:
     """Yield (field manager, whether it uses server-side apply, names of its parameters)."""
     for entry in live.metadata.get("managedFields") or ():
         fields = entry.get("fieldsV1") or {}

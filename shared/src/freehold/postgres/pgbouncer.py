@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-PARAMETERS = frozenset({
+PGBOUNCER_PARAMETERS = frozenset({
     *("application_name_add_host", "auth_type", "auth_user", "autodb_idle_timeout", "cancel_wait_timeout"),
     *("client_idle_timeout", "client_login_timeout", "client_tls13_ciphers", "client_tls_ciphers"),
     *("client_tls_sslmode", "default_pool_size", "disable_pqexec", "dns_max_ttl", "dns_nxdomain_ttl"),
@@ -19,10 +19,12 @@ PARAMETERS = frozenset({
 })  # fmt: skip
 
 
-def faults(parameters: Iterable[str], place: str) -> tuple[str, ...]:
+def pgbouncer_errors(parameters: Iterable[str], field_path: str) -> tuple[str, ...]:
     """Return errors for the PgBouncer parameters that CloudNativePG would reject.
 
     See "PgBouncer configuration options" in the CloudNativePG documentation.
     """
-    refused = sorted(set(parameters) - PARAMETERS)
-    return tuple(f"{place}: {each} isn't a parameter that CloudNativePG lets be set: take it out" for each in refused)
+    unsupported = sorted(set(parameters) - PGBOUNCER_PARAMETERS)
+    return tuple(
+        f"{field_path}: {each} isn't a parameter that CloudNativePG lets be set: take it out" for each in unsupported
+    )

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import Any
 
-from freehold.postgres.clusterclass import PoolerSetup
-from freehold.postgres.cnpg_cluster import POOLER_METRICS, SCRAPE, scraped
-from freehold.postgres.effective import Effective
-from freehold.postgres.names import Access, ClusterNames
-from freehold.postgres.normal_form import METADATA, Items, Keys, Leaf, Map, Struct
-from freehold.postgres.objects import POOLERS, Owner, made, present
+from freehold.postgres.clusterclass import PoolerConfig
+from freehold.postgres.cnpg_cluster import POOLER_METRICS_PORT, SCRAPE_ANNOTATIONS, scrape_metadata
+from freehold.postgres.effective import EffectiveSpec
+from freehold.postgres.names import AccessMode, ClusterNames
+from freehold.postgres.normal_form import METADATA, KeyedList, Leaf, Map, PartialMap, Struct
+from freehold.postgres.objects import POOLERS, ChildOwner, build_child, omit_none
 
-CONTAINER = "pgbouncer"
+POOLER_CONTAINER = "pgbouncer"
 
-FIELDS = Struct(
+POOLER_FIELDS = Struct(
     {
         "metadata": METADATA,
         "spec": Struct(
@@ -23,8 +23,8 @@ FIELDS = Struct(
                 "pgbouncer": Struct({"poolMode": Leaf(default="session"), "parameters": Map()}),
                 "template": Struct(
                     {
-                        "metadata": Struct({"annotations": Keys(SCRAPE)}),
-                        "spec": Struct({"containers": Items(Struct({}))}),
+                        "metadata": Struct({"annotations": PartialMap(SCRAPE_ANNOTATIONS)}),
+                        "spec": Struct({"containers": KeyedList(Struct({}))}),
                     }
                 ),
             }
@@ -34,22 +34,22 @@ FIELDS = Struct(
 """Managed fields of an existing Pooler. `spec.cluster` is immutable."""
 
 
-def desired(effective: Effective, owner: Owner) -> tuple[dict[str, Any], ...]:
+def build_poolers(effective: EffectiveSpec, owner: ChildOwner) -> tuple[dict[str, Any], ...]:
     """Build the manifests of the enabled Poolers."""
-    return tuple(_pooler(access, effective, owner) for access in effective.poolers)
+    return tuple(_build_pooler(access, effective, owner) for access in effective.poolers)
 
 
-def _pooler(access: Access, effective: Effective, owner: Owner) -> dict[str, Any]:
-    setup = effective.cnpg.connection_pooler or PoolerSetup()
+def _build_pooler(access: AccessMode, effective: EffectiveSpec, owner: ChildOwner) -> dict[str, Any]:
+    config = effective.cnpg.connection_pooler or PoolerConfig()
     spec = {
         "cluster": {"name": owner.name},
         "type": access,
-        "instances": setup.instances,
-        "pgbouncer": present(poolMode=setup.mode, parameters=setup.config or None),
+        "instances": config.instances,
+        "pgbouncer": omit_none(poolMode=config.mode, parameters=config.config or None),
         # A pod template needs a container. CloudNativePG fills in the one with this name.
         "template": {
-            **({"metadata": scraped(POOLER_METRICS)} if effective.pooler_metrics else {}),
-            "spec": {"containers": [{"name": CONTAINER}]},
+            **({"metadata": scrape_metadata(POOLER_METRICS_PORT)} if effective.pooler_metrics else {}),
+            "spec": {"containers": [{"name": POOLER_CONTAINER}]},
         },
     }
-    return made(POOLERS, ClusterNames(owner.namespace, owner.name).pooler(access), owner, spec=spec)
+    return build_child(POOLERS, ClusterNames(owner.namespace, owner.name).pooler(access), owner, spec=spec)

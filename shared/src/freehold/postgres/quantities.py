@@ -18,52 +18,52 @@ _FACTORS: Mapping[str, Decimal] = {
 }
 _NUMBER = r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)"
 _QUANTITY = re.compile(rf"\+?{_NUMBER}(?:([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?[0-9]{{1,2}}))?")
-PATTERN = f"^{_QUANTITY.pattern.replace('?:', '')}$"
+QUANTITY_PATTERN = f"^{_QUANTITY.pattern.replace('?:', '')}$"
 """Regular expression for a non-negative quantity."""
 
 _SIZE = re.compile(r"([0-9]+) *(B|kB|MB|GB|TB)?")
-_SIZES: Mapping[str, int] = {unit: 1024**power for power, unit in enumerate(("B", "kB", "MB", "GB", "TB"))}
+_BYTES_PER_UNIT: Mapping[str, int] = {unit: 1024**power for power, unit in enumerate(("B", "kB", "MB", "GB", "TB"))}
 
 
-def parse(text: str) -> Decimal:
+def parse_quantity(text: str) -> Decimal:
     """Return the numeric value of a quantity. Sizes are in bytes.
 
     Raises:
         ValueError: The quantity is malformed or negative.
     """
-    found = _QUANTITY.fullmatch(text)
-    if found is None:
+    match = _QUANTITY.fullmatch(text)
+    if match is None:
         raise ValueError(f"{text!r} is no quantity: write a number with a suffix, such as 50Gi or 500m")
-    number, suffix, exponent = found.groups()
+    number, suffix, exponent = match.groups()
     return Decimal(number) * (Decimal(10) ** int(exponent) if exponent else _FACTORS[suffix or ""])
 
 
-def size(text: str) -> int:
+def parse_postgres_size(text: str) -> int:
     """Return a PostgreSQL size in bytes. As in CloudNativePG, a number without a unit means MB.
 
     Raises:
         ValueError: The size is malformed.
     """
-    found = _SIZE.fullmatch(text)
-    if found is None:
+    match = _SIZE.fullmatch(text)
+    if match is None:
         raise ValueError(f"{text!r} is no size: write a number with a unit, such as 256MB or 4GB")
-    return int(found[1]) * _SIZES[found[2] or "MB"]
+    return int(match[1]) * _BYTES_PER_UNIT[match[2] or "MB"]
 
 
-def _written(value: object) -> object:
+def _int_to_str(value: object) -> object:
     """Convert an unquoted YAML integer to a string."""
     return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
-def _checked(text: str) -> str:
-    parse(text)
+def _validate_quantity(text: str) -> str:
+    parse_quantity(text)
     return text
 
 
 Quantity = Annotated[
     str,
-    BeforeValidator(_written),
-    AfterValidator(_checked),
-    WithJsonSchema({"x-kubernetes-int-or-string": True, "pattern": PATTERN, "maxLength": 32}),
+    BeforeValidator(_int_to_str),
+    AfterValidator(_validate_quantity),
+    WithJsonSchema({"x-kubernetes-int-or-string": True, "pattern": QUANTITY_PATTERN, "maxLength": 32}),
 ]
 """A non-negative Kubernetes quantity. A plain integer is also accepted."""

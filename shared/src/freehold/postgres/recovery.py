@@ -10,14 +10,14 @@ from pydantic import ConfigDict, StringConstraints
 
 from freehold.kinds.common import ObjectName
 from freehold.kinds.model import Model
-from freehold.kinds.resource import Rule, exactly_one, ruled
+from freehold.kinds.resource import Rule, exactly_one, with_cel_rules
 from freehold.postgres.common import LocalReference
 
-_LATEST_TRANSACTION = 2**32 - 1
-_LONGEST_RESTORE_POINT = 63
+_MAX_TRANSACTION_ID = 2**32 - 1
+_MAX_RESTORE_POINT_BYTES = 63
 """PostgreSQL's MAXFNAMELEN minus the terminator."""
 
-_FORMS: Mapping[str, tuple[str, str]] = {
+_TARGET_FORMATS: Mapping[str, tuple[str, str]] = {
     "time": (
         r"[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,6})?([Zz]|[+-][0-9]{2}:[0-9]{2})",
         "a time as in 2026-09-30T02:15:00Z",
@@ -33,7 +33,7 @@ class RecoveryTarget(Model):
     """Where recovery stops."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             Rule(
                 "(self.type == 'immediate') == (!has(self.value) || self.value == '')",
                 "recoveryTarget needs a value, unless its type is immediate, which takes none",
@@ -41,11 +41,11 @@ class RecoveryTarget(Model):
             ),
             *(
                 Rule(
-                    f"self.type != '{type_}' || !has(self.value) || self.value.matches(r'^{form}$')",
-                    f"value must be {what}",
+                    f"self.type != '{type_}' || !has(self.value) || self.value.matches(r'^{pattern}$')",
+                    f"value must be {description}",
                     "value",
                 )
-                for type_, (form, what) in _FORMS.items()
+                for type_, (pattern, description) in _TARGET_FORMATS.items()
             ),
         )
     )
@@ -95,7 +95,7 @@ class BootstrapFrom(Model):
     """
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             exactly_one("volumeSnapshot", "objectStorage", "cluster"),
             Rule(
                 "!has(self.recoveryTarget) || !has(self.cluster)",
@@ -127,26 +127,26 @@ class BootstrapFrom(Model):
     @property
     def archive(self) -> str | None:
         """Name of the server whose archive is read, or None."""
-        found = self.object_storage or (self.volume_snapshot.wal_archive if self.volume_snapshot else None)
-        return found.server_name if found else None
+        server = self.object_storage or (self.volume_snapshot.wal_archive if self.volume_snapshot else None)
+        return server.server_name if server else None
 
 
-def faults(source: BootstrapFrom) -> tuple[str, ...]:
+def bootstrap_source_errors(source: BootstrapFrom) -> tuple[str, ...]:
     """Return the errors in a bootstrap source that the CRD schema cannot detect."""
-    return tuple(_found(source.recovery_target))
+    return tuple(_target_errors(source.recovery_target))
 
 
-def _found(target: RecoveryTarget | None) -> Iterator[str]:
-    if target is None or target.value is None or target.type not in _FORMS:
+def _target_errors(target: RecoveryTarget | None) -> Iterator[str]:
+    if target is None or target.value is None or target.type not in _TARGET_FORMATS:
         return
-    fault = f"spec.bootstrapFrom.recoveryTarget.value: {target.value!r} must be {_FORMS[target.type][1]}"
+    error = f"spec.bootstrapFrom.recoveryTarget.value: {target.value!r} must be {_TARGET_FORMATS[target.type][1]}"
     match target.type:
         case "time":
             try:
                 target.postgres_value  # noqa: B018
             except ValueError:
-                yield fault
-        case "xid" if int(target.value) > _LATEST_TRANSACTION:
-            yield fault
-        case "name" if len(target.value.encode()) > _LONGEST_RESTORE_POINT:
-            yield fault
+                yield error
+        case "xid" if int(target.value) > _MAX_TRANSACTION_ID:
+            yield error
+        case "name" if len(target.value.encode()) > _MAX_RESTORE_POINT_BYTES:
+            yield error

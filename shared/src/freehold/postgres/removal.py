@@ -14,23 +14,23 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 
 from freehold import sql
-from freehold.claims import Evidence, Listing
+from freehold.claims import OwnershipProof, Retention
 from freehold.postgres.cluster_status import ManagedRolesStatus, RoleOwner
 from freehold.sql import Sql, identifier
 
 
-def retained(policy: str | None, evidence: Evidence | None) -> bool:
+def should_retain(policy: str | None, proof: OwnershipProof | None) -> bool:
     """Return True if a database is retained. An adopted database is dropped only with an explicit Delete policy."""
-    return policy == "Retain" or (policy is None and evidence is not None and evidence.how == "adopted")
+    return policy == "Retain" or (policy is None and proof is not None and proof.how == "adopted")
 
 
-def still_ours(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> frozenset[str]:
+def roles_owned_by(owner: RoleOwner, roles: Collection[str], status: ManagedRolesStatus | None) -> frozenset[str]:
     """Return the roles that the cluster's status still assigns to the owner. Unlisted roles count as released."""
     owners: Mapping[str, RoleOwner] = (status.role_owners if status else None) or {}
     return frozenset(role for role in roles if role in owners and owners[role].uid == owner.uid)
 
 
-def unlisted(last: Listing | None, uid: str, generation: int) -> Listing:
+def unlisted_retention(last: Retention | None, uid: str, generation: int) -> Retention:
     """Return the retention record for a database that the spec no longer lists.
 
     The policy is Retain if a generation was missed, because it may have set Retain. It is also Retain if this resource
@@ -42,11 +42,11 @@ def unlisted(last: Listing | None, uid: str, generation: int) -> Listing:
         generation: Current generation of the spec.
     """
     if last is None or last.uid != uid or last.generation not in (None, generation - 1):
-        return Listing(uid=uid, deletion_policy="Retain")
-    return Listing(uid=uid, deletion_policy=last.deletion_policy)
+        return Retention(uid=uid, deletion_policy="Retain")
+    return Retention(uid=uid, deletion_policy=last.deletion_policy)
 
 
-def dropping(database: str, *, template: bool) -> Iterator[Sql]:
+def drop_database_statements(database: str, *, template: bool) -> Iterator[Sql]:
     """Yield the statements that drop a database and terminate its sessions.
 
     Run each one separately, from another database.
@@ -60,6 +60,6 @@ def dropping(database: str, *, template: bool) -> Iterator[Sql]:
     yield sql.sql("DROP DATABASE {name} WITH (FORCE)", name=name)
 
 
-def dropping_role(role: str) -> Sql:
+def drop_role_statement(role: str) -> Sql:
     """Return the DROP ROLE statement. It fails while any object depends on the role."""
     return sql.sql("DROP ROLE {role}", role=identifier(role))

@@ -5,32 +5,32 @@ from typing import Any
 
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.database import DatabaseDefinition
-from freehold.postgres.names import DatabaseNames, Part
-from freehold.postgres.normal_form import METADATA, Keys, Leaf, Map, Struct
-from freehold.postgres.objects import RELOAD, Owner, encoded, made, present
-from freehold.postgres.placing import placed
+from freehold.postgres.names import DatabaseNames, RoleType
+from freehold.postgres.normal_form import METADATA, Leaf, Map, PartialMap, Struct
+from freehold.postgres.objects import RELOAD_LABEL, ChildOwner, build_child, encode_secret_data, omit_none
+from freehold.postgres.placing import build_child_in_namespace
 
-ROTATE = "freehold.dev/rotate-passwords"
+ROTATE_ANNOTATION = "freehold.dev/rotate-passwords"
 """PostgresDatabase annotation. Generated passwords are rotated whenever its value changes."""
-ROTATED = "freehold.dev/rotated"
+ROTATED_ANNOTATION = "freehold.dev/rotated"
 """Secret annotation with the rotation token for which the current password was generated."""
 
-_TYPE = "kubernetes.io/basic-auth"
+_SECRET_TYPE = "kubernetes.io/basic-auth"
 
-FIELDS = Struct({"metadata": Struct({"labels": Keys()}), "data": Struct({"username": Leaf()})})
+ROLE_SECRET_FIELDS = Struct({"metadata": Struct({"labels": PartialMap()}), "data": Struct({"username": Leaf()})})
 """Managed fields of a Secret with a generated password."""
 
 COPY_FIELDS = Struct({"metadata": METADATA, "data": Map()})
 """Managed fields of a Secret copy or a ConfigMap."""
 
 
-def parts(entry: DatabaseDefinition) -> dict[Part, str]:
+def roles_by_type(entry: DatabaseDefinition) -> dict[RoleType, str]:
     """Return the role names of a database, keyed by role type."""
-    roles: dict[Part, str | None] = {"admin": entry.admin_role, "rw": entry.rw_role, "ro": entry.ro_role}
-    return {part: role for part, role in roles.items() if role}
+    roles: dict[RoleType, str | None] = {"admin": entry.admin_role, "rw": entry.rw_role, "ro": entry.ro_role}
+    return {role_type: role for role_type, role in roles.items() if role}
 
 
-def external(entry: DatabaseDefinition, part: Part) -> str | None:
+def external_secret_name(entry: DatabaseDefinition, role_type: RoleType) -> str | None:
     """Return the name of a role's user-provided Secret, or None if its password is generated."""
     config = entry.password_config
     if config is None:
@@ -40,21 +40,27 @@ def external(entry: DatabaseDefinition, part: Part) -> str | None:
         "rw": config.external_rw_secret_ref,
         "ro": config.external_ro_secret_ref,
     }
-    reference = references[part]
+    reference = references[role_type]
     return reference.name if reference else None
 
 
-def read_by_server(entry: DatabaseDefinition, names: DatabaseNames, part: Part) -> str:
+def cnpg_secret_name(entry: DatabaseDefinition, names: DatabaseNames, role_type: RoleType) -> str:
     """Return the name of the Secret that CloudNativePG reads in the cluster's namespace.
 
     For a user-provided Secret in another namespace, this is the name of its copy.
     """
-    brought = external(entry, part)
-    return names.role_secret(part) if brought is None or names.foreign else brought
+    external_name = external_secret_name(entry, role_type)
+    return names.role_secret(role_type) if external_name is None or names.cross_namespace else external_name
 
 
-def role_secret(
-    names: DatabaseNames, part: Part, role: str, password: str, owner: Owner, *, asked: str | None = None
+def build_role_secret(
+    names: DatabaseNames,
+    role_type: RoleType,
+    role: str,
+    password: str,
+    owner: ChildOwner,
+    *,
+    rotation_token: str | None = None,
 ) -> dict[str, Any]:
     """Build the role Secret that CloudNativePG reads.
 
@@ -64,50 +70,62 @@ def role_secret(
     Args:
         rotation_token: Value of the PostgresDatabase's `ROTATE_ANNOTATION`.
     """
-    return placed(
+    return build_child_in_namespace(
         SECRETS,
         names.cluster_namespace,
-        names.role_secret(part),
+        names.role_secret(role_type),
         owner,
-        labels=RELOAD,
-        annotations=present(**{ROTATED: asked}),
-        type=_TYPE,
-        data=encoded({"username": role, "password": password}),
+        labels=RELOAD_LABEL,
+        annotations=omit_none(**{ROTATED_ANNOTATION: rotation_token}),
+        type=_SECRET_TYPE,
+        data=encode_secret_data({"username": role, "password": password}),
     )
 
 
-def due(live: Object, asked: str | None) -> bool:
+def is_rotation_due(live: Object, rotation_token: str | None) -> bool:
     """Return True if the PostgresDatabase has a rotation token that differs from the one in the Secret."""
-    return asked is not None and live.annotations.get(ROTATED) != asked
+    return rotation_token is not None and live.annotations.get(ROTATED_ANNOTATION) != rotation_token
 
 
-def rotation(live: Object, password: str, asked: str | None) -> dict[str, Any]:
+def rotation_patch(live: Object, password: str, rotation_token: str | None) -> dict[str, Any]:
     """Return the merge patch that sets a new password. It also records the token, so that no rotation runs twice."""
     return {
-        "metadata": {"resourceVersion": live.resource_version, "annotations": {ROTATED: asked}},
-        "data": encoded({"password": password}),
+        "metadata": {"resourceVersion": live.resource_version, "annotations": {ROTATED_ANNOTATION: rotation_token}},
+        "data": encode_secret_data({"password": password}),
     }
 
 
-def for_applications(source: Object, names: DatabaseNames, part: Part, owner: Owner) -> dict[str, Any]:
+def build_application_copy(
+    source: Object, names: DatabaseNames, role_type: RoleType, owner: ChildOwner
+) -> dict[str, Any]:
     """Build the copy of a generated role Secret that applications read in the PostgresDatabase's namespace."""
-    return made(SECRETS, names.application_secret(part), owner, type=_TYPE, data=_data(source))
+    return build_child(
+        SECRETS, names.application_secret(role_type), owner, type=_SECRET_TYPE, data=_credential_data(source)
+    )
 
 
-def for_server(source: Object, names: DatabaseNames, part: Part, owner: Owner) -> dict[str, Any]:
+def build_cnpg_copy(source: Object, names: DatabaseNames, role_type: RoleType, owner: ChildOwner) -> dict[str, Any]:
     """Build the copy of a user-provided Secret that CloudNativePG reads in the cluster's namespace."""
-    name = names.role_secret(part)
-    return placed(SECRETS, names.cluster_namespace, name, owner, labels=RELOAD, type=_TYPE, data=_data(source))
+    name = names.role_secret(role_type)
+    return build_child_in_namespace(
+        SECRETS,
+        names.cluster_namespace,
+        name,
+        owner,
+        labels=RELOAD_LABEL,
+        type=_SECRET_TYPE,
+        data=_credential_data(source),
+    )
 
 
-def config_map(
-    entry: DatabaseDefinition, names: DatabaseNames, endpoints: Mapping[str, str], owner: Owner
+def build_database_config_map(
+    entry: DatabaseDefinition, names: DatabaseNames, endpoints: Mapping[str, str], owner: ChildOwner
 ) -> dict[str, Any]:
     """Build the ConfigMap with the cluster's endpoints, the database name and the role names."""
-    users = {f"{part.upper()}_USER_NAME": role for part, role in parts(entry).items()}
-    return made(CONFIG_MAPS, names.config_map, owner, data={**endpoints, "DATABASE_NAME": entry.name, **users})
+    users = {f"{role_type.upper()}_USER_NAME": role for role_type, role in roles_by_type(entry).items()}
+    return build_child(CONFIG_MAPS, names.config_map, owner, data={**endpoints, "DATABASE_NAME": entry.name, **users})
 
 
-def _data(source: Object) -> dict[str, str]:
+def _credential_data(source: Object) -> dict[str, str]:
     data: Mapping[str, str] = source.raw.get("data") or {}
     return {key: data[key] for key in ("username", "password") if key in data}

@@ -7,14 +7,14 @@ from pydantic import Field, StringConstraints
 from freehold.kinds.model import Model
 from freehold.postgres.common import StringMap
 
-Label = Annotated[str, StringConstraints(min_length=1, max_length=317)]
-Labels = Annotated[list[Label], Field(max_length=100)]
+LabelKey = Annotated[str, StringConstraints(min_length=1, max_length=317)]
+LabelKeys = Annotated[list[LabelKey], Field(max_length=100)]
 
 
 class Toleration(Model):
     """A taint that is put up with."""
 
-    key: Label | None = None
+    key: LabelKey | None = None
     """Key of the taint; without one, all keys, with operator Exists."""
     operator: Literal["Exists", "Equal"] | None = None
     """Whether the taint's value counts. By default it does."""
@@ -26,10 +26,10 @@ class Toleration(Model):
     """How long NoExecute is put up with; by default for ever."""
 
 
-class Requirement(Model):
+class NodeRequirement(Model):
     """One requirement on a label or field."""
 
-    key: Label
+    key: LabelKey
     """The label or field."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"]
     """How its value is compared."""
@@ -37,22 +37,22 @@ class Requirement(Model):
     """What it is compared with."""
 
 
-Requirements = Annotated[list[Requirement], Field(max_length=50)]
+NodeRequirements = Annotated[list[NodeRequirement], Field(max_length=50)]
 
 
-class NodeTerm(Model):
+class NodeSelectorTerm(Model):
     """Requirements on a node that must all hold."""
 
-    match_expressions: Requirements | None = None
+    match_expressions: NodeRequirements | None = None
     """Of its labels."""
-    match_fields: Requirements | None = None
+    match_fields: NodeRequirements | None = None
     """Of its fields."""
 
 
 class RequiredNodes(Model):
     """Nodes that alone will do."""
 
-    node_selector_terms: Annotated[list[NodeTerm], Field(min_length=1, max_length=50)]
+    node_selector_terms: Annotated[list[NodeSelectorTerm], Field(min_length=1, max_length=50)]
     """Terms of which one must hold."""
 
 
@@ -61,7 +61,7 @@ class PreferredNodes(Model):
 
     weight: int = Field(ge=1, le=100)
     """How much."""
-    preference: NodeTerm
+    preference: NodeSelectorTerm
     """Which ones."""
 
 
@@ -81,7 +81,7 @@ class Affinity(Model):
 
     enable_pod_anti_affinity: bool | None = None
     """Whether servers keep away from one another. By default they do."""
-    topology_key: Label | None = None
+    topology_key: LabelKey | None = None
     """Label of nodes within whose values they keep away; by default kubernetes.io/hostname."""
     pod_anti_affinity_type: Literal["preferred", "required"] | None = None
     """Whether a server waits where that can't be had. By default it doesn't."""
@@ -96,7 +96,7 @@ class Affinity(Model):
 class PodRequirement(Model):
     """One requirement on a label of a pod."""
 
-    key: Label
+    key: LabelKey
     """The label."""
     operator: Literal["In", "NotIn", "Exists", "DoesNotExist"]
     """How its value is compared."""
@@ -118,13 +118,13 @@ class TopologySpread(Model):
 
     max_skew: int = Field(ge=1)
     """By how many they may differ."""
-    topology_key: Label
+    topology_key: LabelKey
     """Label of nodes over whose values they are spread."""
     when_unsatisfiable: Literal["DoNotSchedule", "ScheduleAnyway"]
     """Whether a server waits where that can't be had."""
     label_selector: PodSelector | None = None
     """Pods that are counted."""
-    match_label_keys: Labels | None = None
+    match_label_keys: LabelKeys | None = None
     """Labels by whose values pods are counted apart."""
     min_domains: int | None = Field(default=None, ge=1)
     """How many values there must be at least."""

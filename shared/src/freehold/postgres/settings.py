@@ -7,12 +7,12 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field, StringConstraints
 
 from freehold.kinds.model import Model
-from freehold.kinds.resource import Rule, ruled
+from freehold.kinds.resource import Rule, with_cel_rules
 from freehold.postgres import images
-from freehold.postgres.common import LocalReference, StringMap, positive
+from freehold.postgres.common import LocalReference, StringMap, positive_quantity_rule
 from freehold.postgres.quantities import Quantity
 
-Resources = Annotated[dict[str, Quantity], Field(max_length=50)]
+ResourceQuantities = Annotated[dict[str, Quantity], Field(max_length=50)]
 
 Version = Annotated[str, StringConstraints(pattern=r"^[0-9]+(\.[0-9]+)?$", max_length=8)]
 """A major version, optionally with a minor version."""
@@ -30,15 +30,15 @@ class ResourceClaim(Model):
 class ResourceRequirements(Model):
     """Compute resources of each instance."""
 
-    requests: Resources | None = None
+    requests: ResourceQuantities | None = None
     """What is set aside for it."""
-    limits: Resources | None = None
+    limits: ResourceQuantities | None = None
     """What it can't exceed."""
     claims: Annotated[list[ResourceClaim], Field(max_length=50)] | None = None
     """Devices that it uses."""
 
 
-class PoolerSwitches(Model):
+class PoolerSettings(Model):
     """Enables PgBouncer connection poolers. Unset fields are inherited from the class."""
 
     enabled: bool | None = None
@@ -69,7 +69,7 @@ class SynchronousReplication(Model):
     """What happens while there are too few standbys: commits wait, or do with those that there are."""
 
 
-class Settings(Model):
+class ClusterSettings(Model):
     """Settings shared by clusters and classes."""
 
     instances: int | None = Field(default=None, ge=1, le=10)
@@ -94,7 +94,7 @@ class Settings(Model):
     ) = Field(default=None, alias="pgHBA")
     """Lines of pg_hba.conf: who may connect from where, and how they prove who they are. They come before
     CloudNativePG's own last line."""
-    connection_pooler: PoolerSwitches | None = None
+    connection_pooler: PoolerSettings | None = None
     """Connection poolers in front of the cluster. How they are set up is the class's matter."""
     backup: BackupSchedule | None = None
     """Backups. Where they go is the class's matter."""
@@ -103,10 +103,10 @@ class Settings(Model):
 
 
 SETTINGS_RULES = (
-    positive("storage"),
-    positive("walStorage"),
+    positive_quantity_rule("storage"),
+    positive_quantity_rule("walStorage"),
     Rule(
-        f"!has(self.postgresImage) || self.postgresImage.matches(r'{images.PATTERN}')",
+        f"!has(self.postgresImage) || self.postgresImage.matches(r'{images.IMAGE_PATTERN}')",
         "postgresImage must be an image with a tag, such as ghcr.io/cloudnative-pg/postgresql:17.6; a digest may "
         "follow, and a scheme (https://) doesn't belong to it",
         "postgresImage",
@@ -125,6 +125,6 @@ SETTINGS_RULES = (
 )
 
 
-def with_rules(*rules: Rule) -> ConfigDict:
+def settings_model_config(*rules: Rule) -> ConfigDict:
     """Return the pydantic config for a nested settings model, with the common CEL rules plus `rules`."""
-    return ConfigDict(json_schema_extra=ruled(*SETTINGS_RULES, *rules))
+    return ConfigDict(json_schema_extra=with_cel_rules(*SETTINGS_RULES, *rules))

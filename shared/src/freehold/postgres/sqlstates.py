@@ -10,48 +10,48 @@ from dataclasses import dataclass
 from enum import Enum
 
 
-class Remedy(Enum):
+class SqlRemedy(Enum):
     """What helps."""
 
     RETRY = "trying again, with back-off"
     CREDENTIALS = "waiting until CloudNativePG has applied the password; trying again"
-    PEOPLE = "a change by people; trying again at the next check"
+    USER_ACTION = "a change by people; trying again at the next check"
 
 
 @dataclass(frozen=True, slots=True)
-class Failure:
+class SqlFailure:
     """A classified error. The message contains no text from the server."""
 
-    remedy: Remedy
+    remedy: SqlRemedy
     message: str
 
 
-_STATES: Mapping[str, tuple[Remedy, str]] = {
-    "08001": (Remedy.RETRY, "the server can't prove by TLS that it is the cluster's: nothing was sent to it"),
-    "2BP01": (Remedy.PEOPLE, "other objects depend on it: take them away, or set deletionPolicy to Retain"),
-    "3D000": (Remedy.RETRY, "the database isn't there yet"),
-    "3F000": (Remedy.RETRY, "a schema isn't there yet"),
-    "42501": (Remedy.PEOPLE, "the superuser's rights don't suffice: give postgres back its own"),
-    "42704": (Remedy.RETRY, "a role isn't there yet"),
-    "55000": (Remedy.PEOPLE, "the database takes no connections: set allowConnections to true"),
-    "55006": (Remedy.RETRY, "the database is still in use"),
-    "57P03": (Remedy.RETRY, "the server is starting up or shutting down"),
-    "25006": (Remedy.RETRY, "the server is a standby: the primary is changing"),
+_BY_SQLSTATE: Mapping[str, tuple[SqlRemedy, str]] = {
+    "08001": (SqlRemedy.RETRY, "the server can't prove by TLS that it is the cluster's: nothing was sent to it"),
+    "2BP01": (SqlRemedy.USER_ACTION, "other objects depend on it: take them away, or set deletionPolicy to Retain"),
+    "3D000": (SqlRemedy.RETRY, "the database isn't there yet"),
+    "3F000": (SqlRemedy.RETRY, "a schema isn't there yet"),
+    "42501": (SqlRemedy.USER_ACTION, "the superuser's rights don't suffice: give postgres back its own"),
+    "42704": (SqlRemedy.RETRY, "a role isn't there yet"),
+    "55000": (SqlRemedy.USER_ACTION, "the database takes no connections: set allowConnections to true"),
+    "55006": (SqlRemedy.RETRY, "the database is still in use"),
+    "57P03": (SqlRemedy.RETRY, "the server is starting up or shutting down"),
+    "25006": (SqlRemedy.RETRY, "the server is a standby: the primary is changing"),
 }
-_CLASSES: Mapping[str, tuple[Remedy, str]] = {
-    "08": (Remedy.RETRY, "the connection failed"),
-    "28": (Remedy.PEOPLE, "the superuser can't log in: see to the password in its Secret, and to pgHBA"),
-    "40": (Remedy.RETRY, "another transaction was in the way"),
-    "42": (Remedy.PEOPLE, "the server doesn't take the statement: it may be of a version that isn't supported"),
-    "53": (Remedy.RETRY, "the server is out of connections, memory or disk"),
-    "55": (Remedy.RETRY, "what is to be changed is in use"),
-    "57": (Remedy.RETRY, "the server was told to stop"),
-    "58": (Remedy.RETRY, "the server's system failed"),
-    "XX": (Remedy.PEOPLE, "the server is damaged: see its log"),
+_BY_CLASS: Mapping[str, tuple[SqlRemedy, str]] = {
+    "08": (SqlRemedy.RETRY, "the connection failed"),
+    "28": (SqlRemedy.USER_ACTION, "the superuser can't log in: see to the password in its Secret, and to pgHBA"),
+    "40": (SqlRemedy.RETRY, "another transaction was in the way"),
+    "42": (SqlRemedy.USER_ACTION, "the server doesn't take the statement: it may be of a version that isn't supported"),
+    "53": (SqlRemedy.RETRY, "the server is out of connections, memory or disk"),
+    "55": (SqlRemedy.RETRY, "what is to be changed is in use"),
+    "57": (SqlRemedy.RETRY, "the server was told to stop"),
+    "58": (SqlRemedy.RETRY, "the server's system failed"),
+    "XX": (SqlRemedy.USER_ACTION, "the server is damaged: see its log"),
 }
 """Fallback by SQLSTATE class, the first two characters of the code."""
 
-_CONNECTING: Mapping[str, str] = {
+_CONNECTION_SQLSTATES: Mapping[str, str] = {
     "authentication failed": "28P01",
     "pg_hba.conf": "28000",
     "not permitted to log in": "28000",
@@ -65,17 +65,17 @@ _CONNECTING: Mapping[str, str] = {
 }
 """SQLSTATE by message fragment. libpq reports no code for a failed connection."""
 
-_OTHER = (Remedy.RETRY, "the server refused")
-_APPLYING = "the superuser's password is being applied"
-_NO_ANSWER = "no server answered"
+_DEFAULT = (SqlRemedy.RETRY, "the server refused")
+_PASSWORD_PENDING_MESSAGE = "the superuser's password is being applied"
+_NO_RESPONSE_MESSAGE = "no server answered"
 
 
-def of_connecting(message: str) -> str | None:
+def infer_sqlstate(message: str) -> str | None:
     """Infer the SQLSTATE from libpq's connection error. None means that the server did not respond."""
-    return next((sqlstate for words, sqlstate in _CONNECTING.items() if words in message), None)
+    return next((sqlstate for fragment, sqlstate in _CONNECTION_SQLSTATES.items() if fragment in message), None)
 
 
-def failure(sqlstate: str | None, *, applying: bool) -> Failure:
+def classify_sqlstate(sqlstate: str | None, *, password_pending: bool) -> SqlFailure:
     """Return the remedy and message for an error.
 
     Args:
@@ -84,8 +84,8 @@ def failure(sqlstate: str | None, *, applying: bool) -> Failure:
             failed login is then retried.
     """
     if not sqlstate:
-        return Failure(Remedy.RETRY, _NO_ANSWER)
-    if applying and sqlstate.startswith("28"):
-        return Failure(Remedy.CREDENTIALS, f"{_APPLYING} (SQLSTATE {sqlstate})")
-    remedy, message = _STATES.get(sqlstate) or _CLASSES.get(sqlstate[:2]) or _OTHER
-    return Failure(remedy, f"{message} (SQLSTATE {sqlstate})")
+        return SqlFailure(SqlRemedy.RETRY, _NO_RESPONSE_MESSAGE)
+    if password_pending and sqlstate.startswith("28"):
+        return SqlFailure(SqlRemedy.CREDENTIALS, f"{_PASSWORD_PENDING_MESSAGE} (SQLSTATE {sqlstate})")
+    remedy, message = _BY_SQLSTATE.get(sqlstate) or _BY_CLASS.get(sqlstate[:2]) or _DEFAULT
+    return SqlFailure(remedy, f"{message} (SQLSTATE {sqlstate})")

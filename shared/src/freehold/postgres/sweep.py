@@ -6,22 +6,22 @@ from dataclasses import dataclass
 from freehold import sql
 from freehold.postgres.cluster_status import CredentialSweep
 from freehold.postgres.credentials import SUPERUSER
-from freehold.sql import Sql, identifier, words
+from freehold.sql import Sql, identifier, keywords
 
-KEPT = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", "cnpg_metrics_exporter"})
+CNPG_ROLES = frozenset({"streaming_replica", "cnpg_pooler_pgbouncer", "cnpg_metrics_exporter"})
 """CloudNativePG's own roles, which log in without a password."""
 
-QUERY: Sql = words(
+LOGIN_ROLES_QUERY: Sql = keywords(
     "SELECT rolname, rolpassword IS NOT NULL AS password FROM pg_catalog.pg_authid "
     "WHERE (rolcanlogin OR rolpassword IS NOT NULL) AND NOT pg_catalog.starts_with(rolname::text, 'pg_') "
     "ORDER BY rolname"
 )
 """Returns the `LoginRole` columns."""
 
-LOCK: Sql = words("LOCK TABLE pg_catalog.pg_authid IN SHARE ROW EXCLUSIVE MODE")
+LOCK_ROLES: Sql = keywords("LOCK TABLE pg_catalog.pg_authid IN SHARE ROW EXCLUSIVE MODE")
 """First statement of a sweep. Once it waits for the lock, other role changes queue behind it. Logins continue."""
 
-END_BLOCKERS: Sql = words(
+TERMINATE_BLOCKERS: Sql = keywords(
     "SELECT pg_catalog.pg_terminate_backend(pg_catalog.unnest(pg_catalog.pg_blocking_pids(pid))) "
     "FROM pg_catalog.pg_locks WHERE relation = 'pg_catalog.pg_authid'::regclass AND mode = 'ShareRowExclusiveLock'"
 )
@@ -31,7 +31,7 @@ Any role can change its own password and leave the transaction open. Terminating
 because the old password still works.
 """
 
-END_SESSIONS: Sql = words(
+TERMINATE_NOLOGIN_SESSIONS: Sql = keywords(
     "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity "
     "JOIN pg_catalog.pg_roles ON pg_roles.oid = usesysid WHERE NOT rolcanlogin"
 )
@@ -39,14 +39,14 @@ END_SESSIONS: Sql = words(
 
 
 @dataclass(frozen=True, slots=True)
-class Login:
+class LoginRole:
     """A role that has LOGIN or a password."""
 
     role: str
-    password: bool
+    has_password: bool
 
 
-def due(marker: CredentialSweep | None, uid: str) -> bool:
+def is_sweep_due(marker: CredentialSweep | None, uid: str) -> bool:
     """Return True if a cluster needs a credential sweep.
 
     Args:
@@ -56,24 +56,24 @@ def due(marker: CredentialSweep | None, uid: str) -> bool:
     return marker is not None and not (marker.completed and marker.cluster_uid == uid)
 
 
-def done(uid: str) -> CredentialSweep:
+def completed_sweep(uid: str) -> CredentialSweep:
     """Return the status of a completed sweep of the CloudNativePG Cluster with this UID."""
     return CredentialSweep(completed=True, cluster_uid=uid)
 
 
-def statements(found: Iterable[Login]) -> tuple[Sql, ...]:
+def sweep_statements(roles: Iterable[LoginRole]) -> tuple[Sql, ...]:
     """Return the idempotent statements of a sweep, to be run in one transaction.
 
     The superuser is skipped, because CloudNativePG sets its password from its Secret.
     """
-    return tuple(_statements(found))
+    return tuple(_iter_sweep_statements(roles))
 
 
-def _statements(found: Iterable[Login]) -> Iterator[Sql]:
-    for each in found:
+def _iter_sweep_statements(roles: Iterable[LoginRole]) -> Iterator[Sql]:
+    for each in roles:
         if each.role == SUPERUSER:
             continue
-        if each.role not in KEPT:
+        if each.role not in CNPG_ROLES:
             yield sql.sql("ALTER ROLE {role} WITH NOLOGIN PASSWORD NULL", role=identifier(each.role))
-        elif each.password:
+        elif each.has_password:
             yield sql.sql("ALTER ROLE {role} WITH PASSWORD NULL", role=identifier(each.role))

@@ -5,28 +5,28 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import Enum
 
-OLDEST = 14
+MIN_MAJOR_VERSION = 14
 """Oldest major version that CloudNativePG supports."""
 
 
-def parse(version: str) -> tuple[int, ...]:
+def parse_version(version: str) -> tuple[int, ...]:
     """Return (major,) or (major, minor)."""
     return tuple(int(each) for each in version.split("."))
 
 
-def major(version: str) -> int:
+def major_version(version: str) -> int:
     """Return the major version."""
-    return parse(version)[0]
+    return parse_version(version)[0]
 
 
-def fault(version: str) -> str | None:
+def version_error(version: str) -> str | None:
     """Return an error if the version is unsupported, otherwise None."""
-    if major(version) < OLDEST:
-        return f"{version} is older than what CloudNativePG runs: use {OLDEST} or newer"
+    if major_version(version) < MIN_MAJOR_VERSION:
+        return f"{version} is older than what CloudNativePG runs: use {MIN_MAJOR_VERSION} or newer"
     return None
 
 
-class Hold(Enum):
+class UpgradeBlocker(Enum):
     """Reason a major version change is blocked. The values are condition reasons."""
 
     DOWNGRADE = "MajorDowngradeUnsupported"
@@ -35,7 +35,7 @@ class Hold(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Upgrade:
+class MajorVersionChange:
     """A requested change of the major version.
 
     Attributes:
@@ -46,32 +46,32 @@ class Upgrade:
 
     from_: int
     to: int
-    hold: Hold | None
+    blocker: UpgradeBlocker | None
 
     def __str__(self) -> str:
-        match self.hold:
+        match self.blocker:
             case None:
                 return f"PostgreSQL {self.from_} is upgraded to {self.to}; all servers stop meanwhile"
-            case Hold.DOWNGRADE:
+            case UpgradeBlocker.DOWNGRADE:
                 remedy = f"set postgresVersion to {self.from_} or newer; data can't go back"
-            case Hold.NOT_ALLOWED:
+            case UpgradeBlocker.NOT_ALLOWED:
                 remedy = "set postgresMajorUpgradeConfig.allow to true, which stops all servers for the upgrade"
-            case Hold.TOO_FAR:
+            case UpgradeBlocker.TOO_FAR:
                 remedy = f"set postgresVersion to {self.from_ + 1} first; one major version at a time"
         return f"PostgreSQL stays at {self.from_}, and isn't made {self.to}: {remedy}"
 
 
-def upgrade(live: int | None, wanted: int, *, allowed: bool) -> Upgrade | None:
+def plan_upgrade(current: int | None, desired: int, *, allowed: bool) -> MajorVersionChange | None:
     """Return the major version change, or None if the version is unchanged or there is no data yet.
 
     Args:
         current: Major version of the data, or None if there is no data.
         allowed: True if the spec allows major upgrades.
     """
-    if live is None or live == wanted:
+    if current is None or current == desired:
         return None
-    if wanted < live:
-        return Upgrade(live, wanted, Hold.DOWNGRADE)
+    if desired < current:
+        return MajorVersionChange(current, desired, UpgradeBlocker.DOWNGRADE)
     if not allowed:
-        return Upgrade(live, wanted, Hold.NOT_ALLOWED)
-    return Upgrade(live, wanted, Hold.TOO_FAR if wanted > live + 1 else None)
+        return MajorVersionChange(current, desired, UpgradeBlocker.NOT_ALLOWED)
+    return MajorVersionChange(current, desired, UpgradeBlocker.TOO_FAR if desired > current + 1 else None)

@@ -9,22 +9,29 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Object
 from freehold.postgres import backups, cnpg_cluster, cnpg_database, poolers
-from freehold.postgres.backup_backends import BACKENDS
+from freehold.postgres.backup_backends import BACKUP_BACKENDS
 from freehold.postgres.database import DatabaseDefinition
-from freehold.postgres.effective import Effective
+from freehold.postgres.effective import EffectiveSpec
 from freehold.postgres.names import ClusterNames, DatabaseNames
 from freehold.postgres.normal_form import Struct
-from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, OBJECT_STORES, POOLERS, SCHEDULED_BACKUPS, Owner
+from freehold.postgres.objects import (
+    CNPG_CLUSTERS,
+    CNPG_DATABASES,
+    OBJECT_STORES,
+    POOLERS,
+    SCHEDULED_BACKUPS,
+    ChildOwner,
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class DesiredObject:
     """The manifest of a child object, and the fields to compare with the existing object."""
 
-    path: GroupResource
+    resource_type: ResourceType
     body: Mapping[str, Any]
     fields: Struct
 
@@ -37,51 +44,53 @@ class Wanted:
         return str(self.body["metadata"]["namespace"])
 
 
-def of_cluster(effective: Effective, owner: Owner, superuser_secret: str, live: Object | None) -> Iterator[Wanted]:
+def desired_cluster_objects(
+    effective: EffectiveSpec, owner: ChildOwner, superuser_secret: str, live: Object | None
+) -> Iterator[DesiredObject]:
     """Yield the desired children of a cluster, except Secrets and ConfigMaps.
 
     Args:
         live: The existing CloudNativePG Cluster, if any.
     """
-    body = cnpg_cluster.desired(effective, owner, superuser_secret, live)
-    yield Wanted(CNPG_CLUSTERS, _with_parameters(body, effective), cnpg_cluster.FIELDS)
-    for each in poolers.desired(effective, owner):
-        yield Wanted(POOLERS, each, poolers.FIELDS)
-    if store := backups.object_store(effective, owner):
-        yield Wanted(OBJECT_STORES, store, backups.STORE_FIELDS)
-    for each in backups.schedules(effective, owner):
-        yield Wanted(SCHEDULED_BACKUPS, each, backups.SCHEDULE_FIELDS)
+    body = cnpg_cluster.build_cluster(effective, owner, superuser_secret, live)
+    yield DesiredObject(CNPG_CLUSTERS, _with_parameters(body, effective), cnpg_cluster.CLUSTER_FIELDS)
+    for each in poolers.build_poolers(effective, owner):
+        yield DesiredObject(POOLERS, each, poolers.POOLER_FIELDS)
+    if store := backups.build_object_store(effective, owner):
+        yield DesiredObject(OBJECT_STORES, store, backups.OBJECT_STORE_FIELDS)
+    for each in backups.build_schedules(effective, owner):
+        yield DesiredObject(SCHEDULED_BACKUPS, each, backups.SCHEDULE_FIELDS)
 
 
-def _with_parameters(body: dict[str, Any], effective: Effective) -> dict[str, Any]:
+def _with_parameters(body: dict[str, Any], effective: EffectiveSpec) -> dict[str, Any]:
     """Add the PostgreSQL parameters, which the reconciler applies separately, to a Cluster manifest."""
-    given = effective.settings.postgresql_config
-    if not given:
+    parameters = effective.settings.postgresql_config
+    if not parameters:
         return body
-    postgresql = {**body["spec"].get("postgresql", {}), "parameters": dict(given)}
+    postgresql = {**body["spec"].get("postgresql", {}), "parameters": dict(parameters)}
     return {**body, "spec": {**body["spec"], "postgresql": postgresql}}
 
 
-def surplus(names: ClusterNames, wanted: Mapping[str, Wanted]) -> Iterator[tuple[GroupResource, str]]:
+def undesired_children(names: ClusterNames, desired: Mapping[str, DesiredObject]) -> Iterator[tuple[ResourceType, str]]:
     """Yield the type and name of each optional child that is not in `desired`, which is keyed by name."""
-    yield from ((path, name) for path, name in parts(names) if name not in wanted)
+    yield from ((resource_type, name) for resource_type, name in optional_children(names) if name not in desired)
 
 
-def parts(names: ClusterNames) -> Iterator[tuple[GroupResource, str]]:
+def optional_children(names: ClusterNames) -> Iterator[tuple[ResourceType, str]]:
     """Yield the type and name of every Pooler, ScheduledBackup and ObjectStore that a cluster can have."""
     yield from ((POOLERS, names.pooler(access)) for access in ("rw", "ro"))
-    yield from ((SCHEDULED_BACKUPS, each.schedule(names)) for each in BACKENDS)
+    yield from ((SCHEDULED_BACKUPS, each.schedule_name(names)) for each in BACKUP_BACKENDS)
     yield OBJECT_STORES, names.object_store
 
 
-def of_database(
-    entry: DatabaseDefinition, names: DatabaseNames, cluster: str, owner: Owner, live: Object | None
-) -> Wanted:
+def desired_database(
+    entry: DatabaseDefinition, names: DatabaseNames, cluster: str, owner: ChildOwner, live: Object | None
+) -> DesiredObject:
     """Return the desired CloudNativePG Database.
 
     Args:
         cluster: Name of the PostgresCluster.
         live: The existing Database, if any.
     """
-    body = cnpg_database.desired(entry, names, cluster, owner, live, granted=live is not None)
-    return Wanted(CNPG_DATABASES, body, cnpg_database.FIELDS)
+    body = cnpg_database.build_database(entry, names, cluster, owner, live, granted=live is not None)
+    return DesiredObject(CNPG_DATABASES, body, cnpg_database.DATABASE_FIELDS)

@@ -13,16 +13,16 @@ from freehold.snowflake.credentials import (
     ProgrammaticAccessToken,
 )
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import NotTried
+from freehold.snowflake.errors import LoginNotAttempted
 from freehold.snowflake.settings import ConnectionSettings
 
-_DOTS = 2
+_JWT_DOT_COUNT = 2
 
-Options = Mapping[str, object]
+ConnectorOptions = Mapping[str, object]
 """Keyword arguments for the connector."""
 
 
-async def options(settings: ConnectionSettings, seconds: float) -> Options:
+async def authentication_options(settings: ConnectionSettings, timeout_seconds: float) -> ConnectorOptions:
     """Return the connector's authentication arguments. Tokens that are not in the Secret are fetched or read now.
 
     Raises:
@@ -36,25 +36,25 @@ async def options(settings: ConnectionSettings, seconds: float) -> Options:
     if isinstance(credential, ProgrammaticAccessToken):
         return {"authenticator": "PROGRAMMATIC_ACCESS_TOKEN", "token": credential.token}
     if isinstance(credential, OAuthToken):
-        return _oauth(credential.token, settings)
+        return _oauth_options(credential.token, settings)
     if isinstance(credential, ClientCredentials):
-        return _oauth(await oauth.fetch_token(credential, settings, seconds), settings)
-    token = _read(credential.token_file)
+        return _oauth_options(await oauth.fetch_token(credential, settings, timeout_seconds), settings)
+    token = _read_token_file(credential.token_file)
     return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
 
 
-def _oauth(token: str, settings: ConnectionSettings) -> Options:
+def _oauth_options(token: str, settings: ConnectionSettings) -> ConnectorOptions:
     role = {"role": sql.identifier(settings.role).text} if settings.role else {}
     return {"authenticator": "OAUTH", "token": token, **role}
 
 
-def _read(file: Path) -> str:
+def _read_token_file(file: Path) -> str:
     try:
         token = file.read_text(encoding="ascii", errors="replace").strip()
     except OSError as error:
-        why = f"can't be read: {error.strerror}"
+        problem = f"can't be read: {error.strerror}"
     else:
-        if token.count(".") == _DOTS:
+        if token.count(".") == _JWT_DOT_COUNT:
             return token
-        why = "holds no JSON web token"
-    raise NotTried(f"the workload identity token {file} {why}", error_class=ErrorClass.TRANSIENT)
+        problem = "holds no JSON web token"
+    raise LoginNotAttempted(f"the workload identity token {file} {problem}", error_class=ErrorClass.TRANSIENT)

@@ -15,27 +15,32 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from freehold import urgency
-from freehold.kinds.account.providerconfig import PER_ACCOUNT, PER_CONTROLLER, Bucket, Budget
+from freehold.kinds.account.providerconfig import (
+    DEFAULT_ACCOUNT_RATE_LIMIT,
+    DEFAULT_CONTROLLER_RATE_LIMIT,
+    RateLimit,
+    RateLimitSettings,
+)
 from freehold.snowflake import metrics
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.shares import MUCH_MORE, UNNAMED, WHOLE
+from freehold.snowflake.shares import FULL_SHARE, SURGE_FACTOR, UNLISTED_ACCOUNT
 
-_HEADROOM = 1.25
+_DEMAND_HEADROOM = 1.25
 """Demand is the measured rate times this factor, which leaves room for growth."""
 
-_FAIR = 4
+_SERVE_OLDEST_EVERY = 4
 """Every nth token goes to the oldest waiter regardless of priority, which prevents starvation."""
 
-_WINDOW = 1.0
+_MIN_MEASUREMENT_SECONDS = 1.0
 """Minimum interval over which demand is measured."""
 
-_MEMORY = 15.0
+_SMOOTHING_SECONDS = 15.0
 """Interval over which the measured rate is smoothed. Each change of shares wastes capacity until a renewal."""
 
-_RIPPLE = 0.1
+_SMOOTHING_BAND = 0.1
 """Only rate changes up to this fraction of the account limit are smoothed. Larger ones take effect at once."""
 
-_RELIEF = 4
+_DEMAND_PER_WAITER = 4
 """Demand in statements per second for each waiter on the account limit, and for each delayed statement per second.
 
 A large backlog requests the whole limit immediately, and steady load reaches its rate within one or two renewals. A
@@ -44,7 +49,7 @@ short burst takes little from other replicas.
 
 
 @dataclass(frozen=True, slots=True)
-class Limits:
+class RateLimits:
     """The rate limits of an account.
 
     Attributes:
@@ -52,25 +57,29 @@ class Limits:
         per_account: Limit for the whole installation.
     """
 
-    per_controller: Bucket = PER_CONTROLLER
-    per_account: Bucket = PER_ACCOUNT
+    per_controller: RateLimit = DEFAULT_CONTROLLER_RATE_LIMIT
+    per_account: RateLimit = DEFAULT_ACCOUNT_RATE_LIMIT
 
 
-USUAL = Limits()
+DEFAULT_RATE_LIMITS = RateLimits()
 """Used if neither the installation nor a ProviderConfig sets limits."""
 
 
-def strictest(budgets: Iterable[Budget | None], default: Limits = USUAL) -> Limits:
+def strictest_limits(
+    configured: Iterable[RateLimitSettings | None], default: RateLimits = DEFAULT_RATE_LIMITS
+) -> RateLimits:
     """Return the lowest rate and burst that the ProviderConfigs of an account set, falling back to `default`."""
-    given = [each for each in budgets if each is not None]
-    return Limits(
-        _smallest([each.per_controller for each in given if each.per_controller] or [default.per_controller]),
-        _smallest([each.per_account for each in given if each.per_account] or [default.per_account]),
+    explicit = [each for each in configured if each is not None]
+    return RateLimits(
+        _strictest_bucket(
+            [each.per_controller for each in explicit if each.per_controller] or [default.per_controller]
+        ),
+        _strictest_bucket([each.per_account for each in explicit if each.per_account] or [default.per_account]),
     )
 
 
-def _smallest(buckets: list[Bucket]) -> Bucket:
-    return Bucket(rate=min(each.rate for each in buckets), burst=min(each.burst for each in buckets))
+def _strictest_bucket(buckets: list[RateLimit]) -> RateLimit:
+    return RateLimit(rate=min(each.rate for each in buckets), burst=min(each.burst for each in buckets))
 
 
 class TokenBucket:
@@ -79,28 +88,28 @@ class TokenBucket:
     def __init__(self, tokens: float, now: float) -> None:
         """Start with `tokens`, capped by the burst of the first `resize`."""
         self._tokens = tokens
-        self._at = now
+        self._updated_at = now
         self._rate = 0.0
         self._burst = tokens
 
     def resize(self, rate: float, burst: float, now: float) -> None:
         """Change the rate (tokens per second) and burst. Adds no tokens, since their previous owner may have used them."""
-        self._tokens, self._at = self._settled(now), now
+        self._tokens, self._updated_at = self._available(now), now
         self._rate, self._burst = rate, burst
 
-    def wait(self, now: float) -> float:
+    def delay(self, now: float) -> float:
         """Return the seconds until a token is available, or infinity if none will be."""
-        lacking = 1.0 - self._settled(now)
-        if lacking <= 0:
+        deficit = 1.0 - self._available(now)
+        if deficit <= 0:
             return 0.0
-        return lacking / self._rate if self._rate else math.inf
+        return deficit / self._rate if self._rate else math.inf
 
     def take(self, now: float) -> None:
         """Consume a token. The caller must have checked that one is available."""
-        self._tokens, self._at = self._settled(now) - 1.0, now
+        self._tokens, self._updated_at = self._available(now) - 1.0, now
 
-    def _settled(self, now: float) -> float:
-        return min(self._burst, self._tokens + (now - self._at) * self._rate)
+    def _available(self, now: float) -> float:
+        return min(self._burst, self._tokens + (now - self._updated_at) * self._rate)
 
 
 class _Waiter:
@@ -112,11 +121,11 @@ class _Waiter:
     """
 
     def __init__(self) -> None:
-        self.urgency = urgency.present()
-        self.stirred = asyncio.Event()
+        self.priority = urgency.current_priority()
+        self.wakeup = asyncio.Event()
 
 
-class _Line:
+class _AccountLimiter:
     """The token buckets and waiters of one account.
 
     Attributes:
@@ -124,113 +133,123 @@ class _Line:
     """
 
     def __init__(
-        self, limits: Limits, share: int, equal: int, clock: Callable[[], float], short: Callable[[], None]
+        self,
+        limits: RateLimits,
+        share: int,
+        equal_share: int,
+        clock: Callable[[], float],
+        on_shortage: Callable[[], None],
     ) -> None:
-        self._short = short
+        self._on_shortage = on_shortage
         self._clock = clock
         self._limits = limits
         # A dict is ordered like a list and removes any waiter in constant time.
         self._waiting: dict[_Waiter, None] = {}
         # The shared bucket starts empty, because a previous process may just have used its tokens.
-        self._own, self._shared = TokenBucket(limits.per_controller.burst, clock()), TokenBucket(0, clock())
+        self._process_bucket, self._shared_bucket = (
+            TokenBucket(limits.per_controller.burst, clock()),
+            TokenBucket(0, clock()),
+        )
         self._measured_at = clock()
         self._served = 0
-        self._served_as: dict[str, int] = {}
+        self._last_served_by_tenant: dict[str, int] = {}
         self._sent = 0
-        self._usual = 0.0
-        self._held_up = 0
+        self._smoothed_rate = 0.0
+        self._delayed = 0
         self._starved = False
-        self.wanted = 0
-        self.resize(limits, share, equal)
+        self.last_demand = 0
+        self.resize(limits, share, equal_share)
 
-    def resize(self, limits: Limits, share: int, equal: int) -> None:
+    def resize(self, limits: RateLimits, share: int, equal_share: int) -> None:
         """Apply new limits, a new share of the account limit, or a new equal share."""
-        own, account, now = limits.per_controller, limits.per_account, self._clock()
+        per_process, account, now = limits.per_controller, limits.per_account, self._clock()
         self._limits, self._share = limits, share
-        self._own.resize(own.rate, own.burst, now)
+        self._process_bucket.resize(per_process.rate, per_process.burst, now)
         # Half of the burst is divided equally. Otherwise a low-volume replica would wait for each of a few consecutive
         # statements and request a rate it cannot use. Any nonzero share allows a burst of one.
-        burst = max(account.burst * (share + equal) / (2 * WHOLE), 1.0)
-        self._shared.resize(account.rate * share / WHOLE, burst if share else 0.0, now)
-        self._stir()
+        burst = max(account.burst * (share + equal_share) / (2 * FULL_SHARE), 1.0)
+        self._shared_bucket.resize(account.rate * share / FULL_SHARE, burst if share else 0.0, now)
+        self._wake_next()
 
     async def take(self) -> None:
         """Wait until this task is next, then take a token from both buckets."""
-        me = _Waiter()
-        self._waiting[me] = None
+        waiter = _Waiter()
+        self._waiting[waiter] = None
         try:
-            while wait := self._wait_of(me):
-                me.stirred.clear()
+            while delay := self._delay_for(waiter):
+                waiter.wakeup.clear()
                 with suppress(TimeoutError):
-                    async with asyncio.timeout(wait if math.isfinite(wait) else None):
-                        await me.stirred.wait()
+                    async with asyncio.timeout(delay if math.isfinite(delay) else None):
+                        await waiter.wakeup.wait()
             now = self._clock()
-            self._own.take(now)
-            self._shared.take(now)
+            self._process_bucket.take(now)
+            self._shared_bucket.take(now)
             self._sent += 1
-            self._held_up, self._starved = self._held_up + self._starved, False
+            self._delayed, self._starved = self._delayed + self._starved, False
             self._served += 1
-            self._served_as[me.urgency.tenant] = self._served
+            self._last_served_by_tenant[waiter.priority.tenant] = self._served
         finally:
-            del self._waiting[me]
+            del self._waiting[waiter]
             if not self._waiting:
-                self._served_as.clear()
-            self._stir()
+                self._last_served_by_tenant.clear()
+            self._wake_next()
 
     def demand(self) -> int:
         """Return the recent demand as a share of the account limit. Delayed statements increase it."""
         elapsed = self._clock() - self._measured_at
-        if elapsed >= _WINDOW:
-            held_up = self._held_up / elapsed + (len(self._waiting) if self._is_starved() else 0)
-            sent, ripple = self._sent / elapsed, _RIPPLE * self._limits.per_account.rate
-            evened = self._usual + (sent - self._usual) * min(elapsed / _MEMORY, 1.0)
-            self._usual = min(max(evened, sent - ripple), sent + ripple)
-            self.wanted = self._part(max(self._usual * _HEADROOM, held_up * _RELIEF))
-            self._sent, self._held_up, self._measured_at = 0, 0, self._clock()
-        return self.wanted
+        if elapsed >= _MIN_MEASUREMENT_SECONDS:
+            delayed = self._delayed / elapsed + (len(self._waiting) if self._is_starved() else 0)
+            sent, band = self._sent / elapsed, _SMOOTHING_BAND * self._limits.per_account.rate
+            smoothed = self._smoothed_rate + (sent - self._smoothed_rate) * min(elapsed / _SMOOTHING_SECONDS, 1.0)
+            self._smoothed_rate = min(max(smoothed, sent - band), sent + band)
+            self.last_demand = self._rate_to_share(
+                max(self._smoothed_rate * _DEMAND_HEADROOM, delayed * _DEMAND_PER_WAITER)
+            )
+            self._sent, self._delayed, self._measured_at = 0, 0, self._clock()
+        return self.last_demand
 
-    def _part(self, rate: float) -> int:
+    def _rate_to_share(self, rate: float) -> int:
         """Convert statements per second to a share of the account limit."""
-        return min(WHOLE, round(rate / self._limits.per_account.rate * WHOLE))
+        return min(FULL_SHARE, round(rate / self._limits.per_account.rate * FULL_SHARE))
 
-    def _first(self) -> _Waiter | None:
+    def _next_waiter(self) -> _Waiter | None:
         """Return the waiter to serve next, or None."""
         oldest = next(iter(self._waiting), None)
-        if self._served % _FAIR == 0:
+        if self._served % _SERVE_OLDEST_EVERY == 0:
             return oldest
-        return min(self._waiting, key=self._precedence, default=None)
+        return min(self._waiting, key=self._sort_key, default=None)
 
-    def _precedence(self, waiter: _Waiter) -> tuple[float, int]:
-        return waiter.urgency.rank, self._served_as.get(waiter.urgency.tenant, 0)
+    def _sort_key(self, waiter: _Waiter) -> tuple[float, int]:
+        return waiter.priority.rank, self._last_served_by_tenant.get(waiter.priority.tenant, 0)
 
-    def _stir(self) -> None:
-        if first := self._first():
-            first.stirred.set()
+    def _wake_next(self) -> None:
+        if first := self._next_waiter():
+            first.wakeup.set()
 
-    def _wait_of(self, waiter: _Waiter) -> float:
+    def _delay_for(self, waiter: _Waiter) -> float:
         """Return the seconds until the waiter can proceed, or infinity if it is not next."""
-        if self._first() is waiter:
-            return self._wait()
+        if self._next_waiter() is waiter:
+            return self._token_delay()
         # Wake the next waiter, which may have moved ahead because its priority rose.
-        self._stir()
+        self._wake_next()
         return math.inf
 
-    def _wait(self) -> float:
+    def _token_delay(self) -> float:
         now = self._clock()
         if self._is_starved():
-            self._starved, needed = True, self._part(len(self._waiting) * _RELIEF)
-            if needed >= MUCH_MORE * max(self.wanted, self._share):
-                self.wanted = needed
-                self._short()
-        return max(self._own.wait(now), self._shared.wait(now))
+            self._starved, needed = True, self._rate_to_share(len(self._waiting) * _DEMAND_PER_WAITER)
+            if needed >= SURGE_FACTOR * max(self.last_demand, self._share):
+                self.last_demand = needed
+                self._on_shortage()
+        return max(self._process_bucket.delay(now), self._shared_bucket.delay(now))
 
     def _is_starved(self) -> bool:
         """Return True if the account-wide share is the bottleneck, not the per-process limit."""
         now = self._clock()
-        return self._shared.wait(now) > self._own.wait(now)
+        return self._shared_bucket.delay(now) > self._process_bucket.delay(now)
 
 
-class Budgets:
+class RateLimiter:
     """Rate limits statements per account.
 
     Attributes:
@@ -239,9 +258,9 @@ class Budgets:
 
     def __init__(
         self,
-        share: Callable[[str], int] = lambda _: WHOLE,
+        share: Callable[[str], int] = lambda _: FULL_SHARE,
         *,
-        short: Callable[[], None] = lambda: None,
+        on_shortage: Callable[[], None] = lambda: None,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         """Initialize the limiter.
@@ -252,42 +271,48 @@ class Budgets:
             clock: Returns monotonic seconds.
         """
         self.share = share
-        self._short = short
+        self._on_shortage = on_shortage
         self._clock = clock
-        self._limits: dict[str, Limits] = {}
-        self._lines: dict[str, _Line] = {}
-        metrics.BUDGET_DEMAND.read_from(lambda: [((key,), line.wanted / WHOLE) for key, line in self._lines.items()])
-        metrics.BUDGET_SHARE.read_from(lambda: [((key,), self.share(key) / WHOLE) for key in self._lines])
+        self._limits: dict[str, RateLimits] = {}
+        self._accounts: dict[str, _AccountLimiter] = {}
+        metrics.RATE_LIMIT_DEMAND.set_callback(
+            lambda: [((key,), limiter.last_demand / FULL_SHARE) for key, limiter in self._accounts.items()]
+        )
+        metrics.RATE_LIMIT_SHARE.set_callback(
+            lambda: [((key,), self.share(key) / FULL_SHARE) for key in self._accounts]
+        )
 
     async def take(self, settings: ConnectionSettings) -> None:
         """Wait until one more statement may be sent. The statements that first verify an account are not limited."""
         if account := settings.account_key:
-            if account not in self._lines:
-                self._lines[account] = _Line(*self._sizes(account), self._clock, self._short)
-            await self._lines[account].take()
+            if account not in self._accounts:
+                self._accounts[account] = _AccountLimiter(
+                    *self._limits_and_shares(account), self._clock, self._on_shortage
+                )
+            await self._accounts[account].take()
 
-    def limits(self, account: str) -> Limits:
+    def limits(self, account: str) -> RateLimits:
         """Return the limits of an account."""
-        return self._limits.get(account, Limits())
+        return self._limits.get(account, RateLimits())
 
-    def limit(self, account: str, limits: Limits | None) -> None:
+    def set_limits(self, account: str, limits: RateLimits | None) -> None:
         """Set the limits of an account. Pass None when its last ProviderConfig is deleted."""
         if limits is None:
             self._limits.pop(account, None)
-            self._lines.pop(account, None)
+            self._accounts.pop(account, None)
             return
         self._limits[account] = limits
-        if line := self._lines.get(account):
-            line.resize(*self._sizes(account))
+        if limiter := self._accounts.get(account):
+            limiter.resize(*self._limits_and_shares(account))
 
     def resize(self) -> None:
         """Apply the current shares to all accounts."""
-        for account, line in self._lines.items():
-            line.resize(*self._sizes(account))
+        for account, limiter in self._accounts.items():
+            limiter.resize(*self._limits_and_shares(account))
 
-    def _sizes(self, account: str) -> tuple[Limits, int, int]:
-        return self.limits(account), self.share(account), self.share(UNNAMED)
+    def _limits_and_shares(self, account: str) -> tuple[RateLimits, int, int]:
+        return self.limits(account), self.share(account), self.share(UNLISTED_ACCOUNT)
 
     def demands(self) -> dict[str, int]:
         """Return the demand of this process by account key, as input for `build_report`."""
-        return {account: line.demand() for account, line in self._lines.items()}
+        return {account: limiter.demand() for account, limiter in self._accounts.items()}

@@ -20,24 +20,30 @@ from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.observation import Depth, Observation, Parameter, Row
 from freehold.snowflake import metrics, scopes, visibility
-from freehold.snowflake.breaker import Breakers
-from freehold.snowflake.driver import STATEMENT_TIMEOUT, Result
+from freehold.snowflake.breaker import CircuitBreakers
+from freehold.snowflake.driver import STATEMENT_TIMEOUT, StatementResult
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import INVISIBLE, CredentialsRefused, Incomplete, SnowflakeError
-from freehold.snowflake.guard import Guard
-from freehold.snowflake.pool import Pool
+from freehold.snowflake.errors import NOT_VISIBLE_NUMBERS, CredentialsRefused, SnowflakeError, TruncatedResult
+from freehold.snowflake.guard import LoginGuard
+from freehold.snowflake.pool import SessionPool
 from freehold.snowflake.query_tag import QueryTag, session_tag
-from freehold.snowflake.session import FACTS, AccountFacts, Session, facts_of, statements
+from freehold.snowflake.session import (
+    SESSION_INFO_QUERY,
+    Session,
+    SessionInfo,
+    count_setup_statements,
+    parse_session_info,
+)
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.snowflake.snapshots import Snapshots
-from freehold.snowflake.traffic import Budget, Traffic, Unlimited
+from freehold.snowflake.snapshots import ShowCache
+from freehold.snowflake.traffic import Executor, NoopLimiter, StatementLimiter
 from freehold.sql import Sql
 
-_CAPACITY = 64
-_IDLE_SECONDS = 600.0
+_POOL_CAPACITY = 64
+_SESSION_IDLE_SECONDS = 600.0
 
 
-class Snowflake:
+class SnowflakeClient:
     """The Snowflake client of a process. Safe for concurrent use by multiple tasks.
 
     Args:
@@ -46,7 +52,7 @@ class Snowflake:
         login_guard: Serializes logins. The default only knows about the logins of this client.
         rate_limiter: Unlimited by default.
         fence: Called immediately before every statement. Raises to prevent sending it.
-        clock: Returns monotonic seconds.
+        current_time: Returns monotonic seconds.
     """
 
     def __init__(
@@ -54,25 +60,27 @@ class Snowflake:
         installation: str,
         *,
         statement_timeout: timedelta = STATEMENT_TIMEOUT,
-        guard: Guard | None = None,
-        budget: Budget | None = None,
+        login_guard: LoginGuard | None = None,
+        rate_limiter: StatementLimiter | None = None,
         fence: Callable[[], None] = lambda: None,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self._installation = installation
         self._statement_timeout = statement_timeout
-        self._guard = guard or Guard()
-        self._budget = budget or Unlimited()
+        self._login_guard = login_guard or LoginGuard()
+        self._rate_limiter = rate_limiter or NoopLimiter()
         self._fence = fence
-        self._pool = Pool(self._open, capacity=_CAPACITY, idle_seconds=_IDLE_SECONDS, clock=clock)
-        self.breakers = Breakers(clock=clock)
-        self._traffic = Traffic(
-            self._pool, installation, breakers=self.breakers, budget=self._budget, fence=fence, clock=clock
+        self._pool = SessionPool(
+            self._open_session, capacity=_POOL_CAPACITY, idle_seconds=_SESSION_IDLE_SECONDS, clock=clock
         )
-        self._snapshots = Snapshots(partial(self._traffic.read, tag=None), clock)
+        self.breakers = CircuitBreakers(clock=clock)
+        self._executor = Executor(
+            self._pool, installation, breakers=self.breakers, rate_limiter=self._rate_limiter, fence=fence, clock=clock
+        )
+        self._show_cache = ShowCache(partial(self._executor.read, tag=None), clock)
         self._large_roles: set[str] = set()
-        metrics.SESSIONS.read_from(self._pool.sessions)
-        metrics.BREAKER_STATE.read_from(
+        metrics.SESSIONS.set_callback(self._pool.session_counts)
+        metrics.BREAKER_STATE.set_callback(
             lambda: [((provider,), state) for provider, state in self.breakers.states.items()]
         )
 
@@ -85,8 +93,8 @@ class Snowflake:
     def forget(self, provider: str) -> None:
         """Close the sessions and discard all state of a deleted ProviderConfig, given as `<namespace>/<name>`."""
         self.breakers.forget(provider)
-        self._snapshots.forget(provider)
-        self._pool.leave(provider)
+        self._show_cache.forget(provider)
+        self._pool.evict_provider(provider)
 
     async def execute(
         self,
@@ -94,9 +102,9 @@ class Snowflake:
         statement: Sql,
         tag: QueryTag,
         *,
-        limit: timedelta | None = None,
-        require: Callable[[], None] = lambda: None,
-    ) -> Result:
+        timeout: timedelta | None = None,
+        precondition: Callable[[], None] = lambda: None,
+    ) -> StatementResult:
         """Send a statement exactly once. Only the caller knows whether a retry is safe.
 
         Cancellation aborts the statement. As with `OutcomeUnknown`, it may have run anyway.
@@ -110,12 +118,12 @@ class Snowflake:
             OutcomeUnknown: The statement may have run.
             SnowflakeError: The server rejected the statement.
         """
-        longer = self._limit(settings, limit) if limit else None
-        return await self._traffic.send(settings, statement, tag, limit=longer, require=require)
+        effective_timeout = self._effective_timeout(settings, timeout) if timeout else None
+        return await self._executor.send(settings, statement, tag, timeout=effective_timeout, precondition=precondition)
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
         """Return the rows of a read-only statement. Like `execute`, but retries short-lived failures."""
-        return await self._traffic.read(settings, query, tag)
+        return await self._executor.read(settings, query, tag)
 
     async def observe(
         self,
@@ -144,74 +152,76 @@ class Snowflake:
             TruncatedResult: SHOW reached its row limit, so a missing row proves nothing.
             SnowflakeError: Of class MISSING if the containing object is absent or invisible.
         """
-        shared = None if not_before is None else await self._shared_row(settings, kind, target, not_before)
+        cached = None if not_before is None else await self._cached_row(settings, kind, target, not_before)
         # A cache miss does not prove absence, so query the object directly.
-        row = shared or await self._own_row(settings, kind, target, tag)
+        row = cached or await self._show_row(settings, kind, target, tag)
         if row is None:
             return None
-        found = Observation(row, shared=shared is not None)
-        if why := kind.unreadable(row):
-            return replace(found, unreadable=why)
+        observation = Observation(row, cached=cached is not None)
+        if reason := kind.unreadable_reason(row):
+            return replace(observation, unreadable=reason)
         if depth == "shallow":
-            return found
+            return observation
         try:
-            return await self._all_of(settings, kind, target, found, tag, details)
+            return await self._observe_details(settings, kind, target, observation, tag, details)
         except SnowflakeError as error:
-            if error.number not in INVISIBLE:
+            if error.number not in NOT_VISIBLE_NUMBERS:
                 raise
             # RESOLVE ALL reveals that an object exists, but none of its details.
-            return replace(found, unreadable=str(error))
+            return replace(observation, unreadable=str(error))
 
-    async def _shared_row(
+    async def _cached_row(
         self, settings: ConnectionSettings, kind: Kind, target: Target, not_before: float
     ) -> Row | None:
-        names = kind.printed(target)
-        snapshot = await self._snapshots.worth(settings, scopes.around(kind, target), not_before, names[0])
-        rows = [row for name in names for row in snapshot.named(name)] if snapshot else []
-        return kind.row_of(target, rows)
+        names = kind.lookup_keys(target)
+        snapshot = await self._show_cache.get_if_cheaper(
+            settings, scopes.enclosing_scope(kind, target), not_before, names[0]
+        )
+        rows = [row for name in names for row in snapshot.rows_named(name)] if snapshot else []
+        return kind.find_row(target, rows)
 
-    async def _own_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
-        rows = await self._traffic.read(settings, kind.show(target), tag)
-        row = kind.row_of(target, rows)
-        if row is None and len(rows) >= scopes.SHOW_LIMIT:
-            raise Incomplete(
+    async def _show_row(self, settings: ConnectionSettings, kind: Kind, target: Target, tag: QueryTag) -> Row | None:
+        rows = await self._executor.read(settings, kind.build_show(target), tag)
+        row = kind.find_row(target, rows)
+        if row is None and len(rows) >= scopes.SHOW_ROW_LIMIT:
+            raise TruncatedResult(
                 f"SHOW answered with {len(rows)} rows, its limit, and {target.name} wasn't among them",
                 error_class=ErrorClass.TERMINAL,
             )
         return row
 
-    async def _all_of(
+    async def _observe_details(
         self,
         settings: ConnectionSettings,
         kind: Kind,
         target: Target,
-        found: Observation,
+        observation: Observation,
         tag: QueryTag,
         details: Collection[str],
     ) -> Observation:
         parameters: tuple[Row, ...] = ()
         if kind.parameters:
-            parameters = await self._traffic.read(settings, kind.show_parameters(target), tag)
-        answers, broken = dict[str, tuple[Row, ...]](), ""
+            parameters = await self._executor.read(settings, kind.build_show_parameters(target), tag)
+        results, broken = dict[str, tuple[Row, ...]](), ""
         for name in details:
             try:
-                answers[name] = await self._traffic.read(settings, kind.details[name](target), tag)
+                results[name] = await self._executor.read(settings, kind.details[name](target), tag)
             except SnowflakeError as error:
                 if error.number not in kind.broken_by:
                     raise
                 broken = str(error)
         return replace(
-            found,
+            observation,
             parameters={str(each["key"]): Parameter(str(each["value"]), str(each["level"])) for each in parameters},
-            details=answers,
+            details=results,
             broken=broken,
         )
 
-    async def sees_all(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
+    async def can_see_all_objects(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
         """Return True if the session's role sees all objects, so that a missing SHOW row proves absence."""
-        return await self.holds_on_account(settings, visibility.SEES_ALL, tag)
+        return await self.has_account_privilege(settings, visibility.FULL_VISIBILITY_PRIVILEGES, tag)
 
-    async def holds_on_account(
+    async def has_account_privilege(
         self, settings: ConnectionSettings, privileges: Collection[str], tag: QueryTag, role: str | None = None
     ) -> bool:
         """Return True if a role has any of the given privileges on the account, directly or by inheritance.
@@ -231,70 +241,72 @@ class Snowflake:
         self, settings: ConnectionSettings, tag: QueryTag, role: str | None = None
     ) -> AsyncGenerator[str, None]:
         """Lazily yield the account privileges of a role, walking the role hierarchy breadth first."""
-        waiting = [role or settings.role or (await self._facts(settings)).role]
-        seen = set(waiting)
-        while waiting:
-            name = waiting.pop(0)
+        queue = [role or settings.role or (await self._session_info(settings)).role]
+        seen = set(queue)
+        while queue:
+            name = queue.pop(0)
             if name in self._large_roles:
-                for each in await self._granted_directly(settings, name, tag):
+                for each in await self._direct_privileges(settings, name, tag):
                     yield each
             query = sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(name))
-            grants = await self._traffic.read(settings, query, tag)
-            if len(grants) > visibility.MANY_GRANTS:
+            grants = await self._executor.read(settings, query, tag)
+            if len(grants) > visibility.LARGE_ROLE_GRANTS:
                 self._large_roles.add(name)
-            for each in visibility.on_account(grants):
+            for each in visibility.privileges_on_account(grants):
                 yield each
             new = sorted(visibility.inherited_roles(grants) - seen)
             seen.update(new)
-            waiting.extend(new)
+            queue.extend(new)
 
-    async def _granted_directly(self, settings: ConnectionSettings, role: str, tag: QueryTag) -> frozenset[str]:
+    async def _direct_privileges(self, settings: ConnectionSettings, role: str, tag: QueryTag) -> frozenset[str]:
         """Return the role's privileges from SHOW GRANTS ON ACCOUNT. This shortcut may be incomplete."""
         try:
-            grants = await self._traffic.read(settings, sql.words("SHOW GRANTS ON ACCOUNT"), tag)
+            grants = await self._executor.read(settings, sql.keywords("SHOW GRANTS ON ACCOUNT"), tag)
         except SnowflakeError as error:
             if not error.outcome_known:
                 raise
             return frozenset()
-        return visibility.on_account(visibility.to_role(grants, role))
+        return visibility.privileges_on_account(visibility.grants_to_role(grants, role))
 
-    async def verify(self, settings: ConnectionSettings) -> AccountFacts:
+    async def verify(self, settings: ConnectionSettings) -> SessionInfo:
         """Log in if no session is open, and return the current account, user and role.
 
         Raises:
             LoginFailed: The login failed, here or in another process.
         """
         try:
-            await self._guard.check(settings)
+            await self._login_guard.check(settings)
         except CredentialsRefused:
             # An existing session may still work, but does not prove that the credential is valid.
-            self._pool.forget(settings)
+            self._pool.evict(settings)
             raise
-        return await self._facts(settings)
+        return await self._session_info(settings)
 
-    async def clock(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
+    async def current_time(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
         """Return Snowflake's current time, truncated to milliseconds like created_on."""
-        (row,) = await self._traffic.read(settings, sql.words("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)
+        (row,) = await self._executor.read(settings, sql.keywords("SELECT CURRENT_TIMESTAMP() AS NOW"), tag)
         now = row["now"]
         if not isinstance(now, datetime):
             raise TypeError(f"CURRENT_TIMESTAMP() is {now!r}, a timestamp was expected")
         return now
 
-    async def _facts(self, settings: ConnectionSettings) -> AccountFacts:
-        return facts_of(await self._traffic.read(settings, FACTS, None))
+    async def _session_info(self, settings: ConnectionSettings) -> SessionInfo:
+        return parse_session_info(await self._executor.read(settings, SESSION_INFO_QUERY, None))
 
-    async def _open(self, settings: ConnectionSettings) -> Session:
+    async def _open_session(self, settings: ConnectionSettings) -> Session:
         tag = session_tag(self._installation, settings.query_tag)
         # Take the tokens before the login lock, so other logins of this user do not wait for our rate limit. Use the
         # highest priority, because any task may be waiting for this session.
-        with urgency.ranked(0):
-            for _ in range(statements(settings)):
-                await self._budget.take(settings)
-        async with self._guard.attempt(settings):
-            with metrics.logging_in():
-                return await Session.open(settings, tag, self._limit(settings, self._statement_timeout), self._fence)
+        with urgency.use_priority(0):
+            for _ in range(count_setup_statements(settings)):
+                await self._rate_limiter.take(settings)
+        async with self._login_guard.attempt(settings):
+            with metrics.track_login():
+                return await Session.open(
+                    settings, tag, self._effective_timeout(settings, self._statement_timeout), self._fence
+                )
 
-    def _limit(self, settings: ConnectionSettings, limit: timedelta) -> timedelta:
+    def _effective_timeout(self, settings: ConnectionSettings, timeout: timedelta) -> timedelta:
         # A replica that takes over from a failed process waits only as long as that process's statements may run.
-        longest = max(limit, self._statement_timeout)
+        longest = max(timeout, self._statement_timeout)
         return min((longest, *filter(None, (settings.statement_timeout, settings.context.statement_timeout))))

@@ -2,40 +2,42 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from freehold.kinds.content import Content
-from freehold.lifecycle.decision import Stop, Subject
-from freehold.lifecycle.removal import hindrance, in_the_way
+from freehold.kinds.content import DropBlocker
+from freehold.lifecycle.decision import Blocked, ReconcileInput
+from freehold.lifecycle.removal import blockers_to_check, drop_blocker
 from freehold.observation import Row
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.sight import Observer
 
 
-async def hindrance_inside(sight: Sight, subject: Subject, *, force: bool) -> Stop | None:
+async def check_contents(observer: Observer, subject: ReconcileInput, *, force: bool) -> Blocked | None:
     """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks.
 
     Raises:
         SnowflakeError: The contents cannot be listed.
     """
-    wanted = in_the_way(sight.kind, force=force)
-    if not wanted:
+    blockers = blockers_to_check(observer.kind, force=force)
+    if not blockers:
         return None
-    found = [(content, await names(sight, content)) for content in wanted]
-    return hindrance(subject, found, complete=True) or hindrance(subject, found, complete=await sight.sees_all())
+    results = [(blocker, await list_blocking_objects(observer, blocker)) for blocker in blockers]
+    return drop_blocker(subject, results, complete=True) or drop_blocker(
+        subject, results, complete=await observer.can_see_all()
+    )
 
 
-async def names(sight: Sight, content: Content) -> Sequence[str]:
+async def list_blocking_objects(observer: Observer, blocker: DropBlocker) -> Sequence[str]:
     """Return the display names of the objects that match a drop blocker.
 
     Raises:
         SnowflakeError: The objects cannot be listed.
     """
-    return [content.name(row) for row in await _rows(sight, content) if content.counts(row)]
+    return [blocker.name(row) for row in await _query_blocker(observer, blocker) if blocker.is_blocking(row)]
 
 
-async def _rows(sight: Sight, content: Content) -> Sequence[Row]:
+async def _query_blocker(observer: Observer, blocker: DropBlocker) -> Sequence[Row]:
     try:
-        return await sight.query(content.query(sight.target))
+        return await observer.query(blocker.query(observer.target))
     except SnowflakeError as error:
         # An account that does not support the object type has no such objects.
         if error.error_class is not ErrorClass.UNSUPPORTED:

@@ -29,8 +29,8 @@ from cryptography.hazmat.primitives.serialization import (
 from freehold.snowflake.errors import ConfigurationError
 
 _MINIMUM_RSA_BITS = 2048
-_ARMOUR = b"-----BEGIN"
-_SEQUENCE = b"\x30"
+_PEM_HEADER = b"-----BEGIN"
+_DER_SEQUENCE_TAG = b"\x30"
 """First byte of every DER-encoded key."""
 
 
@@ -97,38 +97,38 @@ class WorkloadIdentity:
     token_file: Path
 
 
-NamesRole = OAuthToken | ClientCredentials
+RoleScopedCredential = OAuthToken | ClientCredentials
 """Credentials that may be limited to one role. The role must be set at login, not with USE ROLE."""
 
 Credential = KeyPair | Password | ProgrammaticAccessToken | OAuthToken | ClientCredentials | WorkloadIdentity
 
 
-def text(value: bytes, source: str) -> str:
+def decode_secret(value: bytes, source: str) -> str:
     """Decode a secret value, removing the trailing newline that `echo` and editors add.
 
     Raises:
         ConfigurationError: The value is not valid UTF-8.
     """
     try:
-        return _without_line_break(value).decode()
+        return _strip_newline(value).decode()
     except UnicodeDecodeError:
         # Suppress the cause, which contains part of the secret.
         raise ConfigurationError(f"{source}: the value is no text in UTF-8: store it as it is typed") from None
 
 
-def token(value: bytes, source: str) -> str:
+def parse_token(value: bytes, source: str) -> str:
     """Decode a token, removing surrounding whitespace.
 
     Raises:
         ConfigurationError: The value is not a valid token.
     """
-    found = text(value.strip(), source)
-    if not found.isascii() or not found.isprintable() or " " in found:
+    decoded = decode_secret(value.strip(), source)
+    if not decoded.isascii() or not decoded.isprintable() or " " in decoded:
         raise ConfigurationError(f"{source}: the value is no token: store nothing but the token, in one line")
-    return found
+    return decoded
 
 
-def key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
+def parse_key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
     """Parse a private key.
 
     Args:
@@ -140,7 +140,7 @@ def key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
     Raises:
         ConfigurationError: The key is unusable.
     """
-    key = _loaded(_unwrapped(stored, source), _without_line_break(passphrase) if passphrase else None, source)
+    key = _load_private_key(_normalize_key(stored, source), _strip_newline(passphrase) if passphrase else None, source)
     if not isinstance(key, rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey):
         raise ConfigurationError(f"{source}: Snowflake takes RSA and EC keys, this one is of another kind")
     if isinstance(key, rsa.RSAPrivateKey) and key.key_size < _MINIMUM_RSA_BITS:
@@ -155,9 +155,9 @@ def key_pair(stored: bytes, passphrase: bytes | None, source: str) -> KeyPair:
     )
 
 
-def _unwrapped(stored: bytes, source: str) -> bytes:
+def _normalize_key(stored: bytes, source: str) -> bytes:
     """Return the key as PEM or DER, undoing any base64 encoding and escaped newlines."""
-    if _ARMOUR not in stored and not stored.startswith(_SEQUENCE):
+    if _PEM_HEADER not in stored and not stored.startswith(_DER_SEQUENCE_TAG):
         try:
             stored = base64.b64decode(b"".join(stored.replace(b"\\n", b"\n").split()), validate=True)
         except binascii.Error:
@@ -165,7 +165,7 @@ def _unwrapped(stored: bytes, source: str) -> bytes:
                 f"{source}: this is no private key: a line -----BEGIN PRIVATE KEY----- or "
                 "-----BEGIN ENCRYPTED PRIVATE KEY----- is missing, and it isn't base64 of one either"
             ) from None
-    if _ARMOUR not in stored:
+    if _PEM_HEADER not in stored:
         return stored
     if b"PRIVATE KEY-----" not in stored:
         raise ConfigurationError(f"{source}: this is a public key or a certificate, the private key is needed")
@@ -176,8 +176,8 @@ def _unwrapped(stored: bytes, source: str) -> bytes:
 # Every reconcile loads its key, and validating an RSA key blocks the event loop for tens of milliseconds. Without the
 # cache, many concurrent reconciles would block it until a Lease expires.
 @lru_cache(maxsize=1024)
-def _loaded(key: bytes, passphrase: bytes | None, source: str) -> PrivateKeyTypes:
-    load = load_pem_private_key if _ARMOUR in key else load_der_private_key
+def _load_private_key(key: bytes, passphrase: bytes | None, source: str) -> PrivateKeyTypes:
+    load = load_pem_private_key if _PEM_HEADER in key else load_der_private_key
     try:
         return load(key, passphrase)
     except TypeError as error:
@@ -195,5 +195,5 @@ def _loaded(key: bytes, passphrase: bytes | None, source: str) -> PrivateKeyType
         ) from error
 
 
-def _without_line_break(value: bytes) -> bytes:
+def _strip_newline(value: bytes) -> bytes:
     return value.removesuffix(b"\n").removesuffix(b"\r")

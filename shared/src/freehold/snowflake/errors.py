@@ -7,30 +7,30 @@ from collections.abc import Callable
 
 from freehold import sql
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.error_table.table import classify, find
+from freehold.snowflake.error_table.table import classify, find_known_error
 
-OUTCOME_UNKNOWN = frozenset({603, 604, 630})
+OUTCOME_UNKNOWN_NUMBERS = frozenset({603, 604, 630})
 """Errors after which the statement may still have run: internal error, canceled and timed out."""
 
-_UNTOLD = frozenset({ErrorClass.TRANSIENT, ErrorClass.SESSION})
+_AMBIGUOUS_CLASSES = frozenset({ErrorClass.TRANSIENT, ErrorClass.SESSION})
 """Error classes that do not show whether a write took effect."""
 
-_NOT_COMPILED = "SQL compilation error"
+_COMPILATION_ERROR_PREFIX = "SQL compilation error"
 """Message prefix of a statement that was rejected before it ran."""
 
 _STATEMENT_NOT_FOUND = 709
 """The server has no record of the statement whose result was requested."""
 
-INVISIBLE = frozenset({2003, 2043, 3001})
+NOT_VISIBLE_NUMBERS = frozenset({2003, 2043, 3001})
 """Errors for an object that the role may not inspect (003001) or cannot distinguish from a missing one."""
 
-NAME_TAKEN = frozenset({2002, 3041})
+NAME_TAKEN_NUMBERS = frozenset({2002, 3041})
 """CREATE errors for a name that is taken by a visible (2002) or invisible (3041) object."""
 
-NOT_GRANTED = frozenset({3011, 3102})
+NOT_GRANTED_NUMBERS = frozenset({3011, 3102})
 """GRANT errors for a role that may not grant some (3011) or any (3102) of the privileges."""
 
-_LACKING = re.compile(
+_MISSING_PRIVILEGE = re.compile(
     r'Your primary role (?P<role>"[^"]+"|\S+)(?: or one of your secondary roles)? must have '
     r"(?P<privilege>[A-Z][A-Z ]*[A-Z])(?: or any other privilege)? granted on "
     r"(?P<kind>[A-Z][A-Z ]*[A-Z])(?: (?P<name>.+?))?\.?(?:\n|$)"
@@ -38,22 +38,22 @@ _LACKING = re.compile(
 """Matches the hint about a missing privilege that the server appends to some errors."""
 
 
-def advice(number: int | None, message: str = "") -> str:
+def suggest_remedy(number: int | None, message: str = "") -> str:
     """Return a suggested fix for an error, or an empty string if its message is sufficient."""
-    if lacking := _LACKING.search(message):
-        role, kind, name = lacking["role"], lacking["kind"], lacking["name"]
+    if hint := _MISSING_PRIVILEGE.search(message):
+        role, kind, name = hint["role"], hint["kind"], hint["name"]
         securable = kind if kind == "ACCOUNT" or not name else f"{kind} {name}"
         grantee = role if role.startswith('"') else sql.identifier(role)
-        condition = "If it exists, run" if classify(number) is ErrorClass.MISSING else "Run"
-        return f"{condition} GRANT {lacking['privilege']} ON {securable} TO ROLE {grantee}."
-    found = find(number, message)
-    return found[1].advice if found else ""
+        prefix = "If it exists, run" if classify(number) is ErrorClass.MISSING else "Run"
+        return f"{prefix} GRANT {hint['privilege']} ON {securable} TO ROLE {grantee}."
+    known = find_known_error(number, message)
+    return known[1].remedy if known else ""
 
 
 _FAILURE_ID = re.compile(r"\s*\[([0-9a-f-]{36})\]")
 """Matches the ID of a failed login in a server message."""
 
-_INCIDENT = re.compile(r"[\s;,]*\bincident \d+")
+_INCIDENT_ID = re.compile(r"[\s;,]*\bincident \d+")
 """Matches the incident ID of an internal error in a server message."""
 
 
@@ -82,25 +82,25 @@ class SnowflakeError(Exception):
         self.sqlstate = sqlstate
         self.query_id = query_id
         self.error_class = error_class or classify(number, sqlstate, message)
-        self.remedy = advice(number, message)
+        self.remedy = suggest_remedy(number, message)
 
     @property
     def outcome_known(self) -> bool:
         """True if the statement definitely changed nothing."""
         if self.error_class is ErrorClass.UNKNOWN:
-            return self.message.startswith(_NOT_COMPILED)
-        return self.error_class not in _UNTOLD and self.number != _STATEMENT_NOT_FOUND
+            return self.message.startswith(_COMPILATION_ERROR_PREFIX)
+        return self.error_class not in _AMBIGUOUS_CLASSES and self.number != _STATEMENT_NOT_FOUND
 
     @property
     def trace(self) -> str:
         """IDs that locate this failure in Snowflake. For Events and logs only, since conditions must be stable."""
         if failure := _FAILURE_ID.search(self.message):
             return f"an administrator gets the true cause by SELECT SYSTEM$GET_LOGIN_FAILURE_DETAILS('{failure[1]}')"
-        incident = _INCIDENT.search(self.message)
-        found = (f"query {self.query_id}" if self.query_id else "", incident[0].strip(" ;,") if incident else "")
-        return ", ".join(filter(None, found))
+        incident = _INCIDENT_ID.search(self.message)
+        ids = (f"query {self.query_id}" if self.query_id else "", incident[0].strip(" ;,") if incident else "")
+        return ", ".join(filter(None, ids))
 
-    def withhold(self, redact: Callable[[str], str]) -> None:
+    def redact_message(self, redact: Callable[[str], str]) -> None:
         """Remove sensitive text from the message, in place."""
         self.message = redact(self.message)
         self.args = (self.message,)
@@ -109,7 +109,7 @@ class SnowflakeError(Exception):
         state = f" ({self.sqlstate})" if self.sqlstate else ""
         number = "" if self.number is None else f"{self.number:06d}{state}: "
         # Collapse the newline that Snowflake puts after a prefix such as "SQL compilation error:".
-        text = " ".join(_INCIDENT.sub("", _FAILURE_ID.sub("", self.message)).split())
+        text = " ".join(_INCIDENT_ID.sub("", _FAILURE_ID.sub("", self.message)).split())
         return f"{number}{text.removesuffix('.')}. {self.remedy}" if self.remedy else f"{number}{text}"
 
 
@@ -121,7 +121,7 @@ class OutcomeUnknown(SnowflakeError):
         return False
 
 
-class Incomplete(SnowflakeError):
+class TruncatedResult(SnowflakeError):
     """SHOW reached its row limit, so a missing row does not prove absence."""
 
 
@@ -141,8 +141,8 @@ class CredentialsRefused(LoginFailed):
     reason = "CredentialsError"
 
     def __str__(self) -> str:
-        told = super().__str__().removesuffix(".")
-        return f"{told}. Nobody tries it again before the Secret or the ProviderConfig changes, or for half an hour"
+        message = super().__str__().removesuffix(".")
+        return f"{message}. Nobody tries it again before the Secret or the ProviderConfig changes, or for half an hour"
 
 
 class RoleNotGranted(LoginFailed):
@@ -151,7 +151,7 @@ class RoleNotGranted(LoginFailed):
     reason = "InvalidConfig"
 
 
-class NotTried(LoginFailed):
+class LoginNotAttempted(LoginFailed):
     """The login was not sent, so the failure says nothing about the health of the service."""
 
 

@@ -21,22 +21,22 @@ from pydantic import TypeAdapter, ValidationError
 
 from freehold.snowflake import metrics
 from freehold.snowflake.error_class import ErrorClass
-from freehold.snowflake.errors import CredentialsRefused, NotTried
+from freehold.snowflake.errors import CredentialsRefused, LoginNotAttempted
 from freehold.snowflake.settings import ConnectionSettings
-from freehold.turns import LocalTurns, Turns
+from freehold.turns import LocalLocks, Locks
 
-QUIET = timedelta(minutes=30)
+RETRY_INTERVAL = timedelta(minutes=30)
 """Time before rejected credentials are retried. They may have been fixed in Snowflake, which we cannot observe."""
 
-PATIENCE = timedelta(minutes=2)
+LOCK_TIMEOUT = timedelta(minutes=2)
 """Maximum wait for other logins of the same user."""
 
-_KEPT = 50
+_MAX_REJECTIONS = 50
 """Rejections kept per user, across all ProviderConfigs and all attempts within `RETRY_INTERVAL`."""
 
 
 @dataclass(frozen=True, slots=True)
-class Refusal:
+class LoginRejection:
     """A rejected login, serialized to share it with other processes.
 
     Attributes:
@@ -56,17 +56,17 @@ class Refusal:
         return CredentialsRefused(self.message, number=self.number, error_class=self.error_class)
 
 
-_NOTE = TypeAdapter(tuple[Refusal, ...])
+_REJECTIONS_ADAPTER = TypeAdapter(tuple[LoginRejection, ...])
 
 
-class Guard:
+class LoginGuard:
     """Allows one login at a time per user and suppresses logins that are known to fail."""
 
-    def __init__(self, turns: Turns | None = None) -> None:
+    def __init__(self, locks: Locks | None = None) -> None:
         """`locks` are shared by all processes that log in as the same users. The default covers only this process."""
-        self._turns = turns or LocalTurns()
+        self._locks = locks or LocalLocks()
         # Local copy, in case the lock annotation could not be written or was deleted.
-        self._refused: dict[str, tuple[Refusal, ...]] = {}
+        self._rejections: dict[str, tuple[LoginRejection, ...]] = {}
 
     @asynccontextmanager
     async def attempt(self, settings: ConnectionSettings) -> AsyncIterator[None]:
@@ -76,15 +76,15 @@ class Guard:
             CredentialsRefused: The same settings were rejected recently.
             LoginNotAttempted: Waiting for the lock timed out.
         """
-        name = _name(settings)
-        heed = partial(self._heed, name, settings)
-        heed("")
+        name = _lock_name(settings)
+        check_annotation = partial(self._raise_if_rejected, name, settings)
+        check_annotation("")
         async with AsyncExitStack() as stack:
             try:
-                async with asyncio.timeout(PATIENCE.total_seconds()):
-                    turn = await stack.enter_async_context(self._turns.turn(name, heed))
+                async with asyncio.timeout(LOCK_TIMEOUT.total_seconds()):
+                    lock = await stack.enter_async_context(self._locks.lock(name, check_annotation))
             except TimeoutError:
-                raise NotTried(
+                raise LoginNotAttempted(
                     f"other log-ins to account {settings.account} as the same user take too long: this one waits for "
                     "its turn",
                     error_class=ErrorClass.TRANSIENT,
@@ -92,7 +92,7 @@ class Guard:
             try:
                 yield
             except CredentialsRefused as error:
-                turn.note = self._remember(name, settings, error)
+                lock.annotation = self._record_rejection(name, settings, error)
                 raise
 
     async def check(self, settings: ConnectionSettings) -> None:
@@ -101,36 +101,36 @@ class Guard:
         Raises:
             CredentialsRefused: The settings were rejected and must not be retried yet.
         """
-        name = _name(settings)
-        self._heed(name, settings, await self._turns.note(name))
+        name = _lock_name(settings)
+        self._raise_if_rejected(name, settings, await self._locks.read_annotation(name))
 
-    def _heed(self, name: str, settings: ConnectionSettings, note: str) -> None:
-        known = dict.fromkeys((*self._refused.pop(name, ()), *_refusals(note)))
-        recent = tuple(each for each in known if self._turns.now - each.at < QUIET)
+    def _raise_if_rejected(self, name: str, settings: ConnectionSettings, annotation: str) -> None:
+        known = dict.fromkeys((*self._rejections.pop(name, ()), *_parse_rejections(annotation)))
+        recent = tuple(each for each in known if self._locks.now - each.at < RETRY_INTERVAL)
         if recent:
-            self._refused[name] = recent
+            self._rejections[name] = recent
         for each in recent:
             if each.revision == settings.revision:
-                metrics.WITHHELD_LOGINS.inc()
+                metrics.SUPPRESSED_LOGINS.inc()
                 raise each.error
 
-    def _remember(self, name: str, settings: ConnectionSettings, error: CredentialsRefused) -> str:
+    def _record_rejection(self, name: str, settings: ConnectionSettings, error: CredentialsRefused) -> str:
         """Record a rejection and return the lock annotation that shares it with other processes."""
-        new = Refusal(settings.revision, self._turns.now, error.message, error.number, error.error_class)
-        self._refused[name] = (*self._refused.get(name, ()), new)[-_KEPT:]
-        return _NOTE.dump_json(self._refused[name]).decode()
+        rejection = LoginRejection(settings.revision, self._locks.now, error.message, error.number, error.error_class)
+        self._rejections[name] = (*self._rejections.get(name, ()), rejection)[-_MAX_REJECTIONS:]
+        return _REJECTIONS_ADAPTER.dump_json(self._rejections[name]).decode()
 
 
-def _name(settings: ConnectionSettings) -> str:
+def _lock_name(settings: ConnectionSettings) -> str:
     """Return the lock name for a user of an account. If no user is set, the ProviderConfig takes its place."""
-    who = settings.user.upper() if settings.user else settings.provider
-    user = json.dumps([settings.host.lower(), settings.account.upper(), who]).encode()
+    principal = settings.user.upper() if settings.user else settings.provider
+    user = json.dumps([settings.host.lower(), settings.account.upper(), principal]).encode()
     return "login-" + base64.b32encode(hashlib.sha256(user).digest()).decode().lower().rstrip("=")
 
 
-def _refusals(note: str) -> tuple[Refusal, ...]:
+def _parse_rejections(annotation: str) -> tuple[LoginRejection, ...]:
     """Parse a lock annotation. An unknown format, written by another version, yields no rejections."""
     try:
-        return _NOTE.validate_json(note) if note else ()
+        return _REJECTIONS_ADAPTER.validate_json(annotation) if annotation else ()
     except ValidationError:
         return ()

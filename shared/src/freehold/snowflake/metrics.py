@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from prometheus_client import Counter, Histogram
 
 from freehold import tracing
-from freehold.metrics import REGISTRY, LiveGauge
+from freehold.metrics import REGISTRY, CallbackGauge
 from freehold.snowflake.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.query_tag import QueryTag
 from freehold.sql import Sql
@@ -26,7 +26,7 @@ _STATEMENTS = Counter(
     ["kind", "verb", "result"],
     registry=REGISTRY,
 )
-_DURATION = Histogram(
+_STATEMENT_DURATION = Histogram(
     "freehold_snowflake_statement_duration_seconds",
     "Time from sending a statement to its last row, by its first word.",
     ["verb"],
@@ -45,32 +45,32 @@ _LOGIN_DURATION = Histogram(
     buckets=(0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60),
     registry=REGISTRY,
 )
-WITHHELD_LOGINS = Counter(
+SUPPRESSED_LOGINS = Counter(
     "freehold_snowflake_logins_withheld",
     "Log-ins that weren't tried since the same was refused before.",
     registry=REGISTRY,
 )
-SESSIONS = LiveGauge(
+SESSIONS = CallbackGauge(
     "freehold_snowflake_sessions", "Sessions by provider and state (opening, used, idle).", ["provider", "state"]
 )
-BREAKER_STATE = LiveGauge(
+BREAKER_STATE = CallbackGauge(
     "freehold_snowflake_breaker_state",
     "Circuit breaker of a provider: 0 closed, 1 open (nothing is sent), 2 half-open (one statement is).",
     ["provider"],
 )
-BUDGET_DEMAND = LiveGauge(
+RATE_LIMIT_DEMAND = CallbackGauge(
     "freehold_snowflake_budget_demand", "Part of an account's budget that this process has wanted lately.", ["account"]
 )
-BUDGET_SHARE = LiveGauge(
+RATE_LIMIT_SHARE = CallbackGauge(
     "freehold_snowflake_budget_share", "Part of an account's budget that this process may use.", ["account"]
 )
-BUDGET_WAIT = Histogram(
+RATE_LIMIT_WAIT = Histogram(
     "freehold_snowflake_budget_wait_seconds",
     "Time that a statement has waited for its turn in the budget of its account.",
     buckets=(0.01, 0.1, 0.5, 1, 5, 10, 30, 60, 300),
     registry=REGISTRY,
 )
-SNAPSHOT_REQUESTS = Counter(
+SHOW_CACHE_REQUESTS = Counter(
     "freehold_snowflake_snapshot_requests",
     "Looks at objects that a snapshot would do for: hit (there was one), joined (it was being read), read (it was read "
     "for this one) or single (the object was asked for alone, since few had asked for its scope, or Snowflake can't "
@@ -78,21 +78,21 @@ SNAPSHOT_REQUESTS = Counter(
     ["result"],
     registry=REGISTRY,
 )
-SNAPSHOT_AGE = Histogram(
+SHOW_CACHE_AGE = Histogram(
     "freehold_snowflake_snapshot_age_seconds",
     "Age of a snapshot that was there when it was asked for.",
     buckets=(1, 5, 15, 30, 60, 150, 300, 600, 900),
     registry=REGISTRY,
 )
-SNAPSHOT_ROWS = LiveGauge("freehold_snowflake_snapshot_rows", "Rows that snapshots keep in memory.", [])
+SHOW_CACHE_ROWS = CallbackGauge("freehold_snowflake_snapshot_rows", "Rows that snapshots keep in memory.", [])
 
 
 @contextmanager
-def sending(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
+def track_statement(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
     """Count, time and trace a statement. `tag` is None if the statement belongs to no resource."""
-    verb, kind = statement.shown.split(maxsplit=1)[0], tag.kind if tag else ""
+    verb, kind = statement.redacted.split(maxsplit=1)[0], tag.kind if tag else ""
     attributes = {"db.system.name": "snowflake", "db.operation.name": verb, "freehold.kind": kind}
-    result, begun = "failed", time.monotonic()
+    result, started = "failed", time.monotonic()
     with tracing.span(verb, attributes) as span:
         try:
             yield
@@ -108,11 +108,11 @@ def sending(statement: Sql, tag: QueryTag | None) -> Iterator[None]:
         finally:
             span.set_attribute("freehold.result", result)
             _STATEMENTS.labels(kind, verb, result).inc()
-            _DURATION.labels(verb).observe(time.monotonic() - begun)
+            _STATEMENT_DURATION.labels(verb).observe(time.monotonic() - started)
 
 
 @contextmanager
-def logging_in() -> Iterator[None]:
+def track_login() -> Iterator[None]:
     """Count, time and trace a login."""
     result = "failed"
     with tracing.span("log-in", {"db.system.name": "snowflake"}) as span, _LOGIN_DURATION.time():

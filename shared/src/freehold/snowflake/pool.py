@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from freehold.snowflake.session import Session
 from freehold.snowflake.settings import ConnectionSettings
 
-Open = Callable[[ConnectionSettings], Awaitable[Session]]
+SessionOpener = Callable[[ConnectionSettings], Awaitable[Session]]
 """Opens a session or raises `LoginFailed`."""
 
 
 @dataclass(slots=True, eq=False)
-class _Entry:
+class _PoolEntry:
     """A pooled session and its reference count.
 
     Attributes:
@@ -35,8 +35,8 @@ class _Entry:
     @property
     def session(self) -> Session | None:
         """The session, or None if the login is pending or has failed."""
-        failed = not self.opening.done() or self.opening.cancelled() or self.opening.exception() is not None
-        return None if failed else self.opening.result()
+        unavailable = not self.opening.done() or self.opening.cancelled() or self.opening.exception() is not None
+        return None if unavailable else self.opening.result()
 
     @property
     def state(self) -> str:
@@ -45,7 +45,7 @@ class _Entry:
         return "used" if self.users else "idle"
 
 
-class Pool:
+class SessionPool:
     """Keeps one shared session per `ConnectionSettings`, and closes sessions that are idle or outdated.
 
     One connection handles as many concurrent statements as several would, so one per login and role is enough.
@@ -57,15 +57,20 @@ class Pool:
     """
 
     def __init__(
-        self, open_session: Open, *, capacity: int, idle_seconds: float, clock: Callable[[], float] = time.monotonic
+        self,
+        open_session: SessionOpener,
+        *,
+        capacity: int,
+        idle_seconds: float,
+        clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self._open_session = open_session
         self._capacity = capacity
         self._idle_seconds = idle_seconds
         self._clock = clock
-        self._entries: dict[ConnectionSettings, _Entry] = {}
+        self._entries: dict[ConnectionSettings, _PoolEntry] = {}
         self._closing: set[asyncio.Task[None]] = set()
-        self._tidying: asyncio.TimerHandle | None = None
+        self._idle_timer: asyncio.TimerHandle | None = None
 
     @asynccontextmanager
     async def session(self, settings: ConnectionSettings) -> AsyncIterator[Session]:
@@ -84,52 +89,52 @@ class Pool:
             entry.users -= 1
             entry.idle_since = self._clock()
             if entry.session is not None and entry.session.connection.lost:
-                self._forget(settings, entry)
+                self._evict(settings, entry)
             if not entry.users and self._entries.get(settings) is not entry:
-                self._log_out(entry)
+                self._start_logout(entry)
 
     def is_open(self, settings: ConnectionSettings) -> bool:
         """Return True if a session for these settings is available without waiting."""
         entry = self._entries.get(settings)
         return entry is not None and entry.session is not None
 
-    def forget(self, settings: ConnectionSettings) -> None:
+    def evict(self, settings: ConnectionSettings) -> None:
         """Evict the session for these settings, so the next caller logs in again. Its last user closes it."""
         if entry := self._entries.get(settings):
-            self._forget(settings, entry)
+            self._evict(settings, entry)
 
-    def leave(self, provider: str) -> None:
+    def evict_provider(self, provider: str) -> None:
         """Evict all sessions of a ProviderConfig."""
         for settings, entry in list(self._entries.items()):
             if settings.provider == provider:
-                self._forget(settings, entry)
+                self._evict(settings, entry)
 
-    def sessions(self) -> Iterable[tuple[tuple[str, str], int]]:
+    def session_counts(self) -> Iterable[tuple[tuple[str, str], int]]:
         """Count the sessions by provider and state (opening, used or idle)."""
         return Counter((settings.provider, entry.state) for settings, entry in self._entries.items()).items()
 
     async def close(self) -> None:
         """Close all sessions immediately, including those in use."""
-        if self._tidying is not None:
-            self._tidying.cancel()
+        if self._idle_timer is not None:
+            self._idle_timer.cancel()
         for settings, entry in list(self._entries.items()):
-            self._forget(settings, entry)
+            self._evict(settings, entry)
             entry.opening.cancel()
-            self._log_out(entry)
+            self._start_logout(entry)
         await asyncio.gather(*self._closing)
 
-    def _add(self, settings: ConnectionSettings) -> _Entry:
-        self._make_room()
-        entry = _Entry(asyncio.create_task(self._open(settings)), settings.as_of, idle_since=self._clock())
+    def _add(self, settings: ConnectionSettings) -> _PoolEntry:
+        self._evict_for_capacity()
+        entry = _PoolEntry(asyncio.create_task(self._open(settings)), settings.as_of, idle_since=self._clock())
         self._entries[settings] = entry
-        if self._tidying is None:
-            self._tidy_later()
+        if self._idle_timer is None:
+            self._schedule_idle_check()
 
-        def forget_failed(_: asyncio.Task[Session]) -> None:
+        def evict_if_failed(_: asyncio.Task[Session]) -> None:
             if entry.session is None:
-                self._forget(settings, entry)
+                self._evict(settings, entry)
 
-        entry.opening.add_done_callback(forget_failed)
+        entry.opening.add_done_callback(evict_if_failed)
         return entry
 
     async def _open(self, settings: ConnectionSettings) -> Session:
@@ -139,43 +144,43 @@ class Pool:
         for other, entry in list(self._entries.items()):
             earlier = other.provider == settings.provider and entry.as_of <= settings.as_of
             if earlier and not other.same_login(settings):
-                self._forget(other, entry)
+                self._evict(other, entry)
         return session
 
-    def _make_room(self) -> None:
+    def _evict_for_capacity(self) -> None:
         """Evict the least recently used idle sessions until there is room for another one."""
         unused = [(settings, entry) for settings, entry in self._entries.items() if not entry.users]
         for settings, entry in sorted(unused, key=lambda each: each[1].idle_since):
             if len(self._entries) >= self._capacity:
-                self._forget(settings, entry)
+                self._evict(settings, entry)
 
-    def _tidy(self) -> None:
+    def _evict_idle(self) -> None:
         for settings, entry in list(self._entries.items()):
             if not entry.users and self._clock() - entry.idle_since >= self._idle_seconds:
-                self._forget(settings, entry)
-        self._tidying = None
+                self._evict(settings, entry)
+        self._idle_timer = None
         if self._entries:
-            self._tidy_later()
+            self._schedule_idle_check()
 
-    def _tidy_later(self) -> None:
-        self._tidying = asyncio.get_running_loop().call_later(self._idle_seconds, self._tidy)
+    def _schedule_idle_check(self) -> None:
+        self._idle_timer = asyncio.get_running_loop().call_later(self._idle_seconds, self._evict_idle)
 
-    def _forget(self, settings: ConnectionSettings, entry: _Entry) -> None:
+    def _evict(self, settings: ConnectionSettings, entry: _PoolEntry) -> None:
         """Remove a session from the pool. It is closed now if idle, or else by its last user."""
         if self._entries.get(settings) is entry:
             del self._entries[settings]
         if not entry.users:
-            self._log_out(entry)
+            self._start_logout(entry)
 
-    def _log_out(self, entry: _Entry) -> None:
+    def _start_logout(self, entry: _PoolEntry) -> None:
         if not entry.closing:
             entry.closing = True
-            task = asyncio.create_task(_log_out(entry))
+            task = asyncio.create_task(_close_entry(entry))
             self._closing.add(task)
             task.add_done_callback(self._closing.discard)
 
 
-async def _log_out(entry: _Entry) -> None:
+async def _close_entry(entry: _PoolEntry) -> None:
     await asyncio.wait([entry.opening])
     if entry.session is not None:
         await entry.session.connection.close()

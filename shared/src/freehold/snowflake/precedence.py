@@ -4,12 +4,12 @@ from freehold import slots, sql
 from freehold.identifiers import qualified
 from freehold.kinds import grants
 from freehold.observation import Row
-from freehold.snowflake.errors import INVISIBLE, SnowflakeError
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
+from freehold.snowflake.sight import Observer
 from freehold.sql import Sql
 
 
-async def uncovered(sight: Sight) -> tuple[str, ...]:
+async def overriding_schemas(observer: Observer) -> tuple[str, ...]:
     """Return the quoted names of the visible schemas in which a database-level future grant has no effect.
 
     Any schema-level future grant on the same object type takes precedence, regardless of privilege and role (future
@@ -18,23 +18,28 @@ async def uncovered(sight: Sight) -> tuple[str, ...]:
     Raises:
         SnowflakeError: A query failed for a reason other than missing privileges.
     """
-    found = slots.future_in_database(sight.target.slot) if sight.target.slot else None
-    if found is None or found[0] == "SCHEMAS":
+    future = slots.parse_database_future_grant(observer.target.binding) if observer.target.binding else None
+    if future is None or future[0] == "SCHEMAS":
         return ()
-    plural, database = found
-    schemas = await _visible(sight, sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=sql.identifier(database)))
+    plural, database = future
+    schemas = await _query_if_visible(
+        observer, sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=sql.identifier(database))
+    )
     names = []
     for schema in sorted({str(row["name"]) for row in schemas} - {"INFORMATION_SCHEMA"}):
-        own = slots.future_in(plural, slots.of("SCHEMA", database, schema))
-        if any(grants.is_on(own, row) for row in await _visible(sight, grants.listing(own))):
+        securable = slots.future_in(plural, slots.object_part("SCHEMA", database, schema))
+        if any(
+            grants.matches_securable(securable, row)
+            for row in await _query_if_visible(observer, grants.show_grants_on(securable))
+        ):
             names.append(qualified((database, schema)))
     return tuple(names)
 
 
-async def _visible(sight: Sight, query: Sql) -> tuple[Row, ...]:
+async def _query_if_visible(observer: Observer, query: Sql) -> tuple[Row, ...]:
     try:
-        return await sight.query(query)
+        return await observer.query(query)
     except SnowflakeError as error:
-        if error.number not in INVISIBLE:
+        if error.number not in NOT_VISIBLE_NUMBERS:
             raise
     return ()

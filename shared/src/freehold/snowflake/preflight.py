@@ -6,31 +6,31 @@ from freehold import sql
 from freehold.kinds.common import SnowflakeSpec
 from freehold.kinds.kind import Kind
 from freehold.kinds.registry import KINDS
-from freehold.lifecycle.decision import Absence, Stop
+from freehold.lifecycle.decision import Absence, Blocked
 from freehold.lifecycle.reasons import Reason
 from freehold.observation import Observation
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.sight import Observer
 
-_CONTAINERS = ("Database", "Schema")
+_CONTAINER_KINDS = ("Database", "Schema")
 """Container kinds, outermost first."""
 
 
-def raw_parents(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
+def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
     """Return the kinds of the containers that the spec gives by name, outermost first.
 
     A container given by reference, and its own container, must exist because the referenced resource is ready.
     """
-    raw = []
-    for name in reversed(_CONTAINERS[: kind.level.value - 1]):
+    parents = []
+    for name in reversed(_CONTAINER_KINDS[: kind.level.value - 1]):
         if getattr(spec, f"{name.lower()}_ref", None) is not None:
             break
-        raw.append(KINDS[name])
-    return tuple(reversed(raw))
+        parents.append(KINDS[name])
+    return tuple(reversed(parents))
 
 
-async def missing_parent(sight: Sight, spec: SnowflakeSpec) -> Stop | None:
+async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
     """Check the containers that are given by name, and the object's prerequisite.
 
     Return a blocker for the first one that is proved absent or is unsuitable. If absence cannot be proved, the CREATE
@@ -39,48 +39,50 @@ async def missing_parent(sight: Sight, spec: SnowflakeSpec) -> Stop | None:
     Raises:
         SnowflakeError: A query failed for a reason that would also fail the CREATE.
     """
-    for kind in raw_parents(sight.kind, spec):
-        target = kind.target(sight.target.parts[: kind.level.value])
-        looks = Sight(sight.snowflake, sight.settings, sight.role, kind, target, sight.tag)
-        if await _view(looks) is Absence.PROVED:
+    for kind in parents_given_by_name(observer.kind, spec):
+        target = kind.target(observer.target.parts[: kind.level.value])
+        parent_observer = Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
+        if await _observe_if_permitted(parent_observer) is Absence.PROVED:
             field = f"spec.{kind.name.lower()}"
-            return Stop(
+            return Blocked(
                 Reason.DEPENDENCY_NOT_READY,
-                f"{target} isn't there, so that {sight.target} can't be created: create it, correct {field}Name, "
+                f"{target} isn't there, so that {observer.target} can't be created: create it, correct {field}Name, "
                 f"or declare a {kind.name} and name that in {field}Ref",
             )
-    return await _unfit_foundation(sight, spec)
+    return await _check_prerequisite(observer, spec)
 
 
-async def _unfit_foundation(sight: Sight, spec: SnowflakeSpec) -> Stop | None:
-    if sight.kind.foundation is None:
+async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
+    if observer.kind.foundation is None:
         return None
-    name, parts = sight.kind.foundation(sight.target, spec)
+    name, parts = observer.kind.foundation(observer.target, spec)
     target = KINDS[name].target(parts)
-    seen = await _view(Sight(sight.snowflake, sight.settings, sight.role, KINDS[name], target, sight.tag))
-    for flag, what in sight.kind.unfit.items():
-        if isinstance(seen, Observation) and seen.row.get(flag) == "Y":
-            message = f"{target} is {what}: a {sight.kind.name} needs a standard one, so name another"
-            return Stop(Reason.VALIDATION_FAILED, message)
+    observed = await _observe_if_permitted(
+        Observer(observer.snowflake, observer.settings, observer.role, KINDS[name], target, observer.tag)
+    )
+    for flag, description in observer.kind.unfit.items():
+        if isinstance(observed, Observation) and observed.row.get(flag) == "Y":
+            message = f"{target} is {description}: a {observer.kind.name} needs a standard one, so name another"
+            return Blocked(Reason.VALIDATION_FAILED, message)
     return None
 
 
-async def missing_sight(sight: Sight) -> Stop | None:
+async def missing_show_privilege(observer: Observer) -> Blocked | None:
     """Block creation if the role lacks the privilege to see the new object, and so could not update or drop it."""
-    privilege = sight.kind.shown_with
-    if not privilege or await sight.holds_on_account(privilege):
+    privilege = observer.kind.shown_with
+    if not privilege or await observer.has_account_privilege(privilege):
         return None
-    return Stop(
+    return Blocked(
         Reason.NOT_VISIBLE,
-        f"{sight.target} isn't created, since role {sight.role} wouldn't see it: run GRANT {privilege} ON "
-        f"ACCOUNT TO ROLE {sql.identifier(sight.role)}",
-        soon=True,
+        f"{observer.target} isn't created, since role {observer.role} wouldn't see it: run GRANT {privilege} ON "
+        f"ACCOUNT TO ROLE {sql.identifier(observer.role)}",
+        retryable=True,
     )
 
 
-async def _view(other: Sight) -> Observation | Absence:
+async def _observe_if_permitted(observer: Observer) -> Observation | Absence:
     try:
-        return await other.view_anyway()
+        return await observer.observe_ignoring_parent()
     except SnowflakeError as error:
         if error.error_class is not ErrorClass.PERMISSION:
             raise

@@ -15,23 +15,23 @@ class QueryTag:
     name: str
     uid: str
 
-    def text(self, installation: str, added: str = "") -> str:
+    def render(self, installation: str, custom_text: str = "") -> str:
         """Return the tag as JSON with the current shard and epoch. It fits the 2000-character limit of QUERY_TAG.
 
         Args:
             installation: Installation ID.
             custom_text: Text from the ProviderConfig. At most 1000 characters, none of which need JSON escaping.
         """
-        held = tenure.present()
-        return _json({"freehold": installation, **asdict(self), **(asdict(held) if held else {})}, added)
+        token = tenure.current_fencing_token()
+        return _encode_tag({"freehold": installation, **asdict(self), **(asdict(token) if token else {})}, custom_text)
 
 
-def session_tag(installation: str, added: str = "") -> str:
+def session_tag(installation: str, custom_text: str = "") -> str:
     """Return the tag for statements that belong to no resource. See `QueryTag.render` for the arguments."""
-    return _json({"freehold": installation}, added)
+    return _encode_tag({"freehold": installation}, custom_text)
 
 
-def _json(fields: dict[str, object], added: str) -> str:
-    if added:
-        fields = {**fields, "text": added}
+def _encode_tag(fields: dict[str, object], custom_text: str) -> str:
+    if custom_text:
+        fields = {**fields, "text": custom_text}
     return json.dumps(fields, separators=(",", ":"), ensure_ascii=False)

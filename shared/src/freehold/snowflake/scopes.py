@@ -9,10 +9,10 @@ from freehold.kinds.kind import Kind
 from freehold.kinds.property import Target
 from freehold.sql import Sql
 
-SHOW_LIMIT = 10_000
+SHOW_ROW_LIMIT = 10_000
 """Maximum number of rows that SHOW returns. A result of this size may be truncated."""
 
-PAGE = 2_000
+PAGE_SIZE = 2_000
 """Rows per page. Decoding a larger page would block the event loop for too long."""
 
 _ROWS_PER_STATEMENT = 500
@@ -20,7 +20,7 @@ _ROWS_PER_STATEMENT = 500
 
 
 @dataclass(frozen=True, slots=True)
-class Scope:
+class ShowScope:
     """The set of objects that one SHOW lists.
 
     Pagination uses "LIMIT rows [ FROM 'name_string' ]" (see SHOW TABLES in the Snowflake documentation). It returns the
@@ -34,40 +34,40 @@ class Scope:
     """
 
     query: Sql
-    named_by: str = "name"
-    paged: bool = True
-    divisible: bool = True
+    name_column: str = "name"
+    paginated: bool = True
+    filterable: bool = True
 
-    def page(self, after: str | None) -> Sql:
+    def page_query(self, after: str | None) -> Sql:
         """Return the query for the page that follows the name `after`, or for the first page if it is None."""
-        if not self.paged:
+        if not self.paginated:
             return self.query
-        page = sql.sql("{query} LIMIT {rows}", query=self.query, rows=sql.number(PAGE))
+        page = sql.sql("{query} LIMIT {rows}", query=self.query, rows=sql.number(PAGE_SIZE))
         return page if after is None else sql.sql("{page} FROM {after}", page=page, after=sql.literal(after))
 
-    def cut(self, rows: Sized) -> bool:
+    def is_full_page(self, rows: Sized) -> bool:
         """Return True if the rows fill a page, so another page may follow."""
-        return self.paged and len(rows) >= PAGE
+        return self.paginated and len(rows) >= PAGE_SIZE
 
 
-def around(kind: Kind, target: Target) -> Scope:
+def enclosing_scope(kind: Kind, target: Target) -> ShowScope:
     """Return the scope of all objects of the kind in the target's container, or of a binding's list query."""
-    if kind.filling and target.slot:
-        listing = kind.filling.show(target.slot)
-        return Scope(listing.query, listing.column, paged=False, divisible=False)
-    return Scope(kind.show_all(target), paged=kind.shown_in_pages, divisible=kind.shown_by_name)
+    if kind.filling and target.binding:
+        listing = kind.filling.show(target.binding)
+        return ShowScope(listing.query, listing.column, paginated=False, filterable=False)
+    return ShowScope(kind.build_show_all(target), paginated=kind.shown_in_pages, filterable=kind.shown_by_name)
 
 
-def worth_it(scope: Scope, askers: int, rows: int | None) -> bool:
+def should_cache(scope: ShowScope, requesters: int, rows: int | None) -> bool:
     """Return True if reading the whole scope is cheaper than one SHOW per object.
 
     Args:
         requesters: Number of objects that were requested recently and may be again while the result is cached.
         rows: Size of the scope when it was last read. None if it never was.
     """
-    if not scope.divisible:
+    if not scope.filterable:
         return True
     if rows is None:
         # The first request may be the only one. On the second, read the scope to learn its size.
-        return askers > 1
-    return askers > 1 and askers >= math.ceil((rows + 1) / PAGE) + rows / _ROWS_PER_STATEMENT
+        return requesters > 1
+    return requesters > 1 and requesters >= math.ceil((rows + 1) / PAGE_SIZE) + rows / _ROWS_PER_STATEMENT

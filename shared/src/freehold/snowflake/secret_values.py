@@ -44,19 +44,19 @@ class SecretValues:
             SecretNotFound: The Secret or the key is missing, or the value is empty.
             ConfigurationError: The value is not valid UTF-8.
         """
-        return credentials.text(self.value(reference), self.source(reference))
+        return credentials.decode_secret(self.value(reference), self.source(reference))
 
 
-def credential(spec: ProviderConfigSpec, values: SecretValues, policy: LoginPolicy) -> Credential:
+def build_credential(spec: ProviderConfigSpec, values: SecretValues, policy: LoginPolicy) -> Credential:
     """Build the credential of a ProviderConfig.
 
     Raises:
         ConfigurationError: The credential is unusable. The message names the field, or the Secret and key.
     """
     if spec.authentication_type == "WorkloadIdentity":
-        return _workload_identity(spec, policy)
+        return _build_workload_identity(spec, policy)
     if spec.authentication_type == "OAuthClientCredentials":
-        return _client_credentials(spec, values)
+        return _build_client_credentials(spec, values)
     if spec.credentials is None:
         raise ConfigurationError("spec.credentials is missing: name the Secret and the key that hold the credential")
     if spec.user is None and spec.authentication_type != "OAuthToken":
@@ -65,18 +65,18 @@ def credential(spec: ProviderConfigSpec, values: SecretValues, policy: LoginPoli
     value, source = values.value(reference), values.source(reference)
     match spec.authentication_type:
         case "UsernamePassword":
-            return credentials.Password(source, credentials.text(value, source))
+            return credentials.Password(source, credentials.decode_secret(value, source))
         case "ProgrammaticAccessToken":
-            return credentials.ProgrammaticAccessToken(source, credentials.token(value, source))
+            return credentials.ProgrammaticAccessToken(source, credentials.parse_token(value, source))
         case "OAuthToken":
-            return credentials.OAuthToken(source, credentials.token(value, source))
+            return credentials.OAuthToken(source, credentials.parse_token(value, source))
     passphrase = None
     if spec.credentials.passphrase_key:
         passphrase = values.value(reference.model_copy(update={"key": spec.credentials.passphrase_key}))
-    return credentials.key_pair(value, passphrase, source)
+    return credentials.parse_key_pair(value, passphrase, source)
 
 
-def _client_credentials(spec: ProviderConfigSpec, values: SecretValues) -> credentials.ClientCredentials:
+def _build_client_credentials(spec: ProviderConfigSpec, values: SecretValues) -> credentials.ClientCredentials:
     if spec.oauth is None:
         raise ConfigurationError("spec.oauth is missing: write clientId, clientSecretRef and tokenRequestURL")
     reference = spec.oauth.client_secret_ref
@@ -89,7 +89,7 @@ def _client_credentials(spec: ProviderConfigSpec, values: SecretValues) -> crede
     )
 
 
-def _workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> credentials.WorkloadIdentity:
+def _build_workload_identity(spec: ProviderConfigSpec, policy: LoginPolicy) -> credentials.WorkloadIdentity:
     if spec.workload_identity and spec.workload_identity.provider != "OIDC":
         raise NotSupported(
             f"spec.workloadIdentity.provider {spec.workload_identity.provider} isn't supported yet: use OIDC"

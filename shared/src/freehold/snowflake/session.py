@@ -10,26 +10,26 @@ from typing import Self
 
 from freehold import sql
 from freehold.observation import Row
-from freehold.snowflake.credentials import NamesRole
+from freehold.snowflake.credentials import RoleScopedCredential
 from freehold.snowflake.driver import Connection
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import AccountChanged, LoginFailed, RoleNotGranted, SnowflakeError
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 
-FACTS = sql.words(
+SESSION_INFO_QUERY = sql.keywords(
     "SELECT CURRENT_REGION() AS REGION, CURRENT_ACCOUNT() AS LOCATOR, CURRENT_ORGANIZATION_NAME() AS ORGANIZATION, "
     'CURRENT_ACCOUNT_NAME() AS ACCOUNT_NAME, CURRENT_USER() AS "USER", CURRENT_ROLE() AS "ROLE", '
     "CURRENT_SECONDARY_ROLES() AS SECONDARY_ROLES, CURRENT_VERSION() AS VERSION"
 )
 """Query for the account, user and roles of the session."""
 
-_ROLE_REFUSED = frozenset({2003, 2043, 3013})
+_ROLE_DENIED_NUMBERS = frozenset({2003, 2043, 3013})
 """USE ROLE errors: the role is not granted to the user (3013), or is missing or invisible."""
 
 
 @dataclass(frozen=True, slots=True)
-class AccountFacts:
+class SessionInfo:
     """The account, user and roles of a session, as reported by the server.
 
     Attributes:
@@ -68,7 +68,7 @@ class Session:
     """An open connection with a fixed primary role and no secondary roles. `info` was verified at login."""
 
     connection: Connection
-    facts: AccountFacts
+    info: SessionInfo
 
     @classmethod
     async def open(
@@ -88,78 +88,80 @@ class Session:
         """
         connection = await Connection.open(settings, query_tag, statement_timeout)
         try:
-            return cls(connection, await _set_up(connection, settings, fence))
+            return cls(connection, await _set_up_session(connection, settings, fence))
         except BaseException:
             await connection.close()
             raise
 
 
-def facts_of(rows: Sequence[Row]) -> AccountFacts:
+def parse_session_info(rows: Sequence[Row]) -> SessionInfo:
     """Parse the result of `SESSION_INFO_QUERY`."""
     (row,) = rows
-    return AccountFacts(**{name: str(value or "") for name, value in row.items()})
+    return SessionInfo(**{name: str(value or "") for name, value in row.items()})
 
 
-def statements(settings: ConnectionSettings) -> int:
+def count_setup_statements(settings: ConnectionSettings) -> int:
     """Return the number of statements that set up a session after login."""
-    return len([*_uses(settings), FACTS])
+    return len([*_use_statements(settings), SESSION_INFO_QUERY])
 
 
-def _uses(settings: ConnectionSettings) -> Mapping[Sql, Collection[ErrorClass]]:
+def _use_statements(settings: ConnectionSettings) -> Mapping[Sql, Collection[ErrorClass]]:
     """Return the USE statements in order, each with the error classes to ignore."""
-    uses: dict[Sql, Collection[ErrorClass]] = {}
-    if settings.role is not None and not isinstance(settings.credential, NamesRole):
-        uses[sql.sql("USE ROLE {role}", role=sql.identifier(settings.role))] = ()
-    uses[sql.words("USE SECONDARY ROLES NONE")] = ()
+    ignored_by_statement: dict[Sql, Collection[ErrorClass]] = {}
+    if settings.role is not None and not isinstance(settings.credential, RoleScopedCredential):
+        ignored_by_statement[sql.sql("USE ROLE {role}", role=sql.identifier(settings.role))] = ()
+    ignored_by_statement[sql.keywords("USE SECONDARY ROLES NONE")] = ()
     if warehouse := settings.context.warehouse or settings.warehouse:
         # Few statements need a warehouse, and Freehold may not have created it yet.
-        harmless = (ErrorClass.MISSING, ErrorClass.PERMISSION)
-        uses[sql.sql("USE WAREHOUSE {name}", name=sql.identifier(warehouse))] = harmless
+        ignored = (ErrorClass.MISSING, ErrorClass.PERMISSION)
+        ignored_by_statement[sql.sql("USE WAREHOUSE {name}", name=sql.identifier(warehouse))] = ignored
     if namespace := settings.context.namespace:
-        word = sql.words("DATABASE" if len(namespace) == 1 else "SCHEMA")
-        uses[sql.sql("USE {word} {name}", word=word, name=sql.identifier(*namespace))] = ()
-    return uses
+        object_type = sql.keywords("DATABASE" if len(namespace) == 1 else "SCHEMA")
+        ignored_by_statement[sql.sql("USE {word} {name}", word=object_type, name=sql.identifier(*namespace))] = ()
+    return ignored_by_statement
 
 
-async def _set_up(connection: Connection, settings: ConnectionSettings, fence: Callable[[], None]) -> AccountFacts:
+async def _set_up_session(
+    connection: Connection, settings: ConnectionSettings, fence: Callable[[], None]
+) -> SessionInfo:
     try:
-        for statement, harmless in _uses(settings).items():
+        for statement, ignored in _use_statements(settings).items():
             fence()
-            await _use(connection, statement, harmless)
+            await _execute_use(connection, statement, ignored)
         fence()
-        facts = facts_of((await connection.execute(FACTS)).rows)
+        info = parse_session_info((await connection.execute(SESSION_INFO_QUERY)).rows)
     except SnowflakeError as error:
-        raise _set_up_failed(error, settings) from error
-    if settings.role not in (None, facts.role) or facts.active_secondary_roles:
+        raise _setup_error(error, settings) from error
+    if settings.role not in (None, info.role) or info.active_secondary_roles:
         raise RoleNotGranted(
-            f"the session acts as {facts.role} with secondary roles {facts.secondary_roles}, although nothing but "
-            f"{settings.role or facts.role} was activated: look for a session policy of the user"
+            f"the session acts as {info.role} with secondary roles {info.secondary_roles}, although nothing but "
+            f"{settings.role or info.role} was activated: look for a session policy of the user"
         )
-    if settings.account_key not in (None, facts.key):
+    if settings.account_key not in (None, info.key):
         raise AccountChanged(
-            f"the log-in to {settings.host} ended in account {facts.name} ({facts.key}), but {settings.account_key} "
+            f"the log-in to {settings.host} ended in account {info.name} ({info.key}), but {settings.account_key} "
             "was verified before: nothing is sent. Point the ProviderConfig back, or make a new one for the new account"
         )
-    return facts
+    return info
 
 
-async def _use(connection: Connection, statement: Sql, harmless: Collection[ErrorClass]) -> None:
+async def _execute_use(connection: Connection, statement: Sql, ignored: Collection[ErrorClass]) -> None:
     try:
         await connection.execute(statement)
     except SnowflakeError as error:
-        if error.error_class not in harmless:
+        if error.error_class not in ignored:
             raise
 
 
-def _set_up_failed(error: SnowflakeError, settings: ConnectionSettings) -> LoginFailed:
+def _setup_error(error: SnowflakeError, settings: ConnectionSettings) -> LoginFailed:
     # USE DATABASE and USE SCHEMA fail with the same error numbers.
-    role_refused = error.number in _ROLE_REFUSED and not settings.context.namespace
-    failure = RoleNotGranted if role_refused else LoginFailed
+    role_denied = error.number in _ROLE_DENIED_NUMBERS and not settings.context.namespace
+    error_type = RoleNotGranted if role_denied else LoginFailed
     user = settings.user or "..."
     # If no role is configured, the session starts with the user's default role.
     role = f"role {settings.role}" if settings.role is not None else f"the default role of user {user}"
-    remedy = f". Create the role or grant it: GRANT ROLE ... TO USER {user}" if role_refused else ""
-    return failure(
+    remedy = f". Create the role or grant it: GRANT ROLE ... TO USER {user}" if role_denied else ""
+    return error_type(
         f"the session couldn't be set up for {role}: {error.message}{remedy}",
         number=error.number,
         sqlstate=error.sqlstate,

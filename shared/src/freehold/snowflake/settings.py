@@ -17,7 +17,7 @@ from freehold.snowflake import secret_values
 from freehold.snowflake.credentials import Credential
 from freehold.snowflake.errors import ConfigurationError, HostNotAllowed, WorkloadIdentityNotAllowed
 
-_REFUSALS: Mapping[str, type[ConfigurationError]] = {
+_POLICY_ERRORS: Mapping[str, type[ConfigurationError]] = {
     each.reason: each for each in (HostNotAllowed, WorkloadIdentityNotAllowed)
 }
 
@@ -59,7 +59,7 @@ class SessionContext:
     warehouse: str | None = None
     namespace: tuple[str, ...] = ()
     statement_timeout: timedelta | None = None
-    most_rows: int = 0
+    max_rows: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,11 +103,11 @@ class ConnectionSettings:
     revision: str = field(default="", compare=False)
     as_of: float = field(default=0.0, compare=False)
 
-    def acting_as(self, role: str | None) -> Self:
+    def with_role(self, role: str | None) -> Self:
         """Return a copy with another role. None keeps the current role."""
         return self if role is None else replace(self, role=role)
 
-    def within(self, context: SessionContext) -> Self:
+    def with_context(self, context: SessionContext) -> Self:
         """Return a copy with a resource-specific session context."""
         return replace(self, context=context)
 
@@ -120,7 +120,7 @@ class ConnectionSettings:
         return self.without_role() == other.without_role()
 
 
-def settings_from(
+def build_connection_settings(
     spec: ProviderConfigSpec,
     *,
     namespace: str,
@@ -141,9 +141,9 @@ def settings_from(
     Raises:
         ConfigurationError: The ProviderConfig is invalid or violates the login policy. Nothing may be sent.
     """
-    if forbidden := login_policy.check(policy, namespace, spec):
-        raise _REFUSALS[forbidden.reason](forbidden.message)
-    host, port = login_policy.address(spec)
+    if violation := login_policy.check_login(policy, namespace, spec):
+        raise _POLICY_ERRORS[violation.reason](violation.message)
+    host, port = login_policy.account_address(spec)
     values = secret_values.SecretValues(namespace, secret)
     return ConnectionSettings(
         provider=f"{namespace}/{name}",
@@ -153,47 +153,47 @@ def settings_from(
         user=spec.user,
         role=spec.role,
         warehouse=spec.warehouse,
-        credential=secret_values.credential(spec, values, policy),
-        ca_bundle=_checked_bundle(spec.ca_bundle),
+        credential=secret_values.build_credential(spec, values, policy),
+        ca_bundle=_validate_ca_bundle(spec.ca_bundle),
         account_key=account_key,
-        proxy=_proxy(spec, values),
-        domains=tuple(hosts.domains(policy.allowed_hosts)),
-        login_timeout=_seconds(spec.login_timeout_seconds),
-        statement_timeout=_seconds(spec.request_timeout_seconds),
+        proxy=_build_proxy(spec, values),
+        domains=tuple(hosts.allowed_domains(policy.allowed_hosts)),
+        login_timeout=_to_timedelta(spec.login_timeout_seconds),
+        statement_timeout=_to_timedelta(spec.request_timeout_seconds),
         query_tag=spec.query_tag or "",
-        parameters=_checked_parameters(spec.session_parameters or {}),
+        parameters=_validate_parameters(spec.session_parameters or {}),
         revision=revision,
         as_of=as_of,
     )
 
 
-def _proxy(spec: ProviderConfigSpec, values: secret_values.SecretValues) -> Proxy | None:
-    given = spec.proxy
-    if given is None:
+def _build_proxy(spec: ProviderConfigSpec, values: secret_values.SecretValues) -> Proxy | None:
+    proxy = spec.proxy
+    if proxy is None:
         return None
     user, password = None, ""
-    if given.credentials_ref:
-        user, colon, password = values.text(given.credentials_ref).partition(":")
+    if proxy.credentials_ref:
+        user, colon, password = values.text(proxy.credentials_ref).partition(":")
         if not colon:
-            source = values.source(given.credentials_ref)
+            source = values.source(proxy.credentials_ref)
             raise ConfigurationError(f"{source}: the value isn't USER:PASSWORD, as the proxy needs it")
-    return Proxy(given.protocol, given.host, given.port, user, password, given.no_proxy or "")
+    return Proxy(proxy.protocol, proxy.host, proxy.port, user, password, proxy.no_proxy or "")
 
 
-def _seconds(number: int | None) -> timedelta | None:
-    return None if number is None else timedelta(seconds=number)
+def _to_timedelta(seconds: int | None) -> timedelta | None:
+    return None if seconds is None else timedelta(seconds=seconds)
 
 
-def _checked_parameters(parameters: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
-    if refused := session_parameters.refused(parameters):
+def _validate_parameters(parameters: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
+    if reserved := session_parameters.find_reserved_parameters(parameters):
         raise ConfigurationError(
-            f"spec.sessionParameters: Freehold sets or relies on {', '.join(refused)}: remove that"
+            f"spec.sessionParameters: Freehold sets or relies on {', '.join(reserved)}: remove that"
         )
     return tuple(sorted(parameters.items()))
 
 
 @lru_cache(maxsize=64)  # Called on every reconcile, and a bundle can have a hundred certificates.
-def _checked_bundle(bundle: str | None) -> str | None:
+def _validate_ca_bundle(bundle: str | None) -> str | None:
     if bundle is not None:
         try:
             x509.load_pem_x509_certificates(bundle.encode())

@@ -15,30 +15,30 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pydantic import BaseModel, Field
 
-WHOLE = 100_000
+FULL_SHARE = 100_000
 """The whole limit of an account. Shares are integers so that their sum is exact."""
 
-UNNAMED = ""
+UNLISTED_ACCOUNT = ""
 """Placeholder key for any account that no report lists. Each replica has the equal share of such an account."""
 
-MUCH_MORE = 2
+SURGE_FACTOR = 2
 """Demand that grows by this factor is published and responded to immediately."""
 
-_FLOORS = WHOLE * 3 // 100
+_IDLE_RESERVE = FULL_SHARE * 3 // 100
 """Total share reserved for idle replicas, so that they can start sending."""
 
-_WORTH_TELLING = WHOLE // 200
+_MIN_URGENT_REDUCTION = FULL_SHARE // 200
 """The smallest reduction of a share that justifies an immediate write."""
 
 
-class Part(BaseModel, frozen=True):
+class AccountShare(BaseModel, frozen=True):
     """The demand and the maximum share of one replica for one account."""
 
-    demand: int = Field(ge=0, le=WHOLE)
-    share: int = Field(ge=0, le=WHOLE)
+    demand: int = Field(ge=0, le=FULL_SHARE)
+    share: int = Field(ge=0, le=FULL_SHARE)
 
 
-class Announcement(BaseModel, frozen=True):
+class DemandReport(BaseModel, frozen=True):
     """The demands and shares that a replica publishes.
 
     Attributes:
@@ -48,47 +48,49 @@ class Announcement(BaseModel, frozen=True):
     """
 
     revision: int = 0
-    equal: int = Field(default=0, ge=0, le=WHOLE)
-    accounts: Mapping[str, Part] = Field(default_factory=dict)
+    equal: int = Field(default=0, ge=0, le=FULL_SHARE)
+    accounts: Mapping[str, AccountShare] = Field(default_factory=dict)
 
-    def of(self, account: str) -> Part:
-        return self.accounts.get(account) or Part(demand=self.equal, share=self.equal)
+    def for_account(self, account: str) -> AccountShare:
+        return self.accounts.get(account) or AccountShare(demand=self.equal, share=self.equal)
 
-    def wants_more(self, account: str) -> bool:
+    def exceeds_equal_share(self, account: str) -> bool:
         """Return True if the demand for an account exceeds the equal share."""
-        return self.of(account).demand > self.equal
+        return self.for_account(account).demand > self.equal
 
 
-def fair(demand: int, others: Sequence[int]) -> int:
+def fair_share(demand: int, peer_demands: Sequence[int]) -> int:
     """Return the max-min fair share for a demand, given the demands of the other replicas."""
-    count = len(others) + 1
-    floor = _FLOORS // count
-    left, mine = WHOLE, max(demand, floor)
-    for place, want in enumerate(sorted(max(each, floor) for each in (demand, *others))):
-        level = left // (count - place)
-        if want > level:
-            return min(mine, level)
-        left -= want
-    return mine + left // count
+    count = len(peer_demands) + 1
+    floor = _IDLE_RESERVE // count
+    remaining, own_demand = FULL_SHARE, max(demand, floor)
+    for index, next_demand in enumerate(sorted(max(each, floor) for each in (demand, *peer_demands))):
+        level = remaining // (count - index)
+        if next_demand > level:
+            return min(own_demand, level)
+        remaining -= next_demand
+    return own_demand + remaining // count
 
 
-def announce(before: Announcement, demands: Mapping[str, int], others: Collection[Announcement]) -> Announcement:
+def build_report(previous: DemandReport, demands: Mapping[str, int], peers: Collection[DemandReport]) -> DemandReport:
     """Return the next report of a replica, or `previous` itself if nothing changed.
 
     Args:
         demands: The replica's demand by account key. A missing account has no demand.
         peers: The latest reports of all other replicas.
     """
-    equal = WHOLE // (len(others) + 2)
-    named = {account for account, demand in demands.items() if demand > equal}
-    named.update(account for each in others for account in each.accounts if each.wants_more(account))
-    accounts = {account: _part(account, demands.get(account, 0), others) for account in sorted(named)}
-    if (equal, accounts) == (before.equal, before.accounts):
-        return before
-    return Announcement(revision=before.revision + 1, equal=equal, accounts=accounts)
+    equal = FULL_SHARE // (len(peers) + 2)
+    listed = {account for account, demand in demands.items() if demand > equal}
+    listed.update(account for each in peers for account in each.accounts if each.exceeds_equal_share(account))
+    accounts = {account: _account_share(account, demands.get(account, 0), peers) for account in sorted(listed)}
+    if (equal, accounts) == (previous.equal, previous.accounts):
+        return previous
+    return DemandReport(revision=previous.revision + 1, equal=equal, accounts=accounts)
 
 
-def is_awaited(told: Announcement, next_: Announcement, before: Announcement | None, other: Announcement) -> bool:
+def is_peer_waiting(
+    published: DemandReport, pending: DemandReport, peer_previous: DemandReport | None, peer_current: DemandReport
+) -> bool:
     """Return True if a peer that just joined or ran short is waiting for our next report.
 
     Args:
@@ -97,17 +99,23 @@ def is_awaited(told: Announcement, next_: Announcement, before: Announcement | N
         peer_previous: The peer's previous report. None if the peer is new.
         peer_current: The peer's current report.
     """
-    if before is None:
-        return next_ != told
-    short = (key for key, part in other.accounts.items() if part.demand >= MUCH_MORE * before.of(key).demand)
-    return any(told.of(key).share - next_.of(key).share >= _WORTH_TELLING for key in short)
+    if peer_previous is None:
+        return pending != published
+    surging = (
+        key
+        for key, part in peer_current.accounts.items()
+        if part.demand >= SURGE_FACTOR * peer_previous.for_account(key).demand
+    )
+    return any(
+        published.for_account(key).share - pending.for_account(key).share >= _MIN_URGENT_REDUCTION for key in surging
+    )
 
 
-def _part(account: str, demand: int, others: Collection[Announcement]) -> Part:
-    return Part(demand=demand, share=fair(demand, [each.of(account).demand for each in others]))
+def _account_share(account: str, demand: int, peers: Collection[DemandReport]) -> AccountShare:
+    return AccountShare(demand=demand, share=fair_share(demand, [each.for_account(account).demand for each in peers]))
 
 
-class Shares:
+class RateShares:
     """Tracks the report of one replica and the shares it may use.
 
     Attributes:
@@ -115,16 +123,18 @@ class Shares:
     """
 
     def __init__(self) -> None:
-        self.announced = Announcement()
-        self._ceilings: tuple[Announcement, ...] = ()
-        self._others: tuple[Announcement, ...] = ()
+        self.report = DemandReport()
+        self._ceilings: tuple[DemandReport, ...] = ()
+        self._peers: tuple[DemandReport, ...] = ()
 
-    def begin(self) -> None:
+    def start_term(self) -> None:
         """Start a new membership term. Shares are zero until the new report is visible to peers."""
-        self.announced = self.announced.model_copy(update={"revision": self.announced.revision + 1})
+        self.report = self.report.model_copy(update={"revision": self.report.revision + 1})
         self._ceilings = ()
 
-    def hear(self, heard: int | None, demands: Mapping[str, int], others: Collection[Announcement]) -> None:
+    def update_peers(
+        self, visible_revision: int | None, demands: Mapping[str, int], peers: Collection[DemandReport]
+    ) -> None:
         """Update the shares from a consistent snapshot of all reports.
 
         Args:
@@ -132,21 +142,21 @@ class Shares:
             demands: Our demand by account key.
             peers: Reports of the other replicas.
         """
-        if heard == self.announced.revision:
-            self._ceilings = (self.announced,)
-            self._others = tuple(others)
-        before = self.announced
-        self.announced = announce(before, demands, others)
-        if self._ceilings and self.announced is not before:
+        if visible_revision == self.report.revision:
+            self._ceilings = (self.report,)
+            self._peers = tuple(peers)
+        previous = self.report
+        self.report = build_report(previous, demands, peers)
+        if self._ceilings and self.report is not previous:
             # Peers may still read any of these reports, so stay within all of them.
-            self._ceilings += (self.announced,)
+            self._ceilings += (self.report,)
 
-    def of(self, account: str) -> int:
+    def usable_share(self, account: str) -> int:
         """Return the share of an account's limit that may be used now."""
         if not self._ceilings:
             return 0
-        return max(0, min(self._offered(account)))
+        return max(0, min(self._upper_bounds(account)))
 
-    def _offered(self, account: str) -> Iterator[int]:
-        yield from (each.of(account).share for each in self._ceilings)
-        yield WHOLE - sum(each.of(account).share for each in self._others)
+    def _upper_bounds(self, account: str) -> Iterator[int]:
+        yield from (each.for_account(account).share for each in self._ceilings)
+        yield FULL_SHARE - sum(each.for_account(account).share for each in self._peers)

@@ -19,31 +19,31 @@ from freehold import urgency
 from freehold.observation import Row
 from freehold.snowflake import metrics
 from freehold.snowflake.errors import OutcomeUnknown
-from freehold.snowflake.scopes import Scope, worth_it
+from freehold.snowflake.scopes import ShowScope, should_cache
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 
-Read = Callable[[ConnectionSettings, Sql], Awaitable[Sequence[Row]]]
+QueryFunction = Callable[[ConnectionSettings, Sql], Awaitable[Sequence[Row]]]
 """Sends a query and returns its rows."""
 
-LARGEST = 50_000
+MAX_SCOPE_ROWS = 50_000
 """Pagination stops once a scope has this many rows."""
-_CAPACITY = 100_000
+_MAX_CACHED_ROWS = 100_000
 """Maximum number of cached rows across all scopes."""
-_MOST_SCOPES = 4_096
+_MAX_SCOPES = 4_096
 """Maximum number of tracked scopes across all logins."""
-_MOST_ASKERS = 128
+_MAX_TRACKED_REQUESTS = 128
 """Recent requests tracked per scope. This is enough to justify caching the largest scope."""
-_OLDEST = 900.0
+_MAX_AGE_SECONDS = 900.0
 """Older results are evicted, because few callers would accept them."""
 
 _log = logging.getLogger(__name__)
 
-_Values = tuple[object, ...]
+_RowValues = tuple[object, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Snapshot:
+class ShowResult:
     """The cached rows of a scope.
 
     Attributes:
@@ -51,54 +51,56 @@ class Snapshot:
         size: Number of rows.
     """
 
-    begun: float
+    started_at: float
     size: int
     _columns: tuple[str, ...]
-    _rows: Mapping[str, tuple[_Values, ...]]
+    _rows: Mapping[str, tuple[_RowValues, ...]]
 
-    def named(self, name: str) -> tuple[Row, ...]:
+    def rows_named(self, name: str) -> tuple[Row, ...]:
         """Return the rows with exactly this name."""
         return tuple(dict(zip(self._columns, values, strict=True)) for values in self._rows.get(name, ()))
 
 
-class _Pages:
+class _ResultBuilder:
     """Accumulates pages compactly, storing rows as tuples and deduplicating strings."""
 
-    def __init__(self, scope: Scope) -> None:
+    def __init__(self, scope: ShowScope) -> None:
         self._scope = scope
-        self._texts: dict[object, object] = {}
+        self._strings: dict[object, object] = {}
         self._columns: tuple[str, ...] = ()
-        self._rows: dict[str, list[_Values]] = {}
+        self._rows: dict[str, list[_RowValues]] = {}
         self.size = 0
-        self.unreadable = False
-        self.last: str | None = None
+        self.has_unnamed_rows = False
+        self.last_name: str | None = None
 
     def add(self, page: Sequence[Row]) -> bool:
         """Add a page. Return True if it contained a new name."""
-        last, names = self.last, len(self._rows)
+        last, name_count = self.last_name, len(self._rows)
         # FROM skips only the first row with a name, so other rows with that name are returned again.
-        again = () if last is None else tuple(self._rows[last])
+        already_seen = () if last is None else tuple(self._rows[last])
         for row in page:
-            name = row.get(self._scope.named_by)
+            name = row.get(self._scope.name_column)
             if not isinstance(name, str):
-                self.unreadable = True
+                self.has_unnamed_rows = True
                 continue
             self._columns = self._columns or tuple(row)
-            values = tuple(self._once(row[column]) for column in self._columns)
-            if name != last or values not in again:
+            values = tuple(self._intern(row[column]) for column in self._columns)
+            if name != last or values not in already_seen:
                 self._rows.setdefault(name, []).append(values)
                 self.size += 1
-            self.last = name
-        return len(self._rows) > names
+            self.last_name = name
+        return len(self._rows) > name_count
 
-    def snapshot(self, begun: float) -> Snapshot:
-        return Snapshot(begun, self.size, self._columns, {name: tuple(rows) for name, rows in self._rows.items()})
+    def build(self, started_at: float) -> ShowResult:
+        return ShowResult(
+            started_at, self.size, self._columns, {name: tuple(rows) for name, rows in self._rows.items()}
+        )
 
-    def _once(self, value: object) -> object:
-        return self._texts.setdefault(value, value) if isinstance(value, str) else value
+    def _intern(self, value: object) -> object:
+        return self._strings.setdefault(value, value) if isinstance(value, str) else value
 
 
-class _Flight:
+class _InFlightRead:
     """A shared read of a scope, which is canceled when its last waiter leaves.
 
     Attributes:
@@ -106,42 +108,42 @@ class _Flight:
         abandoned: True once the read has been canceled for lack of waiters.
     """
 
-    def __init__(self, begun: float, read: Coroutine[None, None, Snapshot], ended: Callable[[], None]) -> None:
+    def __init__(self, started_at: float, read: Coroutine[None, None, ShowResult], on_done: Callable[[], None]) -> None:
         """Start the read. `on_done` is called when it ends for any reason, before the waiters resume."""
-        self.begun = begun
+        self.started_at = started_at
         self.abandoned = False
-        self._waiting = 0
-        self._ended = ended
+        self._waiters = 0
+        self._on_done = on_done
         # The read serves all waiters, so it must not inherit the priority, log or trace context of one of them.
-        self._urgency, context = urgency.shared()
+        self._priority, context = urgency.new_shared_priority()
         self._task = asyncio.create_task(read, context=context)
-        self._task.add_done_callback(self._end)
+        self._task.add_done_callback(self._handle_done)
 
-    async def join(self) -> Snapshot:
+    async def join(self) -> ShowResult:
         """Wait for the result, or raise the error of the read."""
-        self._waiting += 1
-        self._urgency.raise_to(urgency.present())
+        self._waiters += 1
+        self._priority.raise_to(urgency.current_priority())
         try:
             return await asyncio.shield(self._task)
         finally:
-            self._waiting -= 1
-            if not self._waiting and not self._task.done():
+            self._waiters -= 1
+            if not self._waiters and not self._task.done():
                 self.abandoned = True
                 self._task.cancel()
 
-    async def over(self) -> None:
+    async def wait_done(self) -> None:
         """Wait for the read to end, ignoring its outcome."""
         await asyncio.wait([self._task])
 
-    def _end(self, task: asyncio.Task[Snapshot]) -> None:
-        self._ended()
+    def _handle_done(self, task: asyncio.Task[ShowResult]) -> None:
+        self._on_done()
         if not task.cancelled():
             # Retrieve the exception, or asyncio would log it when there are no waiters.
             task.exception()
 
 
 @dataclass(slots=True, eq=False)
-class _Known:
+class _CacheEntry:
     """Cache state of one scope for one login.
 
     Attributes:
@@ -153,18 +155,18 @@ class _Known:
         bypass_until: Monotonic time until which objects are queried individually, after a full read failed.
     """
 
-    snapshot: Snapshot | None = None
-    flight: _Flight | None = None
+    snapshot: ShowResult | None = None
+    flight: _InFlightRead | None = None
     rows: int | None = None
-    asked: deque[tuple[float, str]] = field(default_factory=lambda: deque(maxlen=_MOST_ASKERS))
-    told: bool = False
-    unreadable_until: float = -math.inf
+    requests: deque[tuple[float, str]] = field(default_factory=lambda: deque(maxlen=_MAX_TRACKED_REQUESTS))
+    warned: bool = False
+    bypass_until: float = -math.inf
 
 
-class Snapshots:
+class ShowCache:
     """The SHOW cache of a process."""
 
-    def __init__(self, read: Read, clock: Callable[[], float], *, capacity: int = _CAPACITY) -> None:
+    def __init__(self, read: QueryFunction, clock: Callable[[], float], *, capacity: int = _MAX_CACHED_ROWS) -> None:
         """Initialize the cache.
 
         Args:
@@ -174,10 +176,10 @@ class Snapshots:
         self._read = read
         self._clock = clock
         self._capacity = capacity
-        self._known: OrderedDict[tuple[ConnectionSettings, Scope], _Known] = OrderedDict()
-        metrics.SNAPSHOT_ROWS.read_from(lambda: [((), self._size)])
+        self._entries: OrderedDict[tuple[ConnectionSettings, ShowScope], _CacheEntry] = OrderedDict()
+        metrics.SHOW_CACHE_ROWS.set_callback(lambda: [((), self._cached_rows)])
 
-    async def rows(self, settings: ConnectionSettings, scope: Scope, not_before: float) -> Snapshot:
+    async def get(self, settings: ConnectionSettings, scope: ShowScope, not_before: float) -> ShowResult:
         """Return the rows of a scope. Concurrent callers share one read.
 
         Args:
@@ -187,88 +189,92 @@ class Snapshots:
         Raises:
             SnowflakeError: The read failed. All waiters get the error, and the next call retries.
         """
-        known = self._of(settings, scope)
+        entry = self._entry(settings, scope)
         not_before = min(not_before, self._clock())
         while True:
-            if known.snapshot is not None and known.snapshot.begun >= not_before:
-                metrics.SNAPSHOT_REQUESTS.labels("hit").inc()
-                metrics.SNAPSHOT_AGE.observe(self._clock() - known.snapshot.begun)
-                return known.snapshot
-            found = known.flight
-            flight = found or self._begin(settings, scope, known)
-            if flight.begun >= not_before and not flight.abandoned:
-                metrics.SNAPSHOT_REQUESTS.labels("joined" if found else "read").inc()
+            if entry.snapshot is not None and entry.snapshot.started_at >= not_before:
+                metrics.SHOW_CACHE_REQUESTS.labels("hit").inc()
+                metrics.SHOW_CACHE_AGE.observe(self._clock() - entry.snapshot.started_at)
+                return entry.snapshot
+            existing = entry.flight
+            flight = existing or self._start_read(settings, scope, entry)
+            if flight.started_at >= not_before and not flight.abandoned:
+                metrics.SHOW_CACHE_REQUESTS.labels("joined" if existing else "read").inc()
                 return await flight.join()
             # Reads run one at a time. All callers that are too late for this one share the next.
-            await flight.over()
+            await flight.wait_done()
 
-    async def worth(self, settings: ConnectionSettings, scope: Scope, not_before: float, asker: str) -> Snapshot | None:
+    async def get_if_cheaper(
+        self, settings: ConnectionSettings, scope: ShowScope, not_before: float, object_name: str
+    ) -> ShowResult | None:
         """Like `get`, but return None if the caller should query the object directly.
 
         That is the case if nothing is cached and single queries are cheaper, or if the server cannot list the whole
         scope.
         """
-        known, now = self._of(settings, scope), self._clock()
+        entry, now = self._entry(settings, scope), self._clock()
         since = min(not_before, now)
-        known.asked.append((now, asker))
-        there = any(each is not None and each.begun >= since for each in (known.snapshot, known.flight))
+        entry.requests.append((now, object_name))
+        available = any(each is not None and each.started_at >= since for each in (entry.snapshot, entry.flight))
         # Look back twice the acceptable age, which covers the last resync of all resources with the same interval.
-        askers = {each for asked, each in known.asked if asked >= since - (now - since)}
-        if there or (now >= known.unreadable_until and worth_it(scope, len(askers), known.rows)):
+        requesters = {each for requested_at, each in entry.requests if requested_at >= since - (now - since)}
+        if available or (now >= entry.bypass_until and should_cache(scope, len(requesters), entry.rows)):
             try:
-                return await self.rows(settings, scope, since)
+                return await self.get(settings, scope, since)
             except OutcomeUnknown as error:
                 # The server failed on the whole scope or on one object in it. Single queries may still succeed.
-                if error.number is None or not scope.divisible:
+                if error.number is None or not scope.filterable:
                     raise
-                known.unreadable_until = self._clock() + _OLDEST
-        metrics.SNAPSHOT_REQUESTS.labels("single").inc()
+                entry.bypass_until = self._clock() + _MAX_AGE_SECONDS
+        metrics.SHOW_CACHE_REQUESTS.labels("single").inc()
         return None
 
     def forget(self, provider: str) -> None:
         """Discard all entries of a deleted ProviderConfig, given as `<namespace>/<name>`."""
-        for key in [key for key in self._known if key[0].provider == provider]:
-            del self._known[key]
+        for key in [key for key in self._entries if key[0].provider == provider]:
+            del self._entries[key]
 
-    def _begin(self, settings: ConnectionSettings, scope: Scope, known: _Known) -> _Flight:
-        begun = self._clock()
-        read = self._whole(settings, scope, known, begun)
-        known.flight = _Flight(begun, read, partial(setattr, known, "flight", None))
-        return known.flight
+    def _start_read(self, settings: ConnectionSettings, scope: ShowScope, entry: _CacheEntry) -> _InFlightRead:
+        started_at = self._clock()
+        read = self._read_all_pages(settings, scope, entry, started_at)
+        entry.flight = _InFlightRead(started_at, read, partial(setattr, entry, "flight", None))
+        return entry.flight
 
-    async def _whole(self, settings: ConnectionSettings, scope: Scope, known: _Known, begun: float) -> Snapshot:
+    async def _read_all_pages(
+        self, settings: ConnectionSettings, scope: ShowScope, entry: _CacheEntry, started_at: float
+    ) -> ShowResult:
         """Read all pages of a scope and cache the result."""
-        pages, more = _Pages(scope), True
+        builder, more = _ResultBuilder(scope), True
         while more:
-            page = await self._read(settings, scope.page(pages.last))
-            more = pages.add(page) and scope.cut(page) and pages.size < LARGEST
-        if pages.unreadable and not known.told:
-            known.told = True
-            _log.warning("%s has rows without %s; they are asked for one by one", scope.query, scope.named_by)
-        known.snapshot = snapshot = pages.snapshot(begun)
-        known.rows = snapshot.size
-        self._make_room()
+            page = await self._read(settings, scope.page_query(builder.last_name))
+            more = builder.add(page) and scope.is_full_page(page) and builder.size < MAX_SCOPE_ROWS
+        if builder.has_unnamed_rows and not entry.warned:
+            entry.warned = True
+            _log.warning("%s has rows without %s; they are asked for one by one", scope.query, scope.name_column)
+        entry.snapshot = snapshot = builder.build(started_at)
+        entry.rows = snapshot.size
+        self._evict()
         return snapshot
 
-    def _of(self, settings: ConnectionSettings, scope: Scope) -> _Known:
+    def _entry(self, settings: ConnectionSettings, scope: ShowScope) -> _CacheEntry:
         key = settings, scope
-        known = self._known.setdefault(key, _Known())
-        self._known.move_to_end(key)
-        if len(self._known) > _MOST_SCOPES:
-            self._known.popitem(last=False)
-        return known
+        entry = self._entries.setdefault(key, _CacheEntry())
+        self._entries.move_to_end(key)
+        if len(self._entries) > _MAX_SCOPES:
+            self._entries.popitem(last=False)
+        return entry
 
-    def _make_room(self) -> None:
+    def _evict(self) -> None:
         """Evict expired results, and the least recently used ones that exceed the capacity."""
-        oldest, room = self._clock() - _OLDEST, self._capacity
-        for known in reversed(self._known.values()):
-            if known.snapshot is None:
+        cutoff, remaining = self._clock() - _MAX_AGE_SECONDS, self._capacity
+        for entry in reversed(self._entries.values()):
+            if entry.snapshot is None:
                 continue
-            if known.snapshot.begun < oldest or known.snapshot.size > room:
-                known.snapshot = None
+            if entry.snapshot.started_at < cutoff or entry.snapshot.size > remaining:
+                entry.snapshot = None
             else:
-                room -= known.snapshot.size
+                remaining -= entry.snapshot.size
 
     @property
-    def _size(self) -> int:
-        return sum(known.snapshot.size for known in self._known.values() if known.snapshot)
+    def _cached_rows(self) -> int:
+        return sum(entry.snapshot.size for entry in self._entries.values() if entry.snapshot)

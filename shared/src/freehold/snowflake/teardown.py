@@ -4,39 +4,41 @@ from collections.abc import Collection
 
 from freehold import planning
 from freehold.kinds.common import SnowflakeSpec
-from freehold.kinds.steps import Clearance, Step
-from freehold.lifecycle.decision import Stop, Subject
-from freehold.lifecycle.removal import kept_by_others
+from freehold.kinds.steps import DetachPlan, Step
+from freehold.lifecycle.decision import Blocked, ReconcileInput
+from freehold.lifecycle.removal import blocked_by_foreign_attachments
 from freehold.observation import Observation
 from freehold.snowflake import transfer
-from freehold.snowflake.contents import hindrance_inside
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.contents import check_contents
+from freehold.snowflake.sight import Observer
 from freehold.sql import Sql
 
 
-def statement(sight: Sight, spec: SnowflakeSpec, seen: Observation, *, force: bool) -> Sql:
+def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Observation, *, force: bool) -> Sql:
     """Build the statement that drops an object, unbinds a binding or reverts an ownership transfer."""
-    if back := transfer.back(sight, spec):
-        return planning.create(sight.kind, sight.target, back)
-    return planning.drop(sight.kind, sight.target, seen.row, force=force)
+    if reverted := transfer.revert_spec(observer, spec):
+        return planning.build_create(observer.kind, observer.target, reverted)
+    return planning.build_drop(observer.kind, observer.target, observed.row, force=force)
 
 
-async def hindrance(sight: Sight, subject: Subject, tracked: Collection[str], *, force: bool) -> Stop | None:
+async def find_drop_blocker(
+    observer: Observer, subject: ReconcileInput, tracked: Collection[str], *, force: bool
+) -> Blocked | None:
     """Return the reason a foreign attachment, a blocked transfer or the contents prevent the DROP, or None."""
-    if foreign := (await clearance(sight, tracked)).foreign:
-        return kept_by_others(subject, foreign)
-    if isinstance(stop := await _transfer(sight, subject.spec), Stop):
-        return stop
-    return await hindrance_inside(sight, subject, force=force)
+    if foreign := (await plan_detach(observer, tracked)).foreign:
+        return blocked_by_foreign_attachments(subject, foreign)
+    if isinstance(blocked := await _plan_revert(observer, subject.spec), Blocked):
+        return blocked
+    return await check_contents(observer, subject, force=force)
 
 
-async def _transfer(sight: Sight, spec: SnowflakeSpec) -> transfer.Running | Stop | None:
-    back = transfer.back(sight, spec)
-    return await transfer.prospect(sight, back) if back else None
+async def _plan_revert(observer: Observer, spec: SnowflakeSpec) -> transfer.RunningObject | Blocked | None:
+    reverted = transfer.revert_spec(observer, spec)
+    return await transfer.plan_transfer(observer, reverted) if reverted else None
 
 
-async def statements(
-    sight: Sight, spec: SnowflakeSpec, seen: Observation, tracked: Collection[str], *, force: bool
+async def plan_drop(
+    observer: Observer, spec: SnowflakeSpec, observed: Observation, tracked: Collection[str], *, force: bool
 ) -> list[Sql]:
     """Return all statements needed to drop the object, in order.
 
@@ -47,30 +49,32 @@ async def statements(
     Raises:
         SnowflakeError: The object's attachments or related objects cannot be read.
     """
-    steps = await around(sight, spec)
+    steps = await plan_suspension(observer, spec)
     return [
-        *(each.statement for each in (await clearance(sight, tracked)).steps),
+        *(each.statement for each in (await plan_detach(observer, tracked)).steps),
         *(each.statement for each in steps if not each.resumes),
-        statement(sight, spec, seen, force=force),
+        build_delete_statement(observer, spec, observed, force=force),
         *(each.statement for each in steps if each.resumes),
     ]
 
 
-async def clearance(sight: Sight, tracked: Collection[str]) -> Clearance:
+async def plan_detach(observer: Observer, tracked: Collection[str]) -> DetachPlan:
     """Plan the removal of attachments that must precede the DROP."""
-    kind = sight.kind
+    kind = observer.kind
     if kind.clear is None or kind.cleared not in tracked:
-        return Clearance()
+        return DetachPlan()
     (field,) = (each for each in kind.fields if each.name == kind.cleared)
-    rows = [row for detail in field.facts.details for row in await sight.query(kind.details[detail](sight.target))]
-    return kind.clear(sight.target, tuple(rows), tracked)
+    rows = [
+        row for detail in field.property.details for row in await observer.query(kind.details[detail](observer.target))
+    ]
+    return kind.clear(observer.target, tuple(rows), tracked)
 
 
-async def around(sight: Sight, spec: SnowflakeSpec) -> tuple[Step, ...]:
+async def plan_suspension(observer: Observer, spec: SnowflakeSpec) -> tuple[Step, ...]:
     """Return the steps that suspend and resume related objects, or a running object that is transferred back."""
-    if isinstance(runs := await _transfer(sight, spec), transfer.Running):
-        return Step(runs.suspend), Step(runs.resume, resumes=runs.target)
-    kind = sight.kind
+    if isinstance(running_object := await _plan_revert(observer, spec), transfer.RunningObject):
+        return Step(running_object.suspend), Step(running_object.resume, resumes=running_object.target)
+    kind = observer.kind
     if kind.around_drop is None:
         return ()
-    return kind.around_drop(sight.target, await sight.query(kind.details[kind.surroundings](sight.target)))
+    return kind.around_drop(observer.target, await observer.query(kind.details[kind.surroundings](observer.target)))

@@ -22,48 +22,48 @@ from typing import Protocol
 from freehold.kube.backoff import Backoff
 from freehold.observation import Row
 from freehold.snowflake import metrics
-from freehold.snowflake.breaker import Breakers
-from freehold.snowflake.driver import Result
+from freehold.snowflake.breaker import CircuitBreakers
+from freehold.snowflake.driver import StatementResult
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import LoginFailed, SnowflakeError
-from freehold.snowflake.pool import Pool
+from freehold.snowflake.pool import SessionPool
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.settings import ConnectionSettings
 from freehold.sql import Sql
 
-ATTEMPTS = 3
-PAUSES = Backoff(first=0.4, most=2.0)
-QUICK = 5.0
+MAX_READ_ATTEMPTS = 3
+READ_BACKOFF = Backoff(initial=0.4, maximum=2.0)
+READ_RETRY_WINDOW_SECONDS = 5.0
 """A read that fails after more than this time is not retried, because the caller has waited long enough."""
 
 
-class Budget(Protocol):
+class StatementLimiter(Protocol):
     """Limits the rate of statements."""
 
     async def take(self, settings: ConnectionSettings) -> None:
         """Wait until one more statement may be sent with these settings."""
 
 
-class Unlimited:
+class NoopLimiter:
     """A limiter that never waits, for low-volume clients such as the CLI."""
 
     async def take(self, settings: ConnectionSettings) -> None:
         """Return immediately."""
 
 
-class Traffic:
+class Executor:
     """Sends statements through the session pool, the rate limiter and the circuit breakers."""
 
     def __init__(
         self,
-        pool: Pool,
+        pool: SessionPool,
         installation: str,
         *,
-        breakers: Breakers,
-        budget: Budget,
+        breakers: CircuitBreakers,
+        rate_limiter: StatementLimiter,
         fence: Callable[[], None] = lambda: None,
         clock: Callable[[], float] = time.monotonic,
-        pauses: Backoff = PAUSES,
+        backoff: Backoff = READ_BACKOFF,
     ) -> None:
         """Initialize the executor.
 
@@ -76,10 +76,10 @@ class Traffic:
         self._pool = pool
         self._installation = installation
         self._breakers = breakers
-        self._budget = budget
+        self._rate_limiter = rate_limiter
         self._fence = fence
         self._clock = clock
-        self._pauses = pauses
+        self._backoff = backoff
 
     async def send(
         self,
@@ -87,9 +87,9 @@ class Traffic:
         statement: Sql,
         tag: QueryTag | None,
         *,
-        limit: timedelta | None = None,
-        require: Callable[[], None] = lambda: None,
-    ) -> Result:
+        timeout: timedelta | None = None,
+        precondition: Callable[[], None] = lambda: None,
+    ) -> StatementResult:
         """Send a statement exactly once. Only the caller knows whether a retry is safe.
 
         Args:
@@ -102,21 +102,21 @@ class Traffic:
             OutcomeUnknown: The statement may have run.
             SnowflakeError: The server rejected the statement.
         """
-        breaker = self._breakers.of(settings)
-        breaker.require()
+        breaker = self._breakers.get(settings)
+        breaker.check()
         if not self._pool.is_open(settings):
-            with breaker.passing():
+            with breaker.attempt():
                 async with self._pool.session(settings):
                     pass
-        with metrics.BUDGET_WAIT.time():
-            await self._budget.take(settings)
-        with breaker.passing():
+        with metrics.RATE_LIMIT_WAIT.time():
+            await self._rate_limiter.take(settings)
+        with breaker.attempt():
             async with self._pool.session(settings) as session:
                 self._fence()
-                require()
-                text = tag.text(self._installation, settings.query_tag) if tag else None
-                with metrics.sending(statement, tag):
-                    return await session.connection.execute(statement, text, limit)
+                precondition()
+                tag_text = tag.render(self._installation, settings.query_tag) if tag else None
+                with metrics.track_statement(statement, tag):
+                    return await session.connection.execute(statement, tag_text, timeout)
 
     async def read(self, settings: ConnectionSettings, query: Sql, tag: QueryTag | None) -> tuple[Row, ...]:
         """Return the rows of a read-only statement, retrying short-lived failures.
@@ -125,25 +125,25 @@ class Traffic:
             CircuitOpen: The breaker is open, possibly because of this failure.
             SnowflakeError: See `send`.
         """
-        begun, failures = self._clock(), 0
+        started, failures = self._clock(), 0
         while True:
             try:
                 return (await self.send(settings, query, tag)).rows
             except SnowflakeError as error:
                 failures += 1
-                pause = self._pause(error, failures, self._clock() - begun)
-                if pause is None:
+                delay = self._retry_delay(error, failures, self._clock() - started)
+                if delay is None:
                     # If this failure opened the breaker, raise the same CircuitOpen that other callers get.
-                    self._breakers.of(settings).require()
+                    self._breakers.get(settings).check()
                     raise
-            await asyncio.sleep(pause)
+            await asyncio.sleep(delay)
 
-    def _pause(self, error: SnowflakeError, failures: int, seconds: float) -> float | None:
+    def _retry_delay(self, error: SnowflakeError, failures: int, elapsed: float) -> float | None:
         """Return the seconds to wait before retrying a read, or None if it should not be retried here."""
-        if failures == ATTEMPTS or isinstance(error, LoginFailed):
+        if failures == MAX_READ_ATTEMPTS or isinstance(error, LoginFailed):
             return None
         if error.error_class is ErrorClass.SESSION:
             # The session may have expired during the rate limit wait. The retry opens a new one.
             return 0.0
-        passing = error.error_class is ErrorClass.TRANSIENT and seconds <= QUICK
-        return self._pauses.delay(failures) if passing else None
+        retryable = error.error_class is ErrorClass.TRANSIENT and elapsed <= READ_RETRY_WINDOW_SECONDS
+        return self._backoff.delay(failures) if retryable else None

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from freehold.claims import CLAIM
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import NAMESPACES
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold_devstack import cnpg
@@ -44,7 +44,7 @@ def team(control_plane: ControlPlane) -> Iterator[Team]:
     """A team with a namespace of its own, which goes with the control plane."""
     with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
         stack = AsyncExitStack()
-        kube = runner.run(stack.enter_async_context(Kube.from_kubeconfig(control_plane.kubeconfig)))
+        kube = runner.run(stack.enter_async_context(KubeClient.from_kubeconfig(control_plane.kubeconfig)))
         made = Team(control_plane, f"test-{secrets.token_hex(4)}", kube, runner)
         made.apply(NAMESPACES, made.namespace)
         yield made

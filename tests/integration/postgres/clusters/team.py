@@ -9,10 +9,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound, NotServed
-from freehold.kube.objects import DEFINITIONS, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS, OBJECT_STORES
 from freehold_devstack.controlplane import ControlPlane
@@ -25,7 +25,7 @@ PERSON = "alice"
 """Field manager."""
 
 _POLICIES, _BINDINGS = (
-    GroupResource("admissionregistration.k8s.io", "v1", plural, kind, namespaced=False)
+    ResourceType("admissionregistration.k8s.io", "v1", plural, kind, namespaced=False)
     for plural, kind in (
         ("validatingadmissionpolicies", "ValidatingAdmissionPolicy"),
         ("validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding"),
@@ -46,12 +46,12 @@ class Team:
 
     control_plane: ControlPlane
     namespace: str
-    kube: Kube
+    kube: KubeClient
     runner: asyncio.Runner
 
     def apply(
         self,
-        path: GroupResource,
+        path: ResourceType,
         name: str,
         *,
         annotations: Mapping[str, str] | None = None,
@@ -77,19 +77,19 @@ class Team:
         """Apply a cluster of the class."""
         self.apply(CLUSTERS, name, annotations=annotations, spec={"class": self.namespace, **spec})
 
-    def get(self, path: GroupResource, name: str) -> Object | None:
+    def get(self, path: ResourceType, name: str) -> Object | None:
         try:
             return self.runner.run(self.kube.get(path, name, self._scope(path)))
         except (NotFound, NotServed):
             return None
 
-    def all(self, path: GroupResource) -> list[Object]:
+    def all(self, path: ResourceType) -> list[Object]:
         async def listed() -> list[Object]:
             return [each async for page in self.kube.list(path, self.namespace) for each in page.objects]
 
         return self.runner.run(listed())
 
-    def there(self, path: GroupResource, name: str, holds: Callable[[Object], object] = bool) -> Object:
+    def there(self, path: ResourceType, name: str, holds: Callable[[Object], object] = bool) -> Object:
         """Wait until an object is there, and something holds of it."""
         found: list[Object | None] = [None]
 
@@ -101,16 +101,16 @@ class Team:
         assert found[0] is not None
         return found[0]
 
-    def gone(self, path: GroupResource, name: str) -> None:
+    def gone(self, path: ResourceType, name: str) -> None:
         """Wait until an object is gone."""
         until(lambda: self.get(path, name) is None, DEADLINE, f"{path.kind} {name} to be gone")
 
-    def patch(self, path: GroupResource, name: str, patch: Mapping[str, Any], *, status: bool = False) -> None:
+    def patch(self, path: ResourceType, name: str, patch: Mapping[str, Any], *, status: bool = False) -> None:
         """kubectl patch, by a merge patch."""
         part = "status" if status else None
         self.runner.run(self.kube.patch(path, name, self._scope(path), patch, subresource=part, field_manager=PERSON))
 
-    def delete(self, path: GroupResource, name: str, *options: str) -> None:
+    def delete(self, path: ResourceType, name: str, *options: str) -> None:
         """kubectl delete, without waiting."""
         scope = ("--namespace", self.namespace) if path.namespaced else ()
         plural = f"{path.plural}.{path.group}" if path.group else path.plural
@@ -119,7 +119,9 @@ class Team:
     def install_object_stores(self) -> None:
         """Install the type of Barman's plugin. Its configuration is the very struct that a Cluster has for Barman."""
         path = OBJECT_STORES
-        backup = self.there(DEFINITIONS, CNPG_CLUSTERS.definition).spec["versions"][0]["schema"]["openAPIV3Schema"]
+        backup = self.there(CUSTOM_RESOURCE_DEFINITIONS, CNPG_CLUSTERS.crd_name).spec["versions"][0]["schema"][
+            "openAPIV3Schema"
+        ]
         backup = backup["properties"]["spec"]["properties"]["backup"]["properties"]
         fields = {"configuration": backup["barmanObjectStore"], "retentionPolicy": backup["retentionPolicy"]}
         schema = {
@@ -128,7 +130,7 @@ class Team:
         names = {"kind": path.kind, "plural": path.plural, "singular": path.kind.lower()}
         version = {"name": path.version, "served": True, "storage": True, "schema": schema}
         spec = {"group": path.group, "scope": "Namespaced", "names": names, "versions": [version]}
-        self.apply(DEFINITIONS, path.definition, spec=spec)
+        self.apply(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name, spec=spec)
 
     def forbid_writes(self) -> None:
         """Have each write of the controller's to others' types refused here, even one that changes nothing."""
@@ -147,7 +149,7 @@ class Team:
             lambda: "denied" in self.control_plane.kubectl(*probe, check=False).stderr, DEADLINE, "the policy to hold"
         )
 
-    def says(self, name: str, type_: str, reason: str, path: GroupResource = CLUSTERS) -> str:
+    def says(self, name: str, type_: str, reason: str, path: ResourceType = CLUSTERS) -> str:
         """Wait until a condition has a reason; answers with its message."""
         found = self.there(path, name, lambda each: condition(each, type_).get("reason") == reason)
         return str(condition(found, type_)["message"])
@@ -159,7 +161,7 @@ class Team:
                 with suppress(NotFound):
                     self.runner.run(self.kube.delete(path, each.name, self.namespace))
 
-    def _scope(self, path: GroupResource) -> str | None:
+    def _scope(self, path: ResourceType) -> str | None:
         return self.namespace if path.namespaced else None
 
 

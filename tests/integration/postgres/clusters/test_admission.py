@@ -14,18 +14,18 @@ from freehold.postgres import actions, managed_roles, wanted
 from freehold.postgres.cluster_status import RoleOwner
 from freehold.postgres.common import CLUSTERS, DATABASES
 from freehold.postgres.database import DatabaseDefinition
-from freehold.postgres.names import LONGEST_NAME, ClusterNames, DatabaseNames
-from freehold.postgres.normal_form import changes
-from freehold.postgres.objects import BACKUPS, SCHEDULED_BACKUPS, Owner
+from freehold.postgres.names import MAX_NAME_LENGTH, ClusterNames, DatabaseNames
+from freehold.postgres.normal_form import build_merge_patch
+from freehold.postgres.objects import BACKUPS, SCHEDULED_BACKUPS, ChildOwner
 from tests.integration.postgres.clusters.team import Team, condition
 from tests.unit.postgres.specs import FULL, FULL_CLASS, FULL_CNPG, NIGHTLY, STORE, effective
 
 
-def _admitted(team: Team, made: wanted.Wanted) -> Object:
+def _admitted(team: Team, made: wanted.DesiredObject) -> Object:
     """An object as it would be stored, which must have all that was asked for, and need no patch."""
-    stored = team.runner.run(team.kube.create(made.path, made.body, team.namespace, dry_run=True))
+    stored = team.runner.run(team.kube.create(made.resource_type, made.body, team.namespace, dry_run=True))
     assert _holds(stored.spec, made.body["spec"]), "the schema has pruned a field"
-    assert changes(made.fields, made.body, stored) is None
+    assert build_merge_patch(made.fields, made.body, stored) is None
     return stored
 
 
@@ -37,9 +37,9 @@ def _holds(stored: Any, asked: Any) -> bool:
     return bool(stored == asked)
 
 
-def _cluster(team: Team, **spec: Any) -> wanted.Wanted:
-    owner = Owner(CLUSTERS, team.namespace, "orders", "u-1")
-    return next(wanted.of_cluster(effective(**spec), owner, "orders-secret", None))
+def _cluster(team: Team, **spec: Any) -> wanted.DesiredObject:
+    owner = ChildOwner(CLUSTERS, team.namespace, "orders", "u-1")
+    return next(wanted.desired_cluster_objects(effective(**spec), owner, "orders-secret", None))
 
 
 def test_a_cluster_that_has_everything_is_taken_and_never_written_again(team: Team) -> None:
@@ -47,7 +47,7 @@ def test_a_cluster_that_has_everything_is_taken_and_never_written_again(team: Te
     store = {**STORE, "endpointURL": "https://s3.example", "wal": {"compression": "gzip"}, "retentionPolicy": "7d"}
     backup = {**FULL_CNPG["backup"], "barmanObjectStore": store}
     team.provide(FULL_CLASS, **{**FULL_CNPG, "connectionPooler": {}, "backup": backup})
-    asked = {actions.RESTART: "1", actions.BACKUP: "1"}
+    asked = {actions.RESTART_ANNOTATION: "1", actions.BACKUP_ANNOTATION: "1"}
     declare = partial(team.declare, "orders", annotations=asked, **{**FULL, "hibernated": False})
     declare()
     for type_, reason in (
@@ -57,7 +57,7 @@ def test_a_cluster_that_has_everything_is_taken_and_never_written_again(team: Te
     ):
         team.says("orders", type_, reason)
     assert {each.spec["method"] for each in team.all(BACKUPS)} == {"volumeSnapshot", "plugin"}
-    for path, name in wanted.parts(ClusterNames(team.namespace, "orders")):
+    for path, name in wanted.optional_children(ClusterNames(team.namespace, "orders")):
         team.there(path, name)
     # From now on each write of the controller's there would be refused, which its conditions would tell.
     team.forbid_writes()
@@ -108,23 +108,28 @@ def test_a_database_that_has_everything_is_admitted(team: Team) -> None:
         | {"isTemplate": False, "allowConnections": True, "connectionLimit": 9, "tablespace": "fast"}
     )
     names = DatabaseNames(team.namespace, "app", "kv", team.namespace)
-    _admitted(team, wanted.of_database(entry, names, "orders", Owner(DATABASES, team.namespace, "app", "u-2"), None))
+    _admitted(
+        team, wanted.desired_database(entry, names, "orders", ChildOwner(DATABASES, team.namespace, "app", "u-2"), None)
+    )
 
 
 def test_roles_are_admitted_and_their_defaults_call_for_no_second_patch(team: Team) -> None:
     owner = RoleOwner(namespace=team.namespace, name="app", uid="u-2")
-    intents = (managed_roles.Intent("kv_rw", "app-kv-rw"), managed_roles.Intent("kv_ro", "app-kv-ro", exists=False))
-    claimant = managed_roles.Claimant(owner, datetime.now(UTC), intents)
-    arbitration = managed_roles.arbitrate([claimant], managed_roles.Known({"kv_ro": owner, "kv_rw": owner}))
+    intents = (
+        managed_roles.RoleIntent("kv_rw", "app-kv-rw"),
+        managed_roles.RoleIntent("kv_ro", "app-kv-ro", exists=False),
+    )
+    claimant = managed_roles.RoleRequester(owner, datetime.now(UTC), intents)
+    arbitration = managed_roles.merge_roles([claimant], managed_roles.RoleState({"kv_ro": owner, "kv_rw": owner}))
     made = _cluster(team)
     made.body["spec"]["managed"] = {"roles": list(arbitration.items)}
     stored = _admitted(team, made)
     assert [each["connectionLimit"] for each in stored.spec["managed"]["roles"]] == [-1, -1]
-    assert arbitration.change(stored) is None
+    assert arbitration.build_patch(stored) is None
 
 
 def test_a_cluster_of_the_longest_name_gets_its_servers_poolers_and_backups(team: Team) -> None:
-    names = ClusterNames(team.namespace, "o" * LONGEST_NAME)
+    names = ClusterNames(team.namespace, "o" * MAX_NAME_LENGTH)
     team.provide(connectionPooler={"instances": 1}, backup={"volumeSnapshot": {}})
     team.declare(names.cluster, connectionPooler={"enabled": True}, backup=NIGHTLY)
     team.says(names.cluster, "PoolerReady", "AllInstancesReady")

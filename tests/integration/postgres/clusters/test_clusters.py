@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres import actions
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.objects import CNPG_CLUSTERS, POOLERS
-from freehold.postgres.phases import HEALTHY
+from freehold.postgres.phases import HEALTHY_PHASE
 from freehold_devstack import cnpg
 from tests.integration.postgres.clusters.team import Team, condition
 
-JOBS = GroupResource("batch", "v1", "jobs", "Job")
-SERVICES = GroupResource("", "v1", "services", "Service")
+JOBS = ResourceType("batch", "v1", "jobs", "Job")
+SERVICES = ResourceType("", "v1", "services", "Service")
 
 
 def _parameters(live: Object) -> dict[str, str]:
@@ -141,10 +141,10 @@ def test_a_switchover_is_asked_for_with_the_rights_that_the_chart_gives(team: Te
     team.there(JOBS, "orders-1-initdb")
     # No server runs here: the operator looks away, and what it would say of running ones is said for it.
     team.patch(CNPG_CLUSTERS, "orders", {"metadata": {"annotations": {"cnpg.io/reconciliationLoop": "disabled"}}})
-    team.declare("orders", annotations={actions.SWITCHOVER: "orders-2"})
+    team.declare("orders", annotations={actions.SWITCHOVER_ANNOTATION: "orders-2"})
 
     def asked(live: Object) -> object:
-        healthy = {"phase": HEALTHY, "instancesStatus": {"healthy": ["orders-1", "orders-2"]}}
+        healthy = {"phase": HEALTHY_PHASE, "instancesStatus": {"healthy": ["orders-1", "orders-2"]}}
         team.patch(CNPG_CLUSTERS, "orders", {"status": healthy}, status=True)
         return live.status["targetPrimary"] == "orders-2"
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from freehold.kube.objects import NAMESPACES, SECRETS
 from freehold.postgres.common import DATABASES
 from freehold.postgres.names import DatabaseNames
-from freehold.postgres.placing import RETAINED_FROM
+from freehold.postgres.placing import RETAINED_FROM_ANNOTATION
 from tests.integration.postgres.clusters.team import Team
 
 
@@ -25,7 +25,7 @@ def test_a_deletion_in_the_foreground_takes_no_secret_that_is_retained_in_either
     guest.delete(DATABASES, "app", "--cascade=foreground")
     guest.gone(DATABASES, "app")
     for left in (team.there(SECRETS, kept.role_secret("rw")), guest.there(SECRETS, kept.application_secret("rw"))):
-        assert (left.raw["data"], left.annotations[RETAINED_FROM]) == (data, f"{guest.namespace}/app")
+        assert (left.raw["data"], left.annotations[RETAINED_FROM_ANNOTATION]) == (data, f"{guest.namespace}/app")
         assert not left.metadata.get("ownerReferences")
     team.gone(SECRETS, gone.role_secret("rw"))
     guest.gone(SECRETS, gone.application_secret("rw"))

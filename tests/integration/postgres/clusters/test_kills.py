@@ -8,11 +8,11 @@ from itertools import count
 
 from freehold.claims import CLAIM
 from freehold.kube.objects import CONFIG_MAPS, EVENTS, LEASES, SECRETS, Key, Object
-from freehold.placement import PARTITIONS, Assignment
+from freehold.placement import SHARD_COUNT, ShardAssignment
 from freehold.postgres import cluster
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.objects import CNPG_CLUSTERS
-from freehold_controllers.runtime.dispatch import by_key
+from freehold_controllers.runtime.dispatch import default_shard
 from freehold_devstack.processes import until
 from tests.harness.chart import NAMESPACE
 from tests.harness.controllers import Controller
@@ -30,7 +30,7 @@ def test_a_cluster_is_finished_by_the_next_controller_and_proven_to_be_its_own(
     live = team.there(CNPG_CLUSTERS, "orders")
     team.there(CONFIG_MAPS, "orders-configmap")
     assert team.there(SECRETS, "orders-secret").raw["data"] == secret.raw["data"]
-    claim = cluster.identity(team.namespace, "orders").hash
+    claim = cluster.cluster_identity(team.namespace, "orders").hash
     proven = team.there(CLAIM.path, claim, lambda each: each.spec.get("evidence"))
     assert proven.spec["evidence"]["uid"] == live.uid
     team.delete(CLUSTERS, "orders")
@@ -63,8 +63,8 @@ def test_two_members_divide_the_clusters_and_one_carries_on_with_what_the_other_
     team: Team, controller: Controller
 ) -> None:
     def seconds_share() -> set[int]:
-        seats = Assignment.of(replace(team, namespace=NAMESPACE).there(LEASES, "freehold-postgres")).seats
-        return {partition for partition, seat in seats.items() if seat.member.startswith("second_")}
+        seats = ShardAssignment.from_lease(replace(team, namespace=NAMESPACE).there(LEASES, "freehold-postgres")).owners
+        return {partition for partition, seat in seats.items() if seat.replica.startswith("second_")}
 
     def creators(name: str) -> list[str]:
         events = (each.raw for each in team.all(EVENTS) if each.raw["reason"] == "ClusterCreationStarted")
@@ -76,10 +76,10 @@ def test_two_members_divide_the_clusters_and_one_carries_on_with_what_the_other_
     second = controller.again("--identity=second")
     second.start()
     try:
-        until(lambda: len(seconds_share()) == PARTITIONS // 2, DEADLINE, "the second member to have its half")
+        until(lambda: len(seconds_share()) == SHARD_COUNT // 2, DEADLINE, "the second member to have its half")
         share, names = seconds_share(), (f"orders{number}" for number in count())
-        moves = next(name for name in names if by_key(Key(CLUSTERS.kind, team.namespace, name)) in share)
-        stays = next(name for name in names if by_key(Key(CLUSTERS.kind, team.namespace, name)) not in share)
+        moves = next(name for name in names if default_shard(Key(CLUSTERS.kind, team.namespace, name)) in share)
+        stays = next(name for name in names if default_shard(Key(CLUSTERS.kind, team.namespace, name)) not in share)
         team.provide()
         for name in (moves, stays):
             team.declare(name)

@@ -10,7 +10,7 @@ from tests.unit.postgres.specs import STORE
 
 
 def test_cloudnativepg_may_be_installed_later_and_go_and_come_back(team: Team) -> None:
-    kubectl, definition = team.control_plane.kubectl, CNPG_CLUSTERS.definition
+    kubectl, definition = team.control_plane.kubectl, CNPG_CLUSTERS.crd_name
     team.provide()
     kubectl("delete", "crd", definition)
     team.declare("orders")
@@ -27,7 +27,7 @@ def test_cloudnativepg_may_be_installed_later_and_go_and_come_back(team: Team) -
 
 
 def test_object_storage_needs_the_plugin_and_goes_on_once_it_is_installed(team: Team) -> None:
-    team.control_plane.kubectl("delete", "crd", OBJECT_STORES.definition, "--ignore-not-found")
+    team.control_plane.kubectl("delete", "crd", OBJECT_STORES.crd_name, "--ignore-not-found")
     team.provide(backup={"barmanObjectStore": STORE})
     team.declare("orders", backup={"enabled": True, "schedule": "0 2 * * *"})
     assert "install the Barman Cloud plugin" in team.says("orders", "ObjectStoreReady", "ObjectStoreNotInstalled")

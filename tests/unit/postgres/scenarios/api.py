@@ -7,16 +7,16 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from freehold.claims import CLAIM
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import Conflict, NotServed
-from freehold.kube.objects import DEFINITIONS, Object
-from freehold_controllers.postgres.routing import WATCHED
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Object
+from freehold_controllers.postgres.routing import WATCHED_TYPES
 from tests.harness.memory import MemoryKube
 from tests.unit.postgres.live import merged
 
 Body = dict[str, Any]
 
-_PATHS = {each.plural: each for each in (*WATCHED, CLAIM.path, DEFINITIONS)}
+_PATHS = {each.plural: each for each in (*WATCHED_TYPES, CLAIM.path, CUSTOM_RESOURCE_DEFINITIONS)}
 _READS = ("get", "list")
 
 
@@ -31,13 +31,13 @@ class Api(MemoryKube):
 
     def __init__(self) -> None:
         super().__init__()
-        self.admit: Callable[[GroupResource, Body], Body] = lambda _path, body: body
-        self.changed: Callable[[GroupResource, Object | None, Object | None], None] = lambda *_: None
+        self.admit: Callable[[ResourceType, Body], Body] = lambda _path, body: body
+        self.changed: Callable[[ResourceType, Object | None, Object | None], None] = lambda *_: None
         self.failing: Exception | None = None
         self.before = self._arrive
         self._fault: tuple[int, bool, BaseException] | None = None
         for path in _PATHS.values():
-            self.put(DEFINITIONS, path.definition)
+            self.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
 
     def fail(self, write: int, error: BaseException, *, after: bool = False) -> None:
         """Have one request fail.
@@ -49,14 +49,14 @@ class Api(MemoryKube):
         """
         self._fault = (len(self.writes) + write + after, after, error)
 
-    def find(self, path: GroupResource, name: str, namespace: str = "") -> Object | None:
+    def find(self, path: ResourceType, name: str, namespace: str = "") -> Object | None:
         body = self.objects.get((path.plural, namespace if path.namespaced else "", name))
         return Object(body) if body else None
 
-    def all(self, path: GroupResource) -> tuple[Object, ...]:
+    def all(self, path: ResourceType) -> tuple[Object, ...]:
         return tuple(Object(body) for (plural, _, _), body in self.objects.items() if plural == path.plural)
 
-    def edit(self, path: GroupResource, found: Object, patch: Mapping[str, Any], manager: str = "kubectl") -> Object:
+    def edit(self, path: ResourceType, found: Object, patch: Mapping[str, Any], manager: str = "kubectl") -> Object:
         """Merge a patch into an object. Whoever changes a parameter owns it from then on."""
         stored = self._find(path, found.namespace, found.name)
         body = merged(stored, patch)
@@ -65,7 +65,7 @@ class Api(MemoryKube):
             body = _owned(body, owners)
         return self._store(path, body)
 
-    def erase(self, path: GroupResource, found: Object) -> None:
+    def erase(self, path: ResourceType, found: Object) -> None:
         """Ask for a deletion, which finalizers hold."""
         if not found.deleting:
             self.edit(path, found, {"metadata": {"deletionTimestamp": self.clock.isoformat()}})
@@ -78,14 +78,14 @@ class Api(MemoryKube):
             if owners and owners.isdisjoint(there):
                 self.erase(_PATHS[plural], Object(body))
 
-    async def patch(self, path: GroupResource, name: str, namespace: str | None, body: Any, **options: Any) -> Object:
+    async def patch(self, path: ResourceType, name: str, namespace: str | None, body: Any, **options: Any) -> Object:
         self.before("patch", path.plural, name)
         found = Object(self._find_as_read(path, namespace, name, body))
         self.writes.append(("patch", path.plural, name))
         return self.edit(path, found, body, options["field_manager"])
 
     async def apply(
-        self, path: GroupResource, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
+        self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
     ) -> Object:
         self.before("apply", path.plural, name)
         stored = self._find_as_read(path, namespace, name, body)
@@ -97,7 +97,7 @@ class Api(MemoryKube):
         changed = merged(stored, {"spec": {"postgresql": {"parameters": applied}}})
         return self._store(path, _owned(changed, owners | dict.fromkeys(applied, applier)))
 
-    async def delete(self, path: GroupResource, name: str, namespace: str | None = None, **preconditions: Any) -> None:
+    async def delete(self, path: ResourceType, name: str, namespace: str | None = None, **preconditions: Any) -> None:
         self.before("delete", path.plural, name)
         found = Object(self._find(path, namespace, name))
         if any(value not in (None, getattr(found, field)) for field, value in preconditions.items()):
@@ -113,10 +113,10 @@ class Api(MemoryKube):
                 raise error
         if self.failing:
             raise self.failing
-        if self.find(DEFINITIONS, _PATHS[plural].definition) is None:
+        if self.find(CUSTOM_RESOURCE_DEFINITIONS, _PATHS[plural].crd_name) is None:
             raise NotServed(404, "", "404 page not found")
 
-    def _store(self, path: GroupResource, body: Body) -> Object:
+    def _store(self, path: ResourceType, body: Body) -> Object:
         asked = Object(body)
         before = self.find(path, asked.name, asked.namespace)
         if before is None or (before.spec, before.annotations) != (asked.spec, asked.annotations):

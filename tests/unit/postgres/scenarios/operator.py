@@ -9,12 +9,19 @@ from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass, field
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import Invalid, Unavailable
-from freehold.kube.objects import DEFINITIONS, SECRETS, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Object
 from freehold.postgres import images
-from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, CNPG_GROUP, OBJECT_STORES, POOLERS, encoded
-from freehold.postgres.phases import HEALTHY
+from freehold.postgres.objects import (
+    CNPG_CLUSTERS,
+    CNPG_DATABASES,
+    CNPG_GROUP,
+    OBJECT_STORES,
+    POOLERS,
+    encode_secret_data,
+)
+from freehold.postgres.phases import HEALTHY_PHASE
 from tests.unit.postgres.live import DEFAULTS, merged
 from tests.unit.postgres.scenarios.api import Api, Body
 from tests.unit.postgres.scenarios.instance import Instance, databases_of, released
@@ -51,7 +58,7 @@ class Operator:
     def __init__(self, api: Api) -> None:
         self.frozen = False
         self.webhook_down = False
-        self.refuses: dict[GroupResource, str] = {}
+        self.refuses: dict[ResourceType, str] = {}
         self.phase: str | None = None
         self._api = api
         self._running: dict[str, _Running] = {}
@@ -89,7 +96,7 @@ class Operator:
     def _next(self, cluster: Object) -> Body:
         if self.phase is not None:
             return {"phase": self.phase}
-        if cluster.spec.get("plugins") and not self._api.find(DEFINITIONS, OBJECT_STORES.definition):
+        if cluster.spec.get("plugins") and not self._api.find(CUSTOM_RESOURCE_DEFINITIONS, OBJECT_STORES.crd_name):
             return {"phase": UNKNOWN_PLUGIN}
         if cluster.uid not in self._running:
             self._running[cluster.uid] = self._bootstrap(cluster)
@@ -108,7 +115,9 @@ class Operator:
             assert origin, f"{cluster.name} is to be a copy of {source}, which isn't there"
             instance = deepcopy(self.instance(origin))
         owners = {"ownerReferences": [{"kind": cluster.kind, "name": cluster.name, "uid": cluster.uid}]}
-        self._api.put(SECRETS, f"{cluster.name}-ca", cluster.namespace, metadata=owners, data=encoded({"ca.crt": "CA"}))
+        self._api.put(
+            SECRETS, f"{cluster.name}-ca", cluster.namespace, metadata=owners, data=encode_secret_data({"ca.crt": "CA"})
+        )
         services = {"writeService": f"{cluster.name}-rw", "readService": f"{cluster.name}-r"}
         coming: list[Body] = [
             {"phase": "Setting up primary", "instances": 1, "targetPrimary": primary, **services},
@@ -119,7 +128,7 @@ class Operator:
         ]
         return _Running(cluster, instance, coming)
 
-    def _admit(self, path: GroupResource, body: Body) -> Body:
+    def _admit(self, path: ResourceType, body: Body) -> Body:
         if path.group == CNPG_GROUP and self.webhook_down:
             raise Unavailable(500, "InternalError", "failed calling webhook: connection refused")
         if path in self.refuses:
@@ -141,7 +150,7 @@ def _changes(before: Object, after: Object) -> Iterator[Body]:
     changed = {name for name in {*before.spec, *after.spec} if before.spec.get(name) != after.spec.get(name)}
     changed |= {name for name, _ in before.annotations.items() ^ after.annotations.items()}
     yield from _replicas(after, before.spec["instances"])
-    if images.major(before.spec["imageName"]) != images.major(after.spec["imageName"]):
+    if images.image_major_version(before.spec["imageName"]) != images.image_major_version(after.spec["imageName"]):
         yield from ({"phase": "Upgrading Postgres major version", **_up([])}, {"phase": WAITING})
     elif changed & {"imageName", "resources", _RESTARTED_AT}:
         yield from ({"phase": "Upgrading cluster"}, {"phase": "Primary instance is being restarted in-place"})
@@ -164,13 +173,13 @@ def _replicas(cluster: Object, there: int) -> Iterator[Body]:
 def _healthy(cluster: Object) -> Body:
     image, hibernated = cluster.spec["imageName"], cluster.annotations.get(_HIBERNATION) == "on"
     return {
-        "phase": HEALTHY,
+        "phase": HEALTHY_PHASE,
         "phaseReason": None,
         "instances": cluster.spec["instances"],
         **_up([] if hibernated else _servers(cluster)),
         "resizingPVC": None,
         "image": image,
-        "pgDataImageInfo": {"image": image, "majorVersion": images.major(image)},
+        "pgDataImageInfo": {"image": image, "majorVersion": images.image_major_version(image)},
         "certificates": cluster.spec.get("certificates", {}),
         "conditions": [{"type": _HIBERNATION, "status": "True"}] if hibernated else [],
     }

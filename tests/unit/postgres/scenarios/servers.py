@@ -10,7 +10,7 @@ from typing import Any
 from freehold.postgres import access, catalogue, evidence, sweep
 from freehold.postgres.objects import CNPG_CLUSTERS
 from freehold.sql import Sql
-from freehold_controllers.postgres.sql import Login, SqlError
+from freehold_controllers.postgres.sql import SqlError, SuperuserLogin
 from tests.unit.postgres.scenarios.api import Api
 from tests.unit.postgres.scenarios.instance import Database, Instance
 from tests.unit.postgres.scenarios.operator import Operator
@@ -33,12 +33,12 @@ class Servers:
         self._api = api
         self._cnpg = cnpg
 
-    async def rows(self, login: Login, database: str, query: Sql) -> Sequence[Sequence[Any]]:
+    async def query(self, login: SuperuserLogin, database: str, query: Sql) -> Sequence[Sequence[Any]]:
         instance = self._connect(login, database)
         roles = instance.roles.items()
-        if query == sweep.QUERY:
+        if query == sweep.LOGIN_ROLES_QUERY:
             return [(name, bool(each.password)) for name, each in roles if each.login or each.password]
-        if query == evidence.QUERY:
+        if query == evidence.OBJECTS_QUERY:
             databases = instance.databases.items()
             return [
                 *(
@@ -48,17 +48,17 @@ class Servers:
                 *(("ROLE", name, each.oid, "", each.login, False, each.privileged) for name, each in roles),
             ]
         schemas = re.findall(r"\bE'(\w*)'", query.text)
-        assert query == catalogue.query(schemas[2:])
+        assert query == catalogue.build_privileges_query(schemas[2:])
         return [each for each in _privileges(instance.databases[database]) if each[1] in schemas]
 
-    async def run(self, login: Login, database: str, statements: Sequence[Sql]) -> None:
+    async def execute(self, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
         instance = self._connect(login, database)
         self._api.before("sql", CNPG_CLUSTERS.plural, database)
         for each in statements:
             _execute(instance, instance.databases[database], each.text.replace('"', ""))
         self._api.writes.append(("sql", database, "; ".join(each.text for each in statements)))
 
-    def _connect(self, login: Login, database: str) -> Instance:
+    def _connect(self, login: SuperuserLogin, database: str) -> Instance:
         service, namespace, *_ = login.host.split(".")
         cluster = self._api.find(CNPG_CLUSTERS, service.removesuffix("-rw"), namespace)
         if cluster is None or database in self.refuses:
@@ -101,9 +101,13 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
             database.grants = {each for each in database.grants if role not in each}
         case ["ALTER", "ROLE", role, "WITH", "NOLOGIN", "PASSWORD", "NULL"]:
             instance.roles[role].login, instance.roles[role].password = False, None
-        case _ if statement == access.END_SESSIONS.text:
+        case _ if statement == access.TERMINATE_UNAUTHORIZED_SESSIONS.text:
             database.sessions = set(filter(database.admits, database.sessions))
-        case _ if statement not in (sweep.LOCK.text, sweep.END_BLOCKERS.text, sweep.END_SESSIONS.text):
+        case _ if statement not in (
+            sweep.LOCK_ROLES.text,
+            sweep.TERMINATE_BLOCKERS.text,
+            sweep.TERMINATE_NOLOGIN_SESSIONS.text,
+        ):
             _grant(database, statement)
 
 

@@ -7,7 +7,7 @@ from freehold.postgres.objects import (
     OBJECT_STORES,
     SCHEDULED_BACKUPS,
 )
-from freehold.postgres.phases import HEALTHY, RESTARTED_AT
+from freehold.postgres.phases import HEALTHY_PHASE, RESTARTED_AT
 from tests.unit.postgres.scenarios.clusters import annotate, furnish
 from tests.unit.postgres.scenarios.world import World
 
@@ -32,7 +32,7 @@ async def test_a_missing_plugin_holds_up_backups_alone_and_is_used_once_it_is_in
     await world.run()
     assert "install the Barman Cloud plugin" in world.says("Ready")
     assert world.says("BackupReady").startswith("False")
-    assert world.get(CNPG_CLUSTERS).status["phase"] == HEALTHY
+    assert world.get(CNPG_CLUSTERS).status["phase"] == HEALTHY_PHASE
     world.install(OBJECT_STORES)
     await world.run()
     assert world.ready()
@@ -62,7 +62,7 @@ async def test_an_object_store_stays_while_the_servers_archive_to_it(furnished: 
 
 
 async def test_backups_rest_while_the_cluster_is_hibernated(furnished: World) -> None:
-    annotate(furnished, {actions.BACKUP: "now"})
+    annotate(furnished, {actions.BACKUP_ANNOTATION: "now"})
     for hibernated in (True, False):
         furnished.declare(hibernated=hibernated)
         await furnished.run()
@@ -99,7 +99,10 @@ async def test_no_copy_is_made_of_another_major_version(world: World) -> None:
 
 
 async def test_what_is_asked_for_by_annotation_is_done_once(furnished: World) -> None:
-    annotate(furnished, {actions.RESTART: "1", actions.BACKUP: "1", actions.SWITCHOVER: "orders-2"})
+    annotate(
+        furnished,
+        {actions.RESTART_ANNOTATION: "1", actions.BACKUP_ANNOTATION: "1", actions.SWITCHOVER_ANNOTATION: "orders-2"},
+    )
     await furnished.run()
     live, backups = furnished.get(CNPG_CLUSTERS), furnished.api.all(BACKUPS)
     assert (live.annotations[RESTARTED_AT], live.status["currentPrimary"], len(backups)) == ("1", "orders-2", 2)
@@ -113,7 +116,7 @@ async def test_what_is_asked_for_by_annotation_is_done_once(furnished: World) ->
 
 
 async def test_a_request_that_can_not_be_met_holds_up_no_other(furnished: World) -> None:
-    annotate(furnished, {actions.SWITCHOVER: "orders-7", actions.BACKUP: "now"})
+    annotate(furnished, {actions.SWITCHOVER_ANNOTATION: "orders-7", actions.BACKUP_ANNOTATION: "now"})
     await furnished.run()
     assert "name one of orders-1, orders-2" in furnished.says("RequestsDone")
     assert furnished.api.all(BACKUPS)

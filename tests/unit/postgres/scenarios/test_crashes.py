@@ -25,7 +25,7 @@ STORIES: Mapping[str, tuple[Deed, ...]] = {
     "create": (furnish,),
     "adopt": (stranger, lambda world: world.declare(adoptionPolicy="adopt")),
     "change": (furnish, lambda world: world.declare(instances=1, backup=None, postgresqlConfig={"work_mem": "1MB"})),
-    "ask": (furnish, lambda world: annotate(world, dict.fromkeys(actions.ACTIONS, "orders-2"))),
+    "ask": (furnish, lambda world: annotate(world, dict.fromkeys(actions.OPERATION_ANNOTATIONS, "orders-2"))),
     "retain": (furnish, World.delete),
     "take back": (furnish, World.delete, furnish),
     "delete": (furnish, _delete),

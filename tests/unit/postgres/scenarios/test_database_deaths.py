@@ -6,8 +6,8 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from freehold.claim_rules import HAND_OVER_ANNOTATION
-from freehold.postgres.role_secrets import ROTATE
+from freehold.claim_rules import TRANSFER_ANNOTATION
+from freehold.postgres.role_secrets import ROTATE_ANNOTATION
 from tests.unit.postgres.scenarios.application import SOON, Application
 from tests.unit.postgres.scenarios.instance import Database, Role
 from tests.unit.postgres.scenarios.world import Died, World
@@ -26,7 +26,7 @@ async def adopted(app: Application) -> None:
 
 async def changed(app: Application) -> None:
     await app.have(readOnlyRole=True)
-    app.annotate(ROTATE, "1")
+    app.annotate(ROTATE_ANNOTATION, "1")
     app.declare(adminRoleName="kv_boss")
 
 
@@ -48,7 +48,7 @@ async def retained(app: Application) -> None:
 
 async def handed_over(app: Application) -> None:
     await app.have()
-    app.annotate(HAND_OVER_ANNOTATION, "team/heir")
+    app.annotate(TRANSFER_ANNOTATION, "team/heir")
     app.delete()
     app.name = "heir"
     app.declare()

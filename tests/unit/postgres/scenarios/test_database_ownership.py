@@ -6,9 +6,9 @@ from copy import deepcopy
 
 import pytest
 
-from freehold.claim_rules import GRACE, HAND_OVER_ANNOTATION
+from freehold.claim_rules import GRACE_PERIOD, TRANSFER_ANNOTATION
 from freehold.claims import CLAIM
-from freehold.kube.objects import DEFINITIONS
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS
 from freehold.lifecycle.wishes import ABANDON
 from freehold.postgres.common import CLUSTERS, DATABASES
 from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES
@@ -20,7 +20,7 @@ from tests.unit.postgres.scenarios.world import World
 async def test_of_two_that_ask_for_a_role_at_once_the_older_gets_it_and_the_other_after_it(running: World) -> None:
     older, younger = Application(running, "z"), Application(running, "a")
     older.declare(rwRoleName="shared")
-    running.api.advance(GRACE)
+    running.api.advance(GRACE_PERIOD)
     younger.declare("shop", rwRoleName="shared")
     await running.run(SOON)
     assert older.ready
@@ -248,7 +248,7 @@ async def test_what_is_retained_can_be_adopted_under_another_name(app: Applicati
     await app.have(deletionPolicy="Retain")
     oid = app.world.instance().databases["kv"].oid
     await (app.leave() if how == "deleted" else app.have("shop"))
-    app.world.api.advance(GRACE)
+    app.world.api.advance(GRACE_PERIOD)
     other = Application(app.world, "other")
     await other.have(adoptionPolicy="adopt")
     assert (other.logs_in(), app.logs_in()) == (True, False)
@@ -257,7 +257,7 @@ async def test_what_is_retained_can_be_adopted_under_another_name(app: Applicati
 
 async def test_a_database_is_handed_over_without_being_dropped(app: Application) -> None:
     heir, oid = Application(app.world, "heir"), app.world.instance().databases["kv"].oid
-    app.annotate(HAND_OVER_ANNOTATION, "dbs/heir")
+    app.annotate(TRANSFER_ANNOTATION, "dbs/heir")
     heir.declare()
     await app.world.run(0)
     assert heir.says().startswith("False AwaitingHandOver")
@@ -271,8 +271,8 @@ async def test_nothing_is_dropped_of_what_is_abandoned_or_goes_with_its_crd(app:
     if why == "abandoned":
         app.annotate(ABANDON, "true")
     else:
-        app.world.edit(DEFINITIONS, DATABASES.definition, metadata={"finalizers": ["cleanup"]})
-        app.world.delete(DEFINITIONS, DATABASES.definition)
+        app.world.edit(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name, metadata={"finalizers": ["cleanup"]})
+        app.world.delete(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name)
     app.world.edit(CNPG_DATABASES, "app-kv", spec={"databaseReclaimPolicy": "delete"})
     await app.leave()
     assert app.logs_in()

@@ -10,8 +10,8 @@ import pytest
 from freehold.kube.errors import Unavailable
 from freehold.kube.objects import CONFIG_MAPS, SECRETS
 from freehold.postgres.common import CLUSTERS, DATABASES
-from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, RELOAD, encoded
-from freehold.postgres.role_secrets import ROTATE
+from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, RELOAD_LABEL, encode_secret_data
+from freehold.postgres.role_secrets import ROTATE_ANNOTATION
 from tests.unit.postgres.scenarios.application import SOON, Application
 from tests.unit.postgres.scenarios.instance import OPEN, Role
 from tests.unit.postgres.scenarios.world import NAMESPACE, RESYNC, World
@@ -142,7 +142,7 @@ async def test_a_refusal_by_the_server_ends_without_a_change_of_the_spec(
 
 
 async def test_a_superuser_password_that_is_on_its_way_is_waited_for(app: Application) -> None:
-    app.world.edit(SECRETS, "orders-secret", data=encoded({"password": "another"}))
+    app.world.edit(SECRETS, "orders-secret", data=encode_secret_data({"password": "another"}))
     await app.world.run(0)
     assert "is being applied" in app.says()
     await app.world.run(10)
@@ -152,7 +152,7 @@ async def test_a_superuser_password_that_is_on_its_way_is_waited_for(app: Applic
 
 async def test_passwords_are_rotated_once_and_ready_means_that_they_work(app: Application) -> None:
     before = app.secret()
-    app.annotate(ROTATE, "1")
+    app.annotate(ROTATE_ANNOTATION, "1")
     await app.world.run(0)
     rotated = app.secret()
     assert (app.ready, app.logs_in()) == (False, False)
@@ -188,8 +188,8 @@ async def test_secrets_that_people_bring_are_waited_for_used_and_never_deleted(r
     await running.run(SOON)
     assert app.says().startswith("False ExternalSecretMissing")
     for part in ("admin", "rw"):
-        data = encoded({"username": f"kv_{part}", "password": "mine"})
-        running.api.put(SECRETS, part, namespace, metadata={"labels": dict(RELOAD)}, data=data)
+        data = encode_secret_data({"username": f"kv_{part}", "password": "mine"})
+        running.api.put(SECRETS, part, namespace, metadata={"labels": dict(RELOAD_LABEL)}, data=data)
     await running.run(SOON)
     assert running.instance().admits("kv_rw", "mine")
     assert app.logs_in("ro")
@@ -207,7 +207,7 @@ async def test_another_namespace_gets_nothing_until_it_is_allowed_and_then_copie
     assert app.traces() == []
     running.declare(allowedNamespaces=["team"])
     await running.run(SOON)
-    running.edit(SECRETS, "app-kv-rw", "team", data=encoded({"password": "wrong"}))
+    running.edit(SECRETS, "app-kv-rw", "team", data=encode_secret_data({"password": "wrong"}))
     await running.run(0)
     assert app.logs_in()
     beside = [each for each in running.history if each.namespace == NAMESPACE and "kv" in each.name]

@@ -10,8 +10,8 @@ from freehold.postgres.common import CLUSTERS
 from freehold.postgres.objects import (
     CNPG_CLUSTERS,
     POOLERS,
-    RELOAD,
-    encoded,
+    RELOAD_LABEL,
+    encode_secret_data,
 )
 from tests.unit.postgres.scenarios.api import parameters
 from tests.unit.postgres.scenarios.clusters import PARTS, furnish, phases, uids
@@ -119,9 +119,11 @@ async def test_nothing_is_changed_while_it_is_paused_and_it_stays_ready(running:
 async def test_a_secret_that_people_bring_without_its_label_is_told_of_at_once(world: World) -> None:
     world.declare(passwordConfig={"superuserExternalSecretRef": {"name": "brought"}})
     await world.run(5)
-    world.api.put(SECRETS, "brought", NAMESPACE, data=encoded({"username": "postgres", "password": "chosen"}))
+    world.api.put(
+        SECRETS, "brought", NAMESPACE, data=encode_secret_data({"username": "postgres", "password": "chosen"})
+    )
     await world.run(0)
     assert "ExternalSecretMissingReloadLabel" in world.says("Ready")
-    world.edit(SECRETS, "brought", metadata={"labels": RELOAD})
+    world.edit(SECRETS, "brought", metadata={"labels": RELOAD_LABEL})
     await world.run()
     assert world.instance().admits("postgres", "chosen")

@@ -6,7 +6,7 @@ from copy import deepcopy
 
 import pytest
 
-from freehold.claim_rules import GRACE
+from freehold.claim_rules import GRACE_PERIOD
 from freehold.postgres.common import DATABASES
 from freehold_controllers.reconciler.finalizer import FINALIZER
 from tests.unit.postgres.scenarios.application import SOON, Application
@@ -88,7 +88,7 @@ async def test_another_namespace_adopts_only_what_the_cluster_names_for_it(app: 
     world, guest = app.world, Application(app.world, namespace="guest")
     await app.have(deletionPolicy="Retain")
     await app.leave()
-    world.api.advance(GRACE)
+    world.api.advance(GRACE_PERIOD)
     whole = {"namespace": "guest", "databases": ["kv"], "roles": ["kv_admin", "kv_rw"]}
     guest.declare(database, adminRoleName="kv_admin", adoptionPolicy="adopt")
     for consent in (None, [{**whole, "namespace": "other"}], [{**whole, "roles": ["kv_rw"]}]):

@@ -5,12 +5,12 @@ from collections.abc import Callable, Mapping
 import pytest
 
 from freehold.claims import CLAIM
-from freehold.kube.objects import DEFINITIONS, SECRETS
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS
 from freehold.postgres.common import CLUSTERS, DATABASES
 from freehold.postgres.objects import (
     CNPG_CLUSTERS,
     controller_of,
-    encoded,
+    encode_secret_data,
 )
 from tests.unit.postgres.scenarios.clusters import PARTS, annotate, furnish, stranger, uids
 from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, World
@@ -45,7 +45,9 @@ async def test_a_strangers_part_is_left_alone_and_ours_is_made_when_it_has_gone(
 
 async def test_no_cluster_is_adopted_under_the_password_of_a_strangers_secret(world: World) -> None:
     stranger(world)
-    world.api.put(SECRETS, "orders-secret", NAMESPACE, data=encoded({"username": "postgres", "password": "known"}))
+    world.api.put(
+        SECRETS, "orders-secret", NAMESPACE, data=encode_secret_data({"username": "postgres", "password": "known"})
+    )
     world.declare(adoptionPolicy="adopt")
     await world.run()
     assert not world.instance().admits("postgres", "known")
@@ -103,7 +105,7 @@ async def test_with_policy_delete_nothing_is_left(furnished: World) -> None:
 SPARED: Mapping[str, Callable[[World], None]] = {
     "abandoned": lambda world: annotate(world, {"freehold.dev/abandon-on-delete": "true"}),
     "Freehold is uninstalled": lambda world: world.edit(
-        DEFINITIONS, CLUSTERS.definition, metadata={"finalizers": ["cleanup"], "deletionTimestamp": "now"}
+        CUSTOM_RESOURCE_DEFINITIONS, CLUSTERS.crd_name, metadata={"finalizers": ["cleanup"], "deletionTimestamp": "now"}
     ),
 }
 

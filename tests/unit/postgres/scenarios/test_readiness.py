@@ -12,7 +12,7 @@ from freehold.postgres.objects import (
     CNPG_CLUSTERS,
     POOLERS,
 )
-from freehold.postgres.phases import HEALTHY, PHASES
+from freehold.postgres.phases import HEALTHY_PHASE, PHASE_MAPPINGS
 from tests.unit.postgres.scenarios.api import parameters
 from tests.unit.postgres.scenarios.clusters import PARTS, annotate, furnish, phases, uids
 from tests.unit.postgres.scenarios.world import CLUSTER, RESYNC, World
@@ -37,7 +37,7 @@ CHANGES: Mapping[str, Callable[[World], None]] = {
     "a server more": lambda world: world.declare(instances=3),
     "a minor version": lambda world: world.declare(postgresVersion="18.2"),
     "larger volumes": lambda world: world.declare(storage="60Gi"),
-    "a restart": lambda world: annotate(world, {actions.RESTART: "now"}),
+    "a restart": lambda world: annotate(world, {actions.RESTART_ANNOTATION: "now"}),
 }
 
 
@@ -47,7 +47,7 @@ async def test_a_stale_healthy_is_not_ready_in_any_later_pass_or_process(running
     await running.run(1)
     running.start()
     await running.run(1)
-    assert running.get(CNPG_CLUSTERS).status["phase"] == HEALTHY
+    assert running.get(CNPG_CLUSTERS).status["phase"] == HEALTHY_PHASE
     assert not running.ready()
     assert running.says("Available").startswith("True")
     await running.run()
@@ -93,7 +93,7 @@ async def test_a_failover_is_warned_of_and_never_looks_like_a_cluster_that_is_be
 
 
 async def test_no_phase_but_healthy_is_ready_and_each_is_left_again(running: World) -> None:
-    for phase in sorted({*PHASES, "Dreaming"} - {HEALTHY}):
+    for phase in sorted({*PHASE_MAPPINGS, "Dreaming"} - {HEALTHY_PHASE}):
         running.cnpg.phase = phase
         await running.run(1)
         assert not running.ready()

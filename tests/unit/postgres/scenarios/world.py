@@ -13,22 +13,22 @@ from random import Random
 from typing import Any
 
 from freehold.claim_store import ClaimStore
-from freehold.conflicts import Detail
-from freehold.kinds.resource import GroupResource
+from freehold.conflicts import OwnerDetail
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import ApiError
-from freehold.kube.events import Recorder
-from freehold.kube.objects import DEFINITIONS, SECRETS, Key, Object
+from freehold.kube.events import EventRecorder
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.objects import CNPG_CLUSTERS
-from freehold_controllers.postgres.classes import Classes
+from freehold_controllers.postgres.classes import ClusterClassReconciler
 from freehold_controllers.postgres.cloudnativepg import CLOUDNATIVEPG
-from freehold_controllers.postgres.clusters import Clusters
-from freehold_controllers.postgres.routing import SELECTORS, WATCHED, Router
-from freehold_controllers.postgres.services import Services
-from freehold_controllers.reconciler.following import Following
+from freehold_controllers.postgres.clusters import ClusterReconciler
+from freehold_controllers.postgres.routing import LABEL_SELECTORS, WATCHED_TYPES, EventMapper
+from freehold_controllers.postgres.services import PostgresDependencies
+from freehold_controllers.reconciler.following import DependencyTracker
 from freehold_controllers.runtime.lines import Priority
-from freehold_controllers.runtime.watches import Wake
-from freehold_controllers.runtime.work import Done, Reconcile, Unfinished
+from freehold_controllers.runtime.watches import ReconcileRequest
+from freehold_controllers.runtime.work import Reconcile, Result, RetryableError
 from tests.unit.postgres.scenarios.api import Api
 from tests.unit.postgres.scenarios.instance import Instance
 from tests.unit.postgres.scenarios.operator import Operator
@@ -46,12 +46,12 @@ class Died(BaseException):
     """The process is killed; the next one begins a second later, knowing nothing."""
 
 
-class _Events(Recorder):
+class _Events(EventRecorder):
     def __init__(self, told: list[tuple[str, str, str]]) -> None:
         self._all = told
 
-    def record(self, about: Object, *told: Any, **_: Any) -> None:
-        self._all.append((about.name, *told[:2]))
+    def record(self, regarding: Object, *told: Any, **_: Any) -> None:
+        self._all.append((regarding.name, *told[:2]))
 
 
 class World:
@@ -79,28 +79,28 @@ class World:
 
     def start(self, *works_in: str) -> None:
         """A new process of the controller, which lists everything; it works in these namespaces, by default in all."""
-        self._following = Following()
-        self._router = Router(self._following)
+        self._following = DependencyTracker()
+        self._router = EventMapper(self._following)
         self._watched_by_name: set[Key] = set()
         self._due: dict[Key, datetime] = {}
         self._failures: Counter[Key] = Counter()
-        self.services = services = Services(
+        self.services = services = PostgresDependencies(
             kube=self.api,
             manager="freehold-postgres",
             store=ClaimStore(self.api),
             recorder=_Events(self.events),
-            following=self._following,
-            follow_secret=self._follow_secret,
-            conflict_detail=Detail.NAMESPACE,
+            tracker=self._following,
+            watch_secret=self._follow_secret,
+            conflict_detail=OwnerDetail.NAMESPACE,
             random=self._random,
             sql=self.sql,
-            works_in=frozenset(works_in),
+            namespaces=frozenset(works_in),
         )
         self._by_kind: dict[str, Reconcile] = {
-            CLUSTERS.kind: Clusters(services, CLOUDNATIVEPG),
-            CLUSTER_CLASSES.kind: Classes(services),
+            CLUSTERS.kind: ClusterReconciler(services, CLOUDNATIVEPG),
+            CLUSTER_CLASSES.kind: ClusterClassReconciler(services),
         }
-        for path in WATCHED:
+        for path in WATCHED_TYPES:
             for each in self.api.all(path):
                 self._heard(path, None, each)
 
@@ -121,32 +121,32 @@ class World:
         """Apply a cluster of the class."""
         self.apply(CLUSTERS, name, **{"class": CLASS, **spec})
 
-    def apply(self, path: GroupResource, name: str, namespace: str = NAMESPACE, /, **spec: Any) -> None:
+    def apply(self, path: ResourceType, name: str, namespace: str = NAMESPACE, /, **spec: Any) -> None:
         """Create an object, or merge fields into the spec of the one that is there; None takes a field out."""
         if found := self.find(path, name, namespace):
             self.api.edit(path, found, {"spec": spec})
         else:
             self.api.put(path, name, namespace if path.namespaced else "", spec=spec)
 
-    def edit(self, path: GroupResource, name: str = CLUSTER, namespace: str = NAMESPACE, **patch: Any) -> None:
+    def edit(self, path: ResourceType, name: str = CLUSTER, namespace: str = NAMESPACE, **patch: Any) -> None:
         self.api.edit(path, self.get(path, name, namespace), patch)
 
-    def delete(self, path: GroupResource = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> None:
+    def delete(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> None:
         self.api.erase(path, self.get(path, name, namespace))
 
-    def install(self, path: GroupResource) -> None:
-        self.api.put(DEFINITIONS, path.definition)
+    def install(self, path: ResourceType) -> None:
+        self.api.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
 
-    def uninstall(self, path: GroupResource) -> None:
+    def uninstall(self, path: ResourceType) -> None:
         """Delete the definition of a type, and with it its objects."""
         for each in self.api.all(path):
             self.api.erase(path, each)
-        self.delete(DEFINITIONS, path.definition)
+        self.delete(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
 
-    def find(self, path: GroupResource = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> Object | None:
+    def find(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> Object | None:
         return self.api.find(path, name, namespace)
 
-    def get(self, path: GroupResource = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> Object:
+    def get(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> Object:
         found = self.find(path, name, namespace)
         assert found, f"there is no {path.kind} {name}"
         return found
@@ -155,7 +155,7 @@ class World:
         """What PostgreSQL holds in a cluster."""
         return self.cnpg.instance(self.get(CNPG_CLUSTERS, name))
 
-    def says(self, type_: str, path: GroupResource = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> str:
+    def says(self, type_: str, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> str:
         """A condition of the present generation, as `False Reason: message`; empty where there is none."""
         found = self.get(path, name, namespace)
         for each in found.status.get("conditions", ()):
@@ -163,7 +163,7 @@ class World:
                 return f"{each['status']} {each['reason']}: {each['message']}"
         return ""
 
-    def ready(self, path: GroupResource = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> bool:
+    def ready(self, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> bool:
         return self.says("Ready", path, name, namespace).startswith("True")
 
     @property
@@ -194,38 +194,38 @@ class World:
     async def _reconcile(self, key: Key) -> timedelta | None:
         try:
             result = await self._by_kind[key.kind](key, 0.0)
-        except (Unfinished, ApiError):
+        except (RetryableError, ApiError):
             self._failures[key] += 1
             return timedelta(seconds=min(2 ** (self._failures[key] - 1), RESYNC))
         del self._failures[key]
-        return (result.every or timedelta(seconds=RESYNC)) if isinstance(result, Done) else None
+        return (result.interval or timedelta(seconds=RESYNC)) if isinstance(result, Result) else None
 
     async def _follow_secret(self, asker: Key, namespace: str, name: str) -> None:
         secret = Key(SECRETS.kind, namespace, name)
-        self._following.follow(asker, secret)
+        self._following.track(asker, secret)
         self._watched_by_name.add(secret)
 
-    def _changed(self, path: GroupResource, before: Object | None, after: Object | None) -> None:
+    def _changed(self, path: ResourceType, before: Object | None, after: Object | None) -> None:
         self.history += [after] if after else []
         if not self.deaf:
             self._heard(path, before, after)
 
-    def _heard(self, path: GroupResource, before: Object | None, after: Object | None) -> None:
+    def _heard(self, path: ResourceType, before: Object | None, after: Object | None) -> None:
         if (changed := after or before) and changed.key in self._watched_by_name:
-            self._wake(self._following.wakes(before, after))
+            self._wake(self._following.keys_to_enqueue(before, after))
         before, after = (each if each and _selected(path, each) else None for each in (before, after))
-        if path == DEFINITIONS:
-            self._wake(self._following.wakes(None, after or before))
-        elif path in WATCHED and (last := after or before):
-            self._wake(self._router.wakes(path, last, gone=after is None))
+        if path == CUSTOM_RESOURCE_DEFINITIONS:
+            self._wake(self._following.keys_to_enqueue(None, after or before))
+        elif path in WATCHED_TYPES and (last := after or before):
+            self._wake(self._router.map_event(path, last, deleted=after is None))
 
-    def _wake(self, wakes: Iterable[Wake]) -> None:
+    def _wake(self, wakes: Iterable[ReconcileRequest]) -> None:
         for key, priority in wakes:
             self._due[key] = self.api.clock
             if priority <= Priority.CREATION:
                 del self._failures[key]
 
 
-def _selected(path: GroupResource, found: Object) -> bool:
+def _selected(path: ResourceType, found: Object) -> bool:
     labels = {f"{label}={value}" for label, value in found.labels.items()}
-    return path not in SELECTORS or labels >= set(SELECTORS[path].split(","))
+    return path not in LABEL_SELECTORS or labels >= set(LABEL_SELECTORS[path].split(","))

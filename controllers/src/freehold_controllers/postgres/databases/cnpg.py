@@ -15,45 +15,45 @@ from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
 from freehold.postgres import cnpg_database, connection, phases, placing
 from freehold.postgres.cluster_status import ManagedRolesStatus
-from freehold.postgres.cnpg_database import Progress
+from freehold.postgres.cnpg_database import DatabaseProgress
 from freehold.postgres.common import DATABASES, ObjectReference
 from freehold.postgres.database import DatabaseDefinition
-from freehold.postgres.managed_roles import Arbitration, Claimant, Known, arbitrate
+from freehold.postgres.managed_roles import MergedRoles, RoleRequester, RoleState, merge_roles
 from freehold.postgres.names import ClusterNames, DatabaseNames
-from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, Owner, controller_of
-from freehold.postgres.ownership import owned_by
-from freehold.postgres.role_status import roles_status
-from freehold_controllers.postgres.objects import Objects, by_owner, refusals
-from freehold_controllers.postgres.services import Services
+from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner, controller_of
+from freehold.postgres.ownership import metadata_patch
+from freehold.postgres.role_status import build_roles_status
+from freehold_controllers.postgres.objects import ChildClient, child_ownership, translate_write_errors
+from freehold_controllers.postgres.services import PostgresDependencies
 
 
 @dataclass(slots=True)
-class Provisioned:
+class CnpgCluster:
     """A CloudNativePG Cluster and its list of managed roles.
 
     Attributes:
         live: The Cluster as last read or written.
     """
 
-    objects: Objects
+    children: ChildClient
     live: Object
 
     @classmethod
-    async def read(cls, objects: Objects, cluster: Key) -> Provisioned | None:
+    async def read(cls, children: ChildClient, cluster: Key) -> CnpgCluster | None:
         """Return the Cluster with this name, regardless of owner, or None if it is missing or terminating."""
         with suppress(NotServed):
-            live = await objects.get(CNPG_CLUSTERS, cluster.name, cluster.namespace)
+            live = await children.get(CNPG_CLUSTERS, cluster.name, cluster.namespace)
             if live is not None and not live.deleting:
-                return cls(objects, live)
+                return cls(children, live)
         return None
 
     @property
-    def usable(self) -> bool:
+    def available(self) -> bool:
         """True if the primary is healthy."""
-        return phases.usable(self.live)
+        return phases.is_available(self.live)
 
     @property
-    def primary(self) -> str:
+    def primary_host(self) -> str:
         """DNS name of the primary, bypassing any pooler."""
         names = ClusterNames(self.live.namespace, self.live.name)
         return names.host(names.service("rw"))
@@ -61,38 +61,38 @@ class Provisioned:
     @property
     def ca_secret(self) -> str | None:
         """Name of the Secret with the key `ca.crt`, or None if it does not exist yet."""
-        return connection.ca_secret(self.live)
+        return connection.ca_secret_name(self.live)
 
-    def listed(self, role: str) -> str | None:
+    def listed_secret(self, role: str) -> str | None:
         """Return the name of a role's password Secret, "" if it has none, or None if the role is not listed."""
         item = next((each for each in self._roles if each.get("name") == role), None)
         return None if item is None else str((item.get("passwordSecret") or {}).get("name", ""))
 
-    def applied(self, role: str, secret: Object) -> bool:
+    def is_role_applied(self, role: str, secret: Object) -> bool:
         """Return True if CloudNativePG has reconciled the role with the current version of its Secret."""
-        said = self.live.status.get("managedRolesStatus") or {}
-        version = ((said.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
-        reconciled = role in ((said.get("byStatus") or {}).get("reconciled") or ())
-        return reconciled and self.listed(role) == secret.name and version == secret.resource_version
+        status = self.live.status.get("managedRolesStatus") or {}
+        version = ((status.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
+        reconciled = role in ((status.get("byStatus") or {}).get("reconciled") or ())
+        return reconciled and self.listed_secret(role) == secret.name and version == secret.resource_version
 
-    def arbitrate(self, claimants: Iterable[Claimant], known: Known) -> Arbitration:
+    def merge_roles(self, requesters: Iterable[RoleRequester], state: RoleState) -> MergedRoles:
         """Merge the role requests with the Cluster's current role list."""
-        return arbitrate(claimants, replace(known, listed=self._roles))
+        return merge_roles(requesters, replace(state, listed=self._roles))
 
-    def roles_status(self, arbitration: Arbitration) -> ManagedRolesStatus:
+    def roles_status(self, merged: MergedRoles) -> ManagedRolesStatus:
         """Return the status of the merged roles."""
-        return roles_status(arbitration, self.live)
+        return build_roles_status(merged, self.live)
 
-    async def ask_for(self, arbitration: Arbitration) -> None:
+    async def write_roles(self, merged: MergedRoles) -> None:
         """Write the role list if it differs.
 
         Raises:
             ReconcileError: The write was denied.
             Conflict: The Cluster changed concurrently.
         """
-        if patch := arbitration.change(self.live):
-            with refusals("the list of roles"):
-                self.live = await self.objects.change(CNPG_CLUSTERS, self.live, patch)
+        if patch := merged.build_patch(self.live):
+            with translate_write_errors("the list of roles"):
+                self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
 
     @property
     def _roles(self) -> Sequence[Mapping[str, Any]]:
@@ -100,7 +100,7 @@ class Provisioned:
 
 
 @dataclass(frozen=True, slots=True)
-class Copy:
+class TemplateCopy:
     """A CloudNativePG Database of ours that copies a template database.
 
     Attributes:
@@ -111,76 +111,82 @@ class Copy:
     """
 
     request: Object
-    asker: str
+    requester_uid: str
     database: str
     template: str
 
 
 @dataclass(slots=True)
-class Requests:
+class CnpgDatabases:
     """All CloudNativePG Databases of a cluster, regardless of owner.
 
     Attributes:
         live: The Databases, keyed by `metadata.name`.
     """
 
-    objects: Objects
+    children: ChildClient
     cluster: Key
     live: dict[str, Object] = field(default_factory=dict)
 
-    async def read(self, services: Services) -> None:
+    async def load(self, deps: PostgresDependencies) -> None:
         """Load the Databases. There are none if the CRD is not installed."""
         with suppress(NotServed):
-            found = await services.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
-            self.live |= {each.name: each for each in found if each.spec["cluster"]["name"] == self.cluster.name}
+            databases = await deps.kube.list_all(CNPG_DATABASES, self.cluster.namespace)
+            self.live |= {each.name: each for each in databases if each.spec["cluster"]["name"] == self.cluster.name}
 
-    def stands(self, names: DatabaseNames, owner: Owner) -> bool:
+    def exists(self, names: DatabaseNames, owner: ChildOwner) -> bool:
         """Return True if the owner has a CloudNativePG Database for this database."""
         live = self.live.get(names.cnpg_database)
-        return live is not None and placing.belongs(live, owner)
+        return live is not None and placing.is_owned_by(live, owner)
 
-    def rival(self, names: DatabaseNames, owner: Owner) -> str | None:
+    def find_conflict(self, names: DatabaseNames, owner: ChildOwner) -> str | None:
         """Describe a foreign CloudNativePG Database that manages the same database, or return None."""
         same = (each for each in self.live.values() if each.spec["name"] == names.database)
-        return next((f"CloudNativePG's {each.key}" for each in same if not placing.belongs(each, owner)), None)
+        return next((f"CloudNativePG's {each.key}" for each in same if not placing.is_owned_by(each, owner)), None)
 
-    def copies(self) -> Iterator[Copy]:
+    def template_copies(self) -> Iterator[TemplateCopy]:
         """Yield our Databases that use a template other than template0."""
         for each in self.live.values():
-            controller, template = controller_of(each) or {}, each.spec.get("template", cnpg_database.EMPTY)
-            asker = (
-                controller["uid"] if controller.get("kind") == DATABASES.kind else each.labels.get(placing.OWNER_UID)
+            controller, template = controller_of(each) or {}, each.spec.get("template", cnpg_database.DEFAULT_TEMPLATE)
+            requester_uid = (
+                controller["uid"]
+                if controller.get("kind") == DATABASES.kind
+                else each.labels.get(placing.OWNER_UID_LABEL)
             )
-            if asker and template != cnpg_database.EMPTY:
-                yield Copy(each, asker, each.spec["name"], template)
+            if requester_uid and template != cnpg_database.DEFAULT_TEMPLATE:
+                yield TemplateCopy(each, requester_uid, each.spec["name"], template)
 
     def reference(self, names: DatabaseNames) -> ObjectReference:
         """Return a status reference to an existing Database."""
         live = self.live[names.cnpg_database]
         return ObjectReference(api_version=CNPG_DATABASES.api_version, kind=live.kind, name=live.name, uid=live.uid)
 
-    async def make(self, entry: DatabaseDefinition, names: DatabaseNames, owner: Owner, *, granted: bool) -> Progress:
+    async def ensure(
+        self, entry: DatabaseDefinition, names: DatabaseNames, owner: ChildOwner, *, granted: bool
+    ) -> DatabaseProgress:
         """Create or update the Database and return its progress. See `build_database` for the arguments.
 
         Raises:
             ReconcileError: The Database has another owner, or the write was denied.
         """
         live = self.live.get(names.cnpg_database)
-        wanted = cnpg_database.desired(entry, names, self.cluster.name, owner, live, granted=granted)
-        made = await self.objects.bring_about(CNPG_DATABASES, wanted, cnpg_database.FIELDS, by_owner(owner), live)
-        self.live[names.cnpg_database] = made.live
-        return cnpg_database.progress(made.live)
+        desired = cnpg_database.build_database(entry, names, self.cluster.name, owner, live, granted=granted)
+        result = await self.children.ensure(
+            CNPG_DATABASES, desired, cnpg_database.DATABASE_FIELDS, child_ownership(owner), live
+        )
+        self.live[names.cnpg_database] = result.live
+        return cnpg_database.database_progress(result.live)
 
-    async def withdraw(self, names: DatabaseNames, owner: Owner) -> bool:
+    async def delete_if_owned(self, names: DatabaseNames, owner: ChildOwner) -> bool:
         """Delete the owner's Database and return True if it existed. The PostgreSQL database is kept."""
-        if not self.stands(names, owner):
+        if not self.exists(names, owner):
             return False
-        await self.drop(self.live[names.cnpg_database])
+        await self.delete(self.live[names.cnpg_database])
         return True
 
-    async def drop(self, live: Object) -> None:
+    async def delete(self, live: Object) -> None:
         """Delete a Database of ours. The PostgreSQL database is kept."""
         if live.spec.get("databaseReclaimPolicy", "retain") != "retain":
-            patch = {**owned_by(live), "spec": {"databaseReclaimPolicy": "retain"}}
-            live = await self.objects.change(CNPG_DATABASES, live, patch)
-        await self.objects.drop(CNPG_DATABASES, live)
+            patch = {**metadata_patch(live), "spec": {"databaseReclaimPolicy": "retain"}}
+            live = await self.children.patch(CNPG_DATABASES, live, patch)
+        await self.children.delete(CNPG_DATABASES, live)

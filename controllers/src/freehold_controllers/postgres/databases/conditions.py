@@ -1,72 +1,87 @@
 from __future__ import annotations
 
 from freehold.postgres.phases import Phase
-from freehold_controllers.postgres.databases.tenant import Tenant
-from freehold_controllers.postgres.objects import Undone
-from freehold_controllers.postgres.report import CONVERGED, PAUSED, READY, Verdict
+from freehold_controllers.postgres.databases.tenant import DatabaseResource
+from freehold_controllers.postgres.objects import ReconcileError
+from freehold_controllers.postgres.report import CONVERGED, PAUSED, READY, PostgresConditionUpdate
 
-CLUSTER, CLAIMED, SECRETS, ROLES = "ClusterReady", "Claimed", "SecretsReady", "RolesReady"
-DATABASES, PRIVILEGES, CONFIG_MAP, REMOVED = "DatabasesReady", "PrivilegesReady", "ConfigMapsReady", "CleanedUp"
+CLUSTER_READY, CLAIMED, SECRETS_READY, ROLES_READY = "ClusterReady", "Claimed", "SecretsReady", "RolesReady"
+DATABASES_READY, PRIVILEGES_READY, CONFIG_MAPS_READY, CLEANED_UP = (
+    "DatabasesReady",
+    "PrivilegesReady",
+    "ConfigMapsReady",
+    "CleanedUp",
+)
 """Conditions."""
 
 
-_HOLDS = {
+_SUCCESS_REASONS = {
     CLAIMED: ("ClaimsHeld", "no other resource has its databases and roles"),
-    SECRETS: ("SecretsCreated", "all roles have their Secrets"),
-    ROLES: ("RolesAvailable", "all roles have the passwords of their Secrets"),
-    DATABASES: ("DatabasesAvailable", "all databases are as declared"),
-    PRIVILEGES: ("PrivilegesGranted", "all privileges are as declared"),
-    CONFIG_MAP: ("ConfigMapsCreated", "all databases have their ConfigMaps"),
-    REMOVED: ("NothingLeft", "nothing is left of what is no longer declared"),
+    SECRETS_READY: ("SecretsCreated", "all roles have their Secrets"),
+    ROLES_READY: ("RolesAvailable", "all roles have the passwords of their Secrets"),
+    DATABASES_READY: ("DatabasesAvailable", "all databases are as declared"),
+    PRIVILEGES_READY: ("PrivilegesGranted", "all privileges are as declared"),
+    CONFIG_MAPS_READY: ("ConfigMapsCreated", "all databases have their ConfigMaps"),
+    CLEANED_UP: ("NothingLeft", "nothing is left of what is no longer declared"),
 }
 """Reason and message of each step's condition when it is true."""
 
 
-def conclude(tenant: Tenant) -> None:
+def summarize_status(resource: DatabaseResource) -> None:
     """Set the conditions and phase from the step results. Conditions of steps that did not run are unchanged."""
-    report, state, found = tenant.report, tenant.host.state, tenant.found
-    away = state if isinstance(state, Undone) else None
-    if away:
-        report.undone(CLUSTER, away)
+    status, state, obj = resource.status, resource.cluster.state, resource.resource
+    unreachable = state if isinstance(state, ReconcileError) else None
+    if unreachable:
+        status.set_error(CLUSTER_READY, unreachable)
     else:
-        report.say(CLUSTER, Verdict(holds=True, reason="ClusterAvailable", message=f"{tenant.host.key} answers"))
-    troubles = [each for type_ in _HOLDS if (each := _step(tenant, type_))]
-    paused = tenant.stopped is not None and tenant.stopped.reason == PAUSED
+        status.set_condition(
+            CLUSTER_READY,
+            PostgresConditionUpdate(is_true=True, reason="ClusterAvailable", message=f"{resource.cluster.key} answers"),
+        )
+    errors = [each for type_ in _SUCCESS_REASONS if (each := _set_step_condition(resource, type_))]
+    paused = resource.blocked is not None and resource.blocked.reason == PAUSED
     if not paused:
-        for database in tenant.databases:
-            first = tenant.stopped or next(iter(database.trouble.values()), away)
-            database.note(ready=first is None and not database.gone, message=str(first) if first else None)
-    report.note(databases=[each.known for each in tenant.databases] or None)
+        for database in resource.databases:
+            first = resource.blocked or next(iter(database.errors.values()), unreachable)
+            database.update_status(ready=first is None and not database.removed, message=str(first) if first else None)
+    status.update(databases=[each.status for each in resource.databases] or None)
     # Report errors that need user action before those that only need time.
-    undone = tenant.stopped or min(troubles, key=lambda each: each.waits, default=away)
-    if undone:
-        report.undone(CONVERGED, undone)
+    error = resource.blocked or min(errors, key=lambda each: each.waiting, default=unreachable)
+    if error:
+        status.set_error(CONVERGED, error)
     else:
-        report.say(CONVERGED, Verdict(holds=True, reason="Converged", message="all is as declared"))
-        report.note(converged_generation=found.generation)
-    usable = not (away or found.deleting) and all(each.known.ready for each in tenant.databases)
-    if undone is None or (paused and usable):
-        report.say(READY, Verdict(holds=True, reason="DatabasesAvailable", message="all databases can be used"))
-        report.note(phase=Phase.READY)
+        status.set_condition(
+            CONVERGED, PostgresConditionUpdate(is_true=True, reason="Converged", message="all is as declared")
+        )
+        status.update(converged_generation=obj.generation)
+    usable = not (unreachable or obj.deleting) and all(each.status.ready for each in resource.databases)
+    if error is None or (paused and usable):
+        status.set_condition(
+            READY,
+            PostgresConditionUpdate(is_true=True, reason="DatabasesAvailable", message="all databases can be used"),
+        )
+        status.update(phase=Phase.READY)
         return
-    report.undone(READY, undone)
-    waiting = Phase.PENDING if away or paused else Phase.PROVISIONING
-    report.note(phase="Deleting" if found.deleting else waiting if undone.waits else Phase.FAILED)
-    if report.before.phase in (None, Phase.READY):
-        report.note(last_transition_time=tenant.host.services.now.replace(microsecond=0))
+    status.set_error(READY, error)
+    waiting_phase = Phase.PENDING if unreachable or paused else Phase.PROVISIONING
+    status.update(phase="Deleting" if obj.deleting else waiting_phase if error.waiting else Phase.FAILED)
+    if status.before.phase in (None, Phase.READY):
+        status.update(last_transition_time=resource.cluster.deps.now.replace(microsecond=0))
 
 
-def _step(tenant: Tenant, type_: str) -> Undone | None:
+def _set_step_condition(resource: DatabaseResource, type_: str) -> ReconcileError | None:
     """Set a step's condition from its results for all databases, and return the combined error, if any."""
-    troubles = {each.known.name: each.trouble[type_] for each in tenant.databases if type_ in each.trouble}
-    if troubles:
-        worst = min(troubles.values(), key=lambda each: each.waits)
-        message = "; ".join(f"{name}: {each}" for name, each in troubles.items())
-        undone = Undone(worst.reason, message, soon=any(each.soon for each in troubles.values()), waits=worst.waits)
-        tenant.report.undone(type_, undone)
-        return undone
-    declared = [each for each in tenant.databases if each.entry]
+    errors = {each.status.name: each.errors[type_] for each in resource.databases if type_ in each.errors}
+    if errors:
+        worst = min(errors.values(), key=lambda each: each.waiting)
+        message = "; ".join(f"{name}: {each}" for name, each in errors.items())
+        error = ReconcileError(
+            worst.reason, message, retryable=any(each.retryable for each in errors.values()), waiting=worst.waiting
+        )
+        resource.status.set_error(type_, error)
+        return error
+    declared = [each for each in resource.databases if each.entry]
     if declared and all(type_ in each.passed for each in declared):
-        reason, message = _HOLDS[type_]
-        tenant.report.say(type_, Verdict(holds=True, reason=reason, message=message))
+        reason, message = _SUCCESS_REASONS[type_]
+        resource.status.set_condition(type_, PostgresConditionUpdate(is_true=True, reason=reason, message=message))
     return None

@@ -5,96 +5,111 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres import credentials, placing, role_secrets
 from freehold.postgres.common import KeySelector, LocalReference
 from freehold.postgres.database import DatabaseDefinition
-from freehold.postgres.names import Part
+from freehold.postgres.names import RoleType
 from freehold.postgres.normal_form import Struct
-from freehold_controllers.postgres.databases.tenant import Database
-from freehold_controllers.postgres.objects import Undone, by_owner
+from freehold_controllers.postgres.databases.tenant import DatabaseContext
+from freehold_controllers.postgres.objects import ReconcileError, child_ownership
 
 
-async def secrets(database: Database, entry: DatabaseDefinition) -> None:
+async def reconcile_secrets(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Reconcile the Secrets of all roles of a database.
 
     Raises:
         ReconcileError: A user-provided Secret is unusable, or the name of a generated Secret is taken.
     """
-    for part, role in role_secrets.parts(entry).items():
-        brought = role_secrets.external(entry, part)
+    for role_type, role in role_secrets.roles_by_type(entry).items():
+        external_name = role_secrets.external_secret_name(entry, role_type)
         database.secrets[role] = await (
-            _brought(database, part, role, brought) if brought else _generated(database, part, role)
+            _use_external_secret(database, role_type, role, external_name)
+            if external_name
+            else _ensure_generated_secret(database, role_type, role)
         )
-        selector = KeySelector(name=brought or database.names.application_secret(part), key="password")
-        database.note(**{f"{part}_user_secret_ref": selector})
+        selector = KeySelector(name=external_name or database.names.application_secret(role_type), key="password")
+        database.update_status(**{f"{role_type}_user_secret_ref": selector})
 
 
-async def config_map(database: Database, entry: DatabaseDefinition) -> None:
+async def reconcile_config_map(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Reconcile the ConfigMap of a database.
 
     Raises:
         ReconcileError: The name is taken, or the cluster's endpoints are unknown.
     """
-    host = database.host
-    if not host.endpoints:
-        raise Undone("ClusterNotReady", f"{host.key} has no ConfigMap: its conditions say why", waits=True)
-    wanted = role_secrets.config_map(entry, database.names, host.endpoints, database.owner)
-    database.note(config_map_ref=LocalReference(name=(await _bring_about(database, CONFIG_MAPS, wanted)).name))
+    cluster = database.cluster
+    if not cluster.endpoints:
+        raise ReconcileError("ClusterNotReady", f"{cluster.key} has no ConfigMap: its conditions say why", waiting=True)
+    desired = role_secrets.build_database_config_map(entry, database.names, cluster.endpoints, database.owner)
+    database.update_status(
+        config_map_ref=LocalReference(name=(await _ensure_child(database, CONFIG_MAPS, desired)).name)
+    )
 
 
-async def remove(database: Database, *, retained: bool) -> None:
+async def remove_connection_objects(database: DatabaseContext, *, retained: bool) -> None:
     """Delete our Secrets and ConfigMap, or orphan them if `retained` is set."""
     await remove_secrets(database, ("admin", "rw", "ro"), retained=retained)
-    await _remove(database, CONFIG_MAPS, database.names.config_map, database.names.namespace, retained=retained)
+    await _remove_child(database, CONFIG_MAPS, database.names.config_map, database.names.namespace, retained=retained)
 
 
-async def remove_secrets(database: Database, parts: Iterable[Part], *, retained: bool = False) -> None:
+async def remove_secrets(database: DatabaseContext, role_types: Iterable[RoleType], *, retained: bool = False) -> None:
     """Delete our Secrets for the given roles, or orphan them if `retained` is set."""
     names = database.names
-    for part in parts:
-        await _remove(database, SECRETS, names.role_secret(part), names.cluster_namespace, retained=retained)
-        if names.foreign:
-            await _remove(database, SECRETS, names.application_secret(part), names.namespace, retained=retained)
-        database.note(**{f"{part}_user_secret_ref": None})
+    for role_type in role_types:
+        await _remove_child(database, SECRETS, names.role_secret(role_type), names.cluster_namespace, retained=retained)
+        if names.cross_namespace:
+            await _remove_child(
+                database, SECRETS, names.application_secret(role_type), names.namespace, retained=retained
+            )
+        database.update_status(**{f"{role_type}_user_secret_ref": None})
 
 
-async def _brought(database: Database, part: Part, role: str, name: str) -> Object:
-    names, host = database.names, database.host
-    await host.services.follow_secret(host.key, names.namespace, name)
-    live = await host.objects.get(SECRETS, name, names.namespace)
-    unusable = credentials.flaw(name, live, role)
+async def _use_external_secret(database: DatabaseContext, role_type: RoleType, role: str, name: str) -> Object:
+    names, cluster = database.names, database.cluster
+    await cluster.deps.watch_secret(cluster.key, names.namespace, name)
+    live = await cluster.children.get(SECRETS, name, names.namespace)
+    unusable = credentials.check_secret(name, live, role)
     if unusable or live is None:
-        raise Undone(unusable.flaw if unusable else credentials.Flaw.MISSING, str(unusable))
-    if not names.foreign:
+        raise ReconcileError(unusable.problem if unusable else credentials.SecretProblem.MISSING, str(unusable))
+    if not names.cross_namespace:
         return live
-    return await _bring_about(database, SECRETS, role_secrets.for_server(live, names, part, database.owner))
+    return await _ensure_child(database, SECRETS, role_secrets.build_cnpg_copy(live, names, role_type, database.owner))
 
 
-async def _generated(database: Database, part: Part, role: str) -> Object:
+async def _ensure_generated_secret(database: DatabaseContext, role_type: RoleType, role: str) -> Object:
     names, owner = database.names, database.owner
-    asked = database.tenant.found.annotations.get(role_secrets.ROTATE)
-    password = credentials.password(database.host.services.random)
-    wanted = role_secrets.role_secret(names, part, role, password, owner, asked=asked)
-    live = await _bring_about(database, SECRETS, wanted, role_secrets.FIELDS)
-    if role_secrets.due(live, asked) or credentials.flaw(live.name, live, role):
-        live = await database.host.objects.change(SECRETS, live, role_secrets.rotation(live, password, asked))
-        database.tell("PasswordRotated", f"role {role} gets a new password")
-    if names.foreign:
-        await _bring_about(database, SECRETS, role_secrets.for_applications(live, names, part, owner))
+    rotation_token = database.parent.resource.annotations.get(role_secrets.ROTATE_ANNOTATION)
+    password = credentials.generate_password(database.cluster.deps.random)
+    desired = role_secrets.build_role_secret(names, role_type, role, password, owner, rotation_token=rotation_token)
+    live = await _ensure_child(database, SECRETS, desired, role_secrets.ROLE_SECRET_FIELDS)
+    if role_secrets.is_rotation_due(live, rotation_token) or credentials.check_secret(live.name, live, role):
+        live = await database.cluster.children.patch(
+            SECRETS, live, role_secrets.rotation_patch(live, password, rotation_token)
+        )
+        database.record_event("PasswordRotated", f"role {role} gets a new password")
+    if names.cross_namespace:
+        await _ensure_child(database, SECRETS, role_secrets.build_application_copy(live, names, role_type, owner))
     return live
 
 
-async def _bring_about(
-    database: Database, path: GroupResource, wanted: Mapping[str, Any], fields: Struct = role_secrets.COPY_FIELDS
+async def _ensure_child(
+    database: DatabaseContext,
+    resource_type: ResourceType,
+    desired: Mapping[str, Any],
+    fields: Struct = role_secrets.COPY_FIELDS,
 ) -> Object:
-    live = await database.read(path, wanted["metadata"]["name"], wanted["metadata"]["namespace"])
-    return (await database.host.objects.bring_about(path, wanted, fields, by_owner(database.owner), live)).live
+    live = await database.get_and_watch(resource_type, desired["metadata"]["name"], desired["metadata"]["namespace"])
+    return (
+        await database.cluster.children.ensure(resource_type, desired, fields, child_ownership(database.owner), live)
+    ).live
 
 
-async def _remove(database: Database, path: GroupResource, name: str, namespace: str, *, retained: bool) -> None:
-    objects = database.host.objects
-    live = await objects.get(path, name, namespace)
-    if live is not None and (patch := placing.left_behind(live, database.owner)):
-        await (objects.change(path, live, patch) if retained else objects.drop(path, live))
+async def _remove_child(
+    database: DatabaseContext, resource_type: ResourceType, name: str, namespace: str, *, retained: bool
+) -> None:
+    children = database.cluster.children
+    live = await children.get(resource_type, name, namespace)
+    if live is not None and (patch := placing.retain_patch(live, database.owner)):
+        await (children.patch(resource_type, live, patch) if retained else children.delete(resource_type, live))

@@ -7,19 +7,19 @@ from freehold.kube.objects import CONFIG_MAPS, Key, Object
 from freehold.postgres import cluster, placing, sweep
 from freehold.postgres.cluster_status import PostgresClusterStatus
 from freehold.postgres.common import CLUSTERS
-from freehold.postgres.evidence import Observation
+from freehold.postgres.evidence import CatalogObjects
 from freehold.postgres.names import ClusterNames
-from freehold.postgres.objects import Owner
+from freehold.postgres.objects import ChildOwner
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.databases.cnpg import Provisioned, Requests
-from freehold_controllers.postgres.databases.primary import Primary, reach
-from freehold_controllers.postgres.objects import Objects, Undone
-from freehold_controllers.postgres.report import Report
-from freehold_controllers.postgres.services import Services
+from freehold_controllers.postgres.databases.cnpg import CnpgCluster, CnpgDatabases
+from freehold_controllers.postgres.databases.primary import PrimaryClient, get_primary_client
+from freehold_controllers.postgres.objects import ChildClient, ReconcileError
+from freehold_controllers.postgres.report import PostgresStatusWriter
+from freehold_controllers.postgres.services import PostgresDependencies
 
 
 @dataclass(slots=True)
-class Server:
+class ReachableServer:
     """A cluster whose primary is reachable.
 
     Attributes:
@@ -28,24 +28,24 @@ class Server:
         roles_error: Error from writing the role list in this reconcile, if any.
     """
 
-    report: Report[PostgresClusterStatus]
-    provisioned: Provisioned
-    primary: Primary
-    observed: Observation
-    refusal: Undone | None = None
+    status: PostgresStatusWriter[PostgresClusterStatus]
+    cnpg: CnpgCluster
+    primary: PrimaryClient
+    observed: CatalogObjects
+    roles_error: ReconcileError | None = None
 
     @property
     def spec(self) -> cluster.PostgresClusterSpec:
         """Spec of the PostgresCluster. No PostgresDatabase is reconciled if it is invalid."""
-        return self.report.found.parsed(cluster.PostgresClusterSpec)
+        return self.status.resource.parsed(cluster.PostgresClusterSpec)
 
     @property
     def uid(self) -> str:
         """UID of the CloudNativePG Cluster."""
-        return self.provisioned.live.uid
+        return self.cnpg.live.uid
 
 
-class Host:
+class ClusterContext:
     """The cluster that PostgresDatabases reference, read once for all of them. It may not exist.
 
     Attributes:
@@ -55,64 +55,70 @@ class Host:
         endpoints: Connection details for applications. Empty if unknown.
     """
 
-    def __init__(self, services: Services, objects: Objects, key: Key, found: Object | None) -> None:
-        self.services = services
-        self.objects = objects
+    def __init__(self, deps: PostgresDependencies, children: ChildClient, key: Key, resource: Object | None) -> None:
+        self.deps = deps
+        self.children = children
         self.key = key
-        self.found = found
-        self.requests = Requests(objects, key)
+        self.resource = resource
+        self.cnpg_databases = CnpgDatabases(children, key)
         message = f"spec.clusterRef: there is no {key}: apply it; this goes on by itself then"
-        self.state: Server | Undone = Undone("ClusterNotFound", message, waits=True)
-        self.lost = True
+        self.state: ReachableServer | ReconcileError = ReconcileError("ClusterNotFound", message, waiting=True)
+        self.data_gone = True
         self.endpoints: Mapping[str, str] = {}
 
     @property
     def paused(self) -> bool:
         """True if the PostgresCluster is paused."""
-        return self.found is not None and bool(self.found.spec.get("paused"))
+        return self.resource is not None and bool(self.resource.spec.get("paused"))
 
-    def server(self) -> Server:
+    def server(self) -> ReachableServer:
         """Return the reachable server.
 
         Raises:
             ReconcileError: The server is unreachable.
         """
-        if isinstance(self.state, Undone):
+        if isinstance(self.state, ReconcileError):
             raise self.state
         return self.state
 
-    async def read(self) -> None:
+    async def load(self) -> None:
         """Read the CloudNativePG objects and then the catalog, so that the catalog has everything they report as
         created.
         """
-        await self.requests.read(self.services)
-        if self.found is None:
+        await self.cnpg_databases.load(self.deps)
+        if self.resource is None:
             return
         try:
-            self.state = await self._reach(self.found)
-        except Undone as error:
+            self.state = await self._connect(self.resource)
+        except ReconcileError as error:
             self.state = error
-            self.lost |= self.found.deleting and self.found.spec.get("clusterDeletionPolicy") == "Delete"
+            self.data_gone |= self.resource.deleting and self.resource.spec.get("clusterDeletionPolicy") == "Delete"
 
-    async def _reach(self, found: Object) -> Server:
-        claim = await self.services.store.read(cluster.identity(found.namespace, found.name).hash)
-        owner = Owner(CLUSTERS, found.namespace, found.name, found.uid, claims.reference(claim) if claim else None)
-        provisioned = await Provisioned.read(self.objects, self.key)
-        if provisioned is None or not placing.belongs(provisioned.live, owner):
-            raise Undone("ClusterNotReady", f"{self.key} has no servers: its conditions say why", waits=True)
-        self.lost = False
-        if found.spec.get("hibernated"):
-            raise Undone("ClusterHibernated", f"{self.key} is hibernated: set its spec.hibernated to false", waits=True)
-        report = Report(self.services, CLUSTERS, PostgresClusterStatus, found)
-        primary = await reach(self.services, self.key, report.before, provisioned)
-        restore = report.before.restore
-        if restore and sweep.due(restore.credential_sweep, provisioned.live.uid):
-            raise Undone("ClusterNotReady", f"{self.key} was restored, and its old roles aren't swept yet", waits=True)
-        told = await self.objects.get(
-            CONFIG_MAPS, ClusterNames(found.namespace, found.name).config_map, found.namespace
+    async def _connect(self, resource: Object) -> ReachableServer:
+        claim = await self.deps.store.read(cluster.cluster_identity(resource.namespace, resource.name).hash)
+        owner = ChildOwner(
+            CLUSTERS, resource.namespace, resource.name, resource.uid, claims.claim_reference(claim) if claim else None
         )
-        if told is not None and placing.belongs(told, owner):
-            data = {key: value for key, value in (told.raw.get("data") or {}).items() if "SUPER_USER" not in key}
+        cnpg = await CnpgCluster.read(self.children, self.key)
+        if cnpg is None or not placing.is_owned_by(cnpg.live, owner):
+            raise ReconcileError("ClusterNotReady", f"{self.key} has no servers: its conditions say why", waiting=True)
+        self.data_gone = False
+        if resource.spec.get("hibernated"):
+            raise ReconcileError(
+                "ClusterHibernated", f"{self.key} is hibernated: set its spec.hibernated to false", waiting=True
+            )
+        status = PostgresStatusWriter(self.deps, CLUSTERS, PostgresClusterStatus, resource)
+        primary = await get_primary_client(self.deps, self.key, status.before, cnpg)
+        restore = status.before.restore
+        if restore and sweep.is_sweep_due(restore.credential_sweep, cnpg.live.uid):
+            raise ReconcileError(
+                "ClusterNotReady", f"{self.key} was restored, and its old roles aren't swept yet", waiting=True
+            )
+        config_map = await self.children.get(
+            CONFIG_MAPS, ClusterNames(resource.namespace, resource.name).config_map, resource.namespace
+        )
+        if config_map is not None and placing.is_owned_by(config_map, owner):
+            data = {key: value for key, value in (config_map.raw.get("data") or {}).items() if "SUPER_USER" not in key}
             # Publish only the certificate. The CA Secret has the private key and is unreadable from other namespaces.
             self.endpoints = {**data, "SERVER_CA_CERT": primary.login.ca}
-        return Server(report, provisioned, primary, await primary.observe())
+        return ReachableServer(status, cnpg, primary, await primary.observe())

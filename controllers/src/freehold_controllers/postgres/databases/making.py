@@ -9,198 +9,230 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from freehold.postgres import catalogue, consent, role_secrets, role_status
-from freehold.postgres.access import END_SESSIONS, Access
-from freehold.postgres.catalogue import Catalogue, Row
+from freehold.postgres.access import TERMINATE_UNAUTHORIZED_SESSIONS, DatabaseAccess
+from freehold.postgres.catalogue import Catalog, PrivilegeRow
 from freehold.postgres.common import LocalReference
 from freehold.postgres.database import ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.database_status import RoleStatus
-from freehold.postgres.evidence import Standing
+from freehold.postgres.evidence import OwnershipState
 from freehold_controllers.postgres.databases import credentials, templates
 from freehold_controllers.postgres.databases.conditions import (
     CLAIMED,
-    CONFIG_MAP,
-    DATABASES,
-    PRIVILEGES,
-    ROLES,
-    SECRETS,
+    CONFIG_MAPS_READY,
+    DATABASES_READY,
+    PRIVILEGES_READY,
+    ROLES_READY,
+    SECRETS_READY,
 )
-from freehold_controllers.postgres.databases.holdings import Subject
-from freehold_controllers.postgres.databases.host import Server
-from freehold_controllers.postgres.databases.tenant import Database
-from freehold_controllers.postgres.objects import Undone
+from freehold_controllers.postgres.databases.holdings import CatalogKey
+from freehold_controllers.postgres.databases.host import ReachableServer
+from freehold_controllers.postgres.databases.tenant import DatabaseContext
+from freehold_controllers.postgres.objects import ReconcileError
 
-_NOT_OURS = {
-    Standing.FOREIGN: ("ResourceAlreadyExists", "is there already and isn't ours"),
-    Standing.REPLACED: ("Replaced", "was dropped and made anew by somebody else"),
+_UNOWNED_REASONS = {
+    OwnershipState.FOREIGN: ("ResourceAlreadyExists", "is there already and isn't ours"),
+    OwnershipState.REPLACED: ("Replaced", "was dropped and made anew by somebody else"),
 }
 
 
-async def prepare(database: Database, entry: DatabaseDefinition) -> None:
+async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Run the steps that precede `sync_roles`. Claims and Secrets are reconciled even if the server is unreachable."""
-    answers = isinstance(database.host.state, Server)
+    reachable = isinstance(database.cluster.state, ReachableServer)
     with database.step(CLAIMED):
-        for subject in _declared(database, entry):
-            await database.holdings.hold(subject)
-        await database.keep_listing()
-        if answers:
-            await _own(database, entry)
-    if not database.trouble:
-        with database.step(SECRETS):
-            await credentials.secrets(database, entry)
-    if answers and not database.trouble:
+        for key in _declared_keys(database, entry):
+            await database.claims.acquire(key)
+        await database.record_retention()
+        if reachable:
+            await _ensure_ownership(database, entry)
+    if not database.errors:
+        with database.step(SECRETS_READY):
+            await credentials.reconcile_secrets(database, entry)
+    if reachable and not database.errors:
         for role, secret in database.secrets.items():
-            if database.holdings.standing((ROLE_CLASS, role)) is not Standing.OURS:
-                await database.holdings.mark((ROLE_CLASS, role))
-            database.ask(RoleStatus(name=role, secret_ref=LocalReference(name=secret.name), exists=True))
+            if database.claims.ownership_state((ROLE_CLASS, role)) is not OwnershipState.OWNED:
+                await database.claims.record_create_attempt((ROLE_CLASS, role))
+            database.request_roles(RoleStatus(name=role, secret_ref=LocalReference(name=secret.name), exists=True))
 
 
-async def finish(database: Database, entry: DatabaseDefinition) -> None:
+async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Run the steps that follow `sync_roles`.
 
     The ConfigMap comes last, so that pods that wait for it start only when the database is usable.
     """
-    if SECRETS not in database.passed or not isinstance(database.host.state, Server):
+    if SECRETS_READY not in database.passed or not isinstance(database.cluster.state, ReachableServer):
         return
-    with database.step(ROLES):
-        _require_roles(database)
-    if ROLES in database.passed:
-        with database.step(DATABASES):
-            await _make(database, entry)
-    if database.known.database_ref is not None:
-        with database.step(CONFIG_MAP):
-            await credentials.config_map(database, entry)
+    with database.step(ROLES_READY):
+        _require_roles_ready(database)
+    if ROLES_READY in database.passed:
+        with database.step(DATABASES_READY):
+            await _ensure_database(database, entry)
+    if database.status.database_ref is not None:
+        with database.step(CONFIG_MAPS_READY):
+            await credentials.reconcile_config_map(database, entry)
 
 
-def _declared(database: Database, entry: DatabaseDefinition) -> list[Subject]:
-    return [database.subject, *((ROLE_CLASS, role) for role in entry.role_fields.values())]
+def _declared_keys(database: DatabaseContext, entry: DatabaseDefinition) -> list[CatalogKey]:
+    return [database.key, *((ROLE_CLASS, role) for role in entry.role_fields.values())]
 
 
-async def _own(database: Database, entry: DatabaseDefinition) -> None:
+async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Ensure that the database and its roles are owned or absent, adopting them if allowed.
 
     CloudNativePG takes over any object with a matching name.
     """
-    holdings, requests, subject = database.holdings, database.host.requests, database.subject
-    stands = await database.settle()
-    if stands[subject] is not Standing.OURS:
-        database.note(database_ref=None)
-        if rival := requests.rival(database.names, database.owner):
-            raise Undone("OwnedByOther", f"it is managed by {rival}: choose another name, or have that let go of it")
-        if stands[subject] is not Standing.ABSENT or not holdings.marked(subject):
+    claims, cnpg_databases, key = database.claims, database.cluster.cnpg_databases, database.key
+    states = await database.resolve_ownership()
+    if states[key] is not OwnershipState.OWNED:
+        database.update_status(database_ref=None)
+        if conflict := cnpg_databases.find_conflict(database.names, database.owner):
+            raise ReconcileError(
+                "OwnedByOther", f"it is managed by {conflict}: choose another name, or have that let go of it"
+            )
+        if states[key] is not OwnershipState.ABSENT or not claims.has_create_attempt(key):
             # A leftover CloudNativePG Database would alter the database, or create it without a recorded attempt.
-            await requests.withdraw(database.names, database.owner)
-    if stands[subject] is Standing.VANISHED:
+            await cnpg_databases.delete_if_owned(database.names, database.owner)
+    if states[key] is OwnershipState.MISSING:
         remedy = (
             "restore it and set adoptionPolicy to adopt, or take it out of the spec and list it anew to have it empty"
         )
-        raise Undone("Vanished", f"somebody has dropped it: {remedy}")
-    _require_unlisted(database, entry, stands)
-    _require_unprivileged(database, entry, stands)
-    foreign = [each for each in _declared(database, entry) if stands[each] in _NOT_OURS]
-    refusal = consent.not_adoptable(database.host.server().spec, database.host.key, database.owner.namespace, foreign)
+        raise ReconcileError("Vanished", f"somebody has dropped it: {remedy}")
+    _require_unlisted(database, entry, states)
+    _require_unprivileged(database, entry, states)
+    foreign = [each for each in _declared_keys(database, entry) if states[each] in _UNOWNED_REASONS]
+    denial = consent.adoption_denial(
+        database.cluster.server().spec, database.cluster.key, database.owner.namespace, foreign
+    )
     for each in foreign:
-        what, (reason, why) = f"{each[0].lower()} {each[1]}", _NOT_OURS[stands[each]]
+        description, (reason, problem) = f"{each[0].lower()} {each[1]}", _UNOWNED_REASONS[states[each]]
         if entry.adoption_policy != "adopt":
-            raise Undone(reason, f"{what} {why}: choose another name, or set adoptionPolicy to adopt")
-        if refusal:
-            raise Undone("AdoptionNotAllowed", refusal)
-        await holdings.prove(each, "adopted")
-        database.tell("ResourcesAdopted", f"{what} was taken over")
-    if stands[subject] is Standing.OURS:
-        await holdings.intend(subject, drop=False)
+            raise ReconcileError(
+                reason, f"{description} {problem}: choose another name, or set adoptionPolicy to adopt"
+            )
+        if denial:
+            raise ReconcileError("AdoptionNotAllowed", denial)
+        await claims.record_ownership(each, "adopted")
+        database.record_event("ResourcesAdopted", f"{description} was taken over")
+    if states[key] is OwnershipState.OWNED:
+        await claims.set_drop_intent(key, drop=False)
 
 
-def _require_unlisted(database: Database, entry: DatabaseDefinition, stands: Mapping[Subject, Standing]) -> None:
+def _require_unlisted(
+    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
+) -> None:
     """Reject roles that another user has listed in the CloudNativePG Cluster. They are never adopted."""
-    server = database.host.server()
-    said = server.report.before.managed_roles_status
-    for part, role in role_secrets.parts(entry).items():
-        ours = stands[ROLE_CLASS, role] is Standing.OURS or (said and role in (said.role_owners or ()))
-        secret = role_secrets.read_by_server(entry, database.names, part)
-        if not ours and server.provisioned.listed(role) not in (None, secret):
+    server = database.cluster.server()
+    roles_status = server.status.before.managed_roles_status
+    for role_type, role in role_secrets.roles_by_type(entry).items():
+        ours = states[ROLE_CLASS, role] is OwnershipState.OWNED or (
+            roles_status and role in (roles_status.role_owners or ())
+        )
+        secret = role_secrets.cnpg_secret_name(entry, database.names, role_type)
+        if not ours and server.cnpg.listed_secret(role) not in (None, secret):
             remedy = "choose another name, or have it taken out there"
-            raise Undone("OwnedByOther", f"somebody lists role {role} in {server.provisioned.live.key}: {remedy}")
+            raise ReconcileError("OwnedByOther", f"somebody lists role {role} in {server.cnpg.live.key}: {remedy}")
 
 
-def _require_unprivileged(database: Database, entry: DatabaseDefinition, stands: Mapping[Subject, Standing]) -> None:
+def _require_unprivileged(
+    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
+) -> None:
     """Reject the adoption of privileged roles.
 
     CloudNativePG would lock out an administrator. It also sets the new password before it revokes memberships.
     """
     for field, role in entry.role_fields.items():
-        if stands[ROLE_CLASS, role] in _NOT_OURS and database.host.server().observed[ROLE_CLASS, role].privileged:
-            why = "is there already, with powers over the server or as a member of another role, and isn't adopted so"
-            raise Undone("PrivilegedRole", f"{field}: {role} {why}: choose another name, or have these revoked")
+        if (
+            states[ROLE_CLASS, role] in _UNOWNED_REASONS
+            and database.cluster.server().observed[ROLE_CLASS, role].privileged
+        ):
+            problem = (
+                "is there already, with powers over the server or as a member of another role, and isn't adopted so"
+            )
+            raise ReconcileError(
+                "PrivilegedRole", f"{field}: {role} {problem}: choose another name, or have these revoked"
+            )
 
 
-def _require_roles(database: Database) -> None:
-    server = database.host.server()
-    lacking = [
+def _require_roles_ready(database: DatabaseContext) -> None:
+    server = database.cluster.server()
+    pending = [
         role
         for role, secret in database.secrets.items()
-        if database.holdings.standing((ROLE_CLASS, role)) is not Standing.OURS
-        or not server.provisioned.applied(role, secret)
+        if database.claims.ownership_state((ROLE_CLASS, role)) is not OwnershipState.OWNED
+        or not server.cnpg.is_role_applied(role, secret)
     ]
-    if not lacking:
+    if not pending:
         return
-    said = role_status.verdict(database.tenant.role_owner, lacking, server.report.status.managed_roles_status)
-    message = f"CloudNativePG sets the password of {', '.join(lacking)}" if said.ready else said.message
-    reason = role_status.WAITING if said.ready else said.reason
-    raise server.refusal or Undone(reason, message, soon=True, waits=reason == role_status.WAITING)
+    readiness = role_status.role_readiness(
+        database.parent.role_owner, pending, server.status.current.managed_roles_status
+    )
+    message = f"CloudNativePG sets the password of {', '.join(pending)}" if readiness.ready else readiness.message
+    reason = role_status.WAITING_FOR_CNPG if readiness.ready else readiness.reason
+    raise server.roles_error or ReconcileError(
+        reason, message, retryable=True, waiting=reason == role_status.WAITING_FOR_CNPG
+    )
 
 
-async def _make(database: Database, entry: DatabaseDefinition) -> None:
-    requests, names, owner = database.host.requests, database.names, database.owner
-    if refusal := consent.not_installable(database.host.server().spec, database.host.key, entry.extensions):
-        raise Undone("ExtensionNotAllowed", refusal)
-    found = database.observed
-    if found is None:
-        templates.require(database.tenant, entry.template)
-        await database.holdings.mark(database.subject)
-    closed = found is not None and not found.open and entry.allow_connections is False
-    progress = await requests.make(entry, names, owner, granted=closed or database.known.database_ref is not None)
+async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    cnpg_databases, names, owner = database.cluster.cnpg_databases, database.names, database.owner
+    if denial := consent.extension_denial(database.cluster.server().spec, database.cluster.key, entry.extensions):
+        raise ReconcileError("ExtensionNotAllowed", denial)
+    observed = database.observed
+    if observed is None:
+        templates.require_template_allowed(database.parent, entry.template)
+        await database.claims.record_create_attempt(database.key)
+    closed = observed is not None and not observed.can_connect and entry.allow_connections is False
+    progress = await cnpg_databases.ensure(
+        entry, names, owner, granted=closed or database.status.database_ref is not None
+    )
     # Wait until CloudNativePG has finished. Grant even if it failed, so that a bad extension does not leave the
     # database open to all roles.
-    if found is not None and (progress.done or progress.failed):
-        lost: list[str] = []
-        with database.step(PRIVILEGES):
-            lost = [] if closed else _lost(entry, found.owner, await _grant(database, entry))
-            database.note(database_ref=requests.reference(names))
-        if lost and progress.done:
+    if observed is not None and (progress.done or progress.failed):
+        drift: list[str] = []
+        with database.step(PRIVILEGES_READY):
+            drift = [] if closed else _find_drift(entry, observed.owner, await _ensure_privileges(database, entry))
+            database.update_status(database_ref=cnpg_databases.reference(names))
+        if drift and progress.done:
             # CloudNativePG reconciles each generation only once, so recreate the Database object.
-            await requests.withdraw(names, owner)
-            raise Undone("DriftDetected", f"it has lost {', '.join(lost)}, and is asked for anew", waits=True)
-        progress = await requests.make(entry, names, owner, granted=database.known.database_ref is not None)
+            await cnpg_databases.delete_if_owned(names, owner)
+            raise ReconcileError(
+                "DriftDetected", f"it has lost {', '.join(drift)}, and is asked for anew", waiting=True
+            )
+        progress = await cnpg_databases.ensure(entry, names, owner, granted=database.status.database_ref is not None)
     if progress.failed:
-        raise Undone("DatabaseReconcileFailed", progress.message)
-    if found is None or not progress.done:
-        raise Undone(role_status.WAITING, progress.message or "it isn't there yet", waits=True)
+        raise ReconcileError("DatabaseReconcileFailed", progress.message)
+    if observed is None or not progress.done:
+        raise ReconcileError(role_status.WAITING_FOR_CNPG, progress.message or "it isn't there yet", waiting=True)
 
 
-async def _grant(database: Database, entry: DatabaseDefinition) -> Catalogue:
+async def _ensure_privileges(database: DatabaseContext, entry: DatabaseDefinition) -> Catalog:
     """Correct the privileges and return the resulting catalog."""
-    primary, access = database.host.server().primary, Access.of(entry)
+    primary, access = database.cluster.server().primary, DatabaseAccess.from_entry(entry)
 
-    async def look() -> Catalogue:
-        return Catalogue(Row(*each) for each in await primary.rows(catalogue.query(access.schemas), entry.name))
+    async def read_catalog() -> Catalog:
+        return Catalog(
+            PrivilegeRow(*each)
+            for each in await primary.query(catalogue.build_privileges_query(access.schemas), entry.name)
+        )
 
-    found = await look()
-    if statements := access.mending(found):
-        await primary.run(statements, entry.name)
-        found = await look()
-        if left := access.mending(found):
-            raise Undone("PrivilegesGrantFailed", f"this is without effect, or was undone at once: {left[0]}")
-        if database.known.database_ref is not None:
-            database.tell("PrivilegesRepaired", "; ".join(map(str, statements)))
-    if database.known.database_ref is None:
+    observed = await read_catalog()
+    if statements := access.corrective_statements(observed):
+        await primary.execute(statements, entry.name)
+        observed = await read_catalog()
+        if remaining := access.corrective_statements(observed):
+            raise ReconcileError(
+                "PrivilegesGrantFailed", f"this is without effect, or was undone at once: {remaining[0]}"
+            )
+        if database.status.database_ref is not None:
+            database.record_event("PrivilegesRepaired", "; ".join(map(str, statements)))
+    if database.status.database_ref is None:
         # Until now, every role in the cluster could connect.
-        await primary.run([END_SESSIONS], entry.name)
-    return found
+        await primary.execute([TERMINATE_UNAUTHORIZED_SESSIONS], entry.name)
+    return observed
 
 
-def _lost(entry: DatabaseDefinition, owner: str, found: Catalogue) -> list[str]:
+def _find_drift(entry: DatabaseDefinition, owner: str, observed: Catalog) -> list[str]:
     return [
         *([f"its owner {entry.admin_role}"] if owner != entry.admin_role else ()),
-        *(f"schema {each}" for each in Access.of(entry).awaited(found)),
-        *(f"extension {each}" for each in entry.extensions or () if not found.has_extension(each)),
+        *(f"schema {each}" for each in DatabaseAccess.from_entry(entry).missing_schemas(observed)),
+        *(f"extension {each}" for each in entry.extensions or () if not observed.has_extension(each)),
     ]

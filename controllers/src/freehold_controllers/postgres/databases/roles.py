@@ -3,14 +3,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from freehold.postgres.database import ROLE_CLASS
-from freehold.postgres.evidence import Standing
-from freehold.postgres.managed_roles import Claimant, Intent, Known
-from freehold_controllers.postgres.databases.host import Server
-from freehold_controllers.postgres.databases.tenant import Tenant
-from freehold_controllers.postgres.objects import Undone
+from freehold.postgres.evidence import OwnershipState
+from freehold.postgres.managed_roles import RoleIntent, RoleRequester, RoleState
+from freehold_controllers.postgres.databases.host import ReachableServer
+from freehold_controllers.postgres.databases.tenant import DatabaseResource
+from freehold_controllers.postgres.objects import ReconcileError
 
 
-async def arbitrate(server: Server, tenants: Sequence[Tenant]) -> None:
+async def sync_roles(server: ReachableServer, resources: Sequence[DatabaseResource]) -> None:
     """Write the roles of all PostgresDatabases to the Cluster in one patch, and record their owners.
 
     Args:
@@ -19,46 +19,46 @@ async def arbitrate(server: Server, tenants: Sequence[Tenant]) -> None:
     Raises:
         Conflict: The role list or the cluster's status changed concurrently.
     """
-    report, provisioned = server.report, server.provisioned
-    said = report.before.managed_roles_status
-    owners = (said.role_owners if said else None) or {}
-    claimants = [_claimant(each) for each in tenants]
-    there = {name for class_, name in server.observed if class_ == ROLE_CLASS}
-    asked = {intent.role for each in claimants for intent in each.intents or ()}
-    known = Known(
+    writer, cnpg = server.status, server.cnpg
+    previous = writer.before.managed_roles_status
+    owners = (previous.role_owners if previous else None) or {}
+    requesters = [_build_requester(each) for each in resources]
+    existing = {name for class_, name in server.observed if class_ == ROLE_CLASS}
+    requested = {intent.role for each in requesters for intent in each.intents or ()}
+    state = RoleState(
         owners=owners,
-        gone={each.uid for each in owners.values()} - {each.owner.uid for each in claimants},
-        missing=asked - there,
-        strangers=there,
+        deleted_uids={each.uid for each in owners.values()} - {each.owner.uid for each in requesters},
+        missing=requested - existing,
+        existing=existing,
     )
-    arbitration = provisioned.arbitrate(claimants, known)
-    status = provisioned.roles_status(arbitration)
+    merged = cnpg.merge_roles(requesters, state)
+    status = cnpg.roles_status(merged)
     # A listed role without an owner counts as foreign, so add owners before the write and remove them after.
-    report.note(
-        managed_roles_status=status.model_copy(update={"role_owners": {**owners, **arbitration.owners} or None})
-    )
-    await report.keep()
+    writer.update(managed_roles_status=status.model_copy(update={"role_owners": {**owners, **merged.owners} or None}))
+    await writer.checkpoint()
     try:
-        await provisioned.ask_for(arbitration)
-    except Undone as error:
+        await cnpg.write_roles(merged)
+    except ReconcileError as error:
         # Only resources that are waiting for a role change report this error.
-        server.refusal = error
+        server.roles_error = error
         return
-    report.note(managed_roles_status=status)
-    await report.keep()
+    writer.update(managed_roles_status=status)
+    await writer.checkpoint()
 
 
-def _claimant(tenant: Tenant) -> Claimant:
-    created = tenant.found.created or tenant.host.services.now
-    return Claimant(tenant.role_owner, created, None if tenant.stopped else tuple(_intents(tenant)))
+def _build_requester(resource: DatabaseResource) -> RoleRequester:
+    created = resource.resource.created or resource.cluster.deps.now
+    return RoleRequester(resource.role_owner, created, None if resource.blocked else tuple(_role_intents(resource)))
 
 
-def _intents(tenant: Tenant) -> Iterator[Intent]:
-    holdings = tenant.holdings
-    for role in (role for each in tenant.databases for role in each.roles.values()):
-        subject = (ROLE_CLASS, role.name)
-        stands = holdings.standing(subject)
-        heard = stands in (Standing.OURS, Standing.VANISHED) or (stands is Standing.ABSENT and holdings.marked(subject))
-        if heard and (role.secret_ref or not role.exists):
+def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
+    claims = resource.claims
+    for role in (role for each in resource.databases for role in each.roles.values()):
+        key = (ROLE_CLASS, role.name)
+        ownership = claims.ownership_state(key)
+        accepted = ownership in (OwnershipState.OWNED, OwnershipState.MISSING) or (
+            ownership is OwnershipState.ABSENT and claims.has_create_attempt(key)
+        )
+        if accepted and (role.secret_ref or not role.exists):
             secret = role.secret_ref.name if role.secret_ref else ""
-            yield Intent(role.name, secret, role.exists, adopts=stands is Standing.OURS)
+            yield RoleIntent(role.name, secret, role.exists, owned=ownership is OwnershipState.OWNED)

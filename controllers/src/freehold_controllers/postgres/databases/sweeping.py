@@ -3,20 +3,20 @@ from __future__ import annotations
 import asyncio
 
 from freehold.postgres import sweep
-from freehold_controllers.postgres.cluster_pass import Pass
-from freehold_controllers.postgres.databases.cnpg import Provisioned
-from freehold_controllers.postgres.databases.primary import Primary, reach
-from freehold_controllers.postgres.provisioner import owned
-from freehold_controllers.postgres.report import Verdict
+from freehold_controllers.postgres.cluster_pass import ClusterReconcileContext
+from freehold_controllers.postgres.databases.cnpg import CnpgCluster
+from freehold_controllers.postgres.databases.primary import PrimaryClient, get_primary_client
+from freehold_controllers.postgres.provisioner import require_owned_cluster
+from freehold_controllers.postgres.report import PostgresConditionUpdate
 
-SWEPT = "CredentialsSwept"
+CREDENTIALS_SWEPT = "CredentialsSwept"
 """Condition type, set only on restored clusters."""
 
-_PATIENCE = 0.2
+_BLOCKER_GRACE_SECONDS = 0.2
 """Seconds to wait before terminating sessions that block the sweep. Well below the lock timeout."""
 
 
-async def step(run: Pass) -> None:
+async def sweep_credentials(ctx: ClusterReconcileContext) -> None:
     """Run the credential sweep if it is due.
 
     Repeating it is safe, because no role is requested until its completion is stored.
@@ -24,29 +24,35 @@ async def step(run: Pass) -> None:
     Raises:
         ReconcileError: The primary is unavailable or rejected a statement.
     """
-    restore = run.report.status.restore
+    restore = ctx.status.current.restore
     if restore is None:
         return
-    live = owned(run)
-    if sweep.due(restore.credential_sweep, live.uid):
-        await sweep_roles(await reach(run.services, run.key, run.report.status, Provisioned(run.objects, live)))
-        run.report.note(restore=restore.model_copy(update={"credential_sweep": sweep.done(live.uid)}))
+    live = require_owned_cluster(ctx)
+    if sweep.is_sweep_due(restore.credential_sweep, live.uid):
+        await sweep_roles(
+            await get_primary_client(ctx.deps, ctx.key, ctx.status.current, CnpgCluster(ctx.children, live))
+        )
+        ctx.status.update(restore=restore.model_copy(update={"credential_sweep": sweep.completed_sweep(live.uid)}))
     message = "the roles that came with the data have lost password and log-in"
-    run.report.say(SWEPT, Verdict(holds=True, reason="UnmanagedRolesSweepDone", message=message))
+    ctx.status.set_condition(
+        CREDENTIALS_SWEPT, PostgresConditionUpdate(is_true=True, reason="UnmanagedRolesSweepDone", message=message)
+    )
 
 
-async def sweep_roles(primary: Primary) -> None:
+async def sweep_roles(primary: PrimaryClient) -> None:
     """Remove the passwords and LOGIN from restored roles and terminate their sessions and any blocking ones.
 
     Raises:
         ReconcileError: The primary is unavailable or rejected a statement.
     """
-    if statements := sweep.statements(sweep.Login(*each) for each in await primary.rows(sweep.QUERY)):
-        sweeping = asyncio.create_task(primary.run([sweep.LOCK, *statements]))
+    if statements := sweep.sweep_statements(
+        sweep.LoginRole(*each) for each in await primary.query(sweep.LOGIN_ROLES_QUERY)
+    ):
+        task = asyncio.create_task(primary.execute([sweep.LOCK_ROLES, *statements]))
         try:
-            while not (await asyncio.wait([sweeping], timeout=_PATIENCE))[0]:
-                await primary.run([sweep.END_BLOCKERS])
-            await sweeping
+            while not (await asyncio.wait([task], timeout=_BLOCKER_GRACE_SECONDS))[0]:
+                await primary.execute([sweep.TERMINATE_BLOCKERS])
+            await task
         finally:
-            sweeping.cancel()
-    await primary.run([sweep.END_SESSIONS])
+            task.cancel()
+    await primary.execute([sweep.TERMINATE_NOLOGIN_SESSIONS])

@@ -3,24 +3,26 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from freehold.postgres.database import DATABASE_CLASS
-from freehold.postgres.evidence import Standing
-from freehold_controllers.postgres.databases.host import Host
-from freehold_controllers.postgres.databases.tenant import Tenant
-from freehold_controllers.postgres.objects import Undone
+from freehold.postgres.evidence import OwnershipState
+from freehold_controllers.postgres.databases.host import ClusterContext
+from freehold_controllers.postgres.databases.tenant import DatabaseResource
+from freehold_controllers.postgres.objects import ReconcileError
 
 
-def require(tenant: Tenant, template: str | None) -> None:
+def require_template_allowed(resource: DatabaseResource, template: str | None) -> None:
     """Check that the template is marked as a template or owned by the resource.
 
     Raises:
         ReconcileError: The resource may not copy the template.
     """
-    if template is not None and not _allowed(tenant.host, tenant, template):
+    if template is not None and not _may_copy(resource.cluster, resource, template):
         remedy = "have its owner set isTemplate, or list this database anew with another template"
-        raise Undone("TemplateNotAllowed", f"template: {template} is no template, nor this resource's: {remedy}")
+        raise ReconcileError(
+            "TemplateNotAllowed", f"template: {template} is no template, nor this resource's: {remedy}"
+        )
 
 
-async def call_off(host: Host, tenants: Sequence[Tenant]) -> None:
+async def cancel_forbidden_copies(cluster: ClusterContext, resources: Sequence[DatabaseResource]) -> None:
     """Delete the requests for pending copies that are no longer allowed.
 
     CloudNativePG would keep retrying them, even if their resource is paused, blocked or deleted.
@@ -29,15 +31,15 @@ async def call_off(host: Host, tenants: Sequence[Tenant]) -> None:
         cluster: A cluster whose server is reachable.
         resources: All PostgresDatabases on the cluster.
     """
-    by_uid = {each.found.uid: each for each in tenants}
-    for copy in host.requests.copies():
-        pending = (DATABASE_CLASS, copy.database) not in host.server().observed
-        if pending and not _allowed(host, by_uid.get(copy.asker), copy.template):
-            await host.requests.drop(copy.request)
+    by_uid = {each.resource.uid: each for each in resources}
+    for copy in cluster.cnpg_databases.template_copies():
+        pending = (DATABASE_CLASS, copy.database) not in cluster.server().observed
+        if pending and not _may_copy(cluster, by_uid.get(copy.requester_uid), copy.template):
+            await cluster.cnpg_databases.delete(copy.request)
 
 
-def _allowed(host: Host, tenant: Tenant | None, template: str) -> bool:
-    subject = (DATABASE_CLASS, template)
-    source = host.server().observed.get(subject)
-    own = tenant is not None and tenant.holdings.standing(subject) is Standing.OURS
-    return own or (source is not None and source.template)
+def _may_copy(cluster: ClusterContext, resource: DatabaseResource | None, template: str) -> bool:
+    key = (DATABASE_CLASS, template)
+    source = cluster.server().observed.get(key)
+    owned = resource is not None and resource.claims.ownership_state(key) is OwnershipState.OWNED
+    return owned or (source is not None and source.template)

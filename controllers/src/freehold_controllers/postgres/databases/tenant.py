@@ -6,25 +6,25 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from freehold.claims import Listing
-from freehold.kinds.resource import GroupResource
+from freehold.claims import Retention
+from freehold.kinds.resource import ResourceType
 from freehold.kube.objects import Key, Object
 from freehold.postgres.cluster_status import RoleOwner
 from freehold.postgres.common import DATABASES
 from freehold.postgres.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.database_status import DatabaseStatus, PostgresDatabaseStatus, RoleStatus
-from freehold.postgres.evidence import Observed, Standing
+from freehold.postgres.evidence import CatalogObject, OwnershipState
 from freehold.postgres.names import DatabaseNames
-from freehold.postgres.objects import Owner
-from freehold.postgres.removal import still_ours, unlisted
+from freehold.postgres.objects import ChildOwner
+from freehold.postgres.removal import roles_owned_by, unlisted_retention
 from freehold_controllers.postgres import claims
-from freehold_controllers.postgres.databases.holdings import Holdings, Subject
-from freehold_controllers.postgres.databases.host import Host
-from freehold_controllers.postgres.objects import Undone
-from freehold_controllers.postgres.report import Report
+from freehold_controllers.postgres.databases.holdings import CatalogKey, DatabaseClaims
+from freehold_controllers.postgres.databases.host import ClusterContext
+from freehold_controllers.postgres.objects import ReconcileError
+from freehold_controllers.postgres.report import PostgresStatusWriter
 
 
-class Tenant:
+class DatabaseResource:
     """Reconcile state of one PostgresDatabase.
 
     Attributes:
@@ -33,41 +33,41 @@ class Tenant:
         blocked: The error that stops work on this resource in this reconcile, if any.
     """
 
-    def __init__(self, host: Host, found: Object) -> None:
-        self.host = host
-        self.report = Report(host.services, DATABASES, PostgresDatabaseStatus, found)
-        self.holdings = Holdings(host, claims.holder_of(DATABASES, found))
-        self.role_owner = RoleOwner(namespace=found.namespace, name=found.name, uid=found.uid)
-        self.databases = [Database(self, each) for each in self.report.before.databases or ()]
-        self.stopped: Undone | None = None
+    def __init__(self, cluster_context: ClusterContext, resource: Object) -> None:
+        self.cluster = cluster_context
+        self.status = PostgresStatusWriter(cluster_context.deps, DATABASES, PostgresDatabaseStatus, resource)
+        self.claims = DatabaseClaims(cluster_context, claims.holder_of(DATABASES, resource))
+        self.role_owner = RoleOwner(namespace=resource.namespace, name=resource.name, uid=resource.uid)
+        self.databases = [DatabaseContext(self, each) for each in self.status.before.databases or ()]
+        self.blocked: ReconcileError | None = None
 
     @property
-    def found(self) -> Object:
+    def resource(self) -> Object:
         """The PostgresDatabase as last read or written."""
-        return self.report.found
+        return self.status.resource
 
     @property
-    def gone(self) -> bool:
+    def finalized(self) -> bool:
         """True if the resource is being deleted and all its databases are dropped or retained."""
-        return self.found.deleting and all(each.gone for each in self.databases)
+        return self.resource.deleting and all(each.removed for each in self.databases)
 
     @property
-    def wanted_roles(self) -> set[str]:
+    def desired_roles(self) -> set[str]:
         """The roles of all declared databases."""
         return {role for each in self.databases if each.entry for role in each.entry.role_fields.values()}
 
-    async def keep(self) -> None:
+    async def checkpoint(self) -> None:
         """Store the status of the databases before acting on it.
 
         Raises:
             Conflict: The resource changed since it was read.
         """
-        self.report.note(databases=[each.known for each in self.databases] or None)
-        await self.report.keep()
+        self.status.update(databases=[each.status for each in self.databases] or None)
+        await self.status.checkpoint()
 
 
 @dataclass(eq=False)
-class Database:
+class DatabaseContext:
     """Reconcile state of one database of a PostgresDatabase.
 
     Attributes:
@@ -79,113 +79,125 @@ class Database:
         removed: True once the database and its roles are dropped or retained.
     """
 
-    tenant: Tenant
-    known: DatabaseStatus
+    parent: DatabaseResource
+    status: DatabaseStatus
     entry: DatabaseDefinition | None = None
     secrets: dict[str, Object] = field(default_factory=dict)
     passed: set[str] = field(default_factory=set)
-    trouble: dict[str, Undone] = field(default_factory=dict)
-    gone: bool = False
+    errors: dict[str, ReconcileError] = field(default_factory=dict)
+    removed: bool = False
 
     @property
-    def host(self) -> Host:
-        return self.tenant.host
+    def cluster(self) -> ClusterContext:
+        return self.parent.cluster
 
     @property
-    def holdings(self) -> Holdings:
-        return self.tenant.holdings
+    def claims(self) -> DatabaseClaims:
+        return self.parent.claims
 
     @property
-    def subject(self) -> Subject:
-        return DATABASE_CLASS, self.known.name
+    def key(self) -> CatalogKey:
+        return DATABASE_CLASS, self.status.name
 
     @property
-    def subjects(self) -> list[Subject]:
+    def catalog_keys(self) -> list[CatalogKey]:
         """Keys of the database and then its roles, including roles that are being removed."""
         roles = {*self.roles, *(self.entry.role_fields.values() if self.entry else ())}
-        return [self.subject, *((ROLE_CLASS, each) for each in sorted(roles))]
+        return [self.key, *((ROLE_CLASS, each) for each in sorted(roles))]
 
     @property
-    def observed(self) -> Observed | None:
+    def observed(self) -> CatalogObject | None:
         """The catalog entry with this name, or None."""
-        return self.host.server().observed.get(self.subject)
+        return self.cluster.server().observed.get(self.key)
 
     @property
     def roles(self) -> dict[str, RoleStatus]:
         """The roles requested from the cluster, keyed by name."""
-        return {each.name: each for each in self.known.roles or ()}
+        return {each.name: each for each in self.status.roles or ()}
 
     @property
     def names(self) -> DatabaseNames:
-        found = self.tenant.found
-        return DatabaseNames(found.namespace, found.name, self.known.name, self.host.key.namespace)
+        resource = self.parent.resource
+        return DatabaseNames(resource.namespace, resource.name, self.status.name, self.cluster.key.namespace)
 
     @property
-    def owner(self) -> Owner:
+    def owner(self) -> ChildOwner:
         """The PostgresDatabase as the owner of this database's child objects."""
-        found, claim = self.tenant.found, self.holdings.held.get(self.subject)
-        return Owner(DATABASES, found.namespace, found.name, found.uid, claims.reference(claim) if claim else None)
+        resource, claim = self.parent.resource, self.claims.held.get(self.key)
+        return ChildOwner(
+            DATABASES, resource.namespace, resource.name, resource.uid, claims.claim_reference(claim) if claim else None
+        )
 
-    def note(self, **facts: object) -> None:
+    def update_status(self, **fields: object) -> None:
         """Set fields of the status entry."""
-        self.known = self.known.model_copy(update=facts)
+        self.status = self.status.model_copy(update=fields)
 
-    def ask(self, *roles: RoleStatus, without: Iterable[str] = ()) -> None:
+    def request_roles(self, *roles: RoleStatus, without: Iterable[str] = ()) -> None:
         """Add or replace role requests, and remove the requests named in `without`."""
-        asked = self.roles | {each.name: each for each in roles}
-        self.note(roles=[asked[name] for name in sorted(asked.keys() - without)] or None)
+        requested = self.roles | {each.name: each for each in roles}
+        self.update_status(roles=[requested[name] for name in sorted(requested.keys() - without)] or None)
 
-    def tell(self, reason: str, note: str) -> None:
+    def record_event(self, reason: str, message: str) -> None:
         """Record an Event."""
-        self.host.services.tell(self.tenant.found, reason, f"database {self.known.name}: {note}")
+        self.cluster.deps.record_event(self.parent.resource, reason, f"database {self.status.name}: {message}")
 
     @contextmanager
     def step(self, type_: str) -> Iterator[None]:
         """Record the success or `ReconcileError` of a step under its condition type."""
         try:
             yield
-        except Undone as error:
-            self.trouble.setdefault(type_, error)
+        except ReconcileError as error:
+            self.errors.setdefault(type_, error)
         else:
             self.passed.add(type_)
 
-    async def read(self, path: GroupResource, name: str, namespace: str) -> Object | None:
+    async def get_and_watch(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
         """Read an object and enqueue the cluster whenever it changes."""
-        self.host.services.following.follow(self.host.key, Key(path.kind, namespace, name))
-        return await self.host.objects.get(path, name, namespace)
+        self.cluster.deps.tracker.track(self.cluster.key, Key(resource_type.kind, namespace, name))
+        return await self.cluster.children.get(resource_type, name, namespace)
 
-    async def keep_listing(self) -> None:
+    async def record_retention(self) -> None:
         """Store the deletion policy in the claim and copy it to the status. The claim is authoritative.
 
         Raises:
             Conflict: The claim changed since it was read.
         """
-        found, claim = self.tenant.found, self.holdings.held.get(self.subject)
+        resource, claim = self.parent.resource, self.claims.held.get(self.key)
         if self.entry:
-            listing = Listing(uid=found.uid, generation=found.generation, deletion_policy=self.entry.deletion_policy)
+            retention = Retention(
+                uid=resource.uid, generation=resource.generation, deletion_policy=self.entry.deletion_policy
+            )
         else:
-            listing = unlisted(claim.spec.listing if claim else None, found.uid, found.generation)
-        self.note(deletion_policy=listing.deletion_policy)
+            retention = unlisted_retention(claim.spec.listing if claim else None, resource.uid, resource.generation)
+        self.update_status(deletion_policy=retention.deletion_policy)
         if claim:
-            await self.holdings.keep(self.subject, listing)
+            await self.claims.record_retention(self.key, retention)
 
-    async def settle(self) -> dict[Subject, Standing]:
+    async def resolve_ownership(self) -> dict[CatalogKey, OwnershipState]:
         """Return the ownership state of the database and its roles, and record ownership of newly created ones.
 
         Raises:
             ReconcileError: The server is unreachable.
         """
-        _, *roles = self.subjects
-        found = {each: await self.holdings.settle(each, requested=self._requested(each[1])) for each in roles}
+        _, *roles = self.catalog_keys
+        states = {
+            each: await self.claims.resolve_ownership(each, requested=self._is_role_requested(each[1]))
+            for each in roles
+        }
         # Our roles lack CREATEDB, so a database that they own was created for them.
-        owned = self.observed is not None and self.holdings.standing((ROLE_CLASS, self.observed.owner)) is Standing.OURS
-        return {self.subject: await self.holdings.settle(self.subject, requested=owned), **found}
+        owned = (
+            self.observed is not None
+            and self.claims.ownership_state((ROLE_CLASS, self.observed.owner)) is OwnershipState.OWNED
+        )
+        return {self.key: await self.claims.resolve_ownership(self.key, requested=owned), **states}
 
-    def _requested(self, role: str) -> bool:
+    def _is_role_requested(self, role: str) -> bool:
         """Return True if the Cluster lists the role on behalf of any database of this resource."""
-        server = self.host.server()
-        secret = server.provisioned.listed(role)
-        if secret is None or not still_ours(self.tenant.role_owner, [role], server.report.before.managed_roles_status):
+        server = self.cluster.server()
+        secret = server.cnpg.listed_secret(role)
+        if secret is None or not roles_owned_by(
+            self.parent.role_owner, [role], server.status.before.managed_roles_status
+        ):
             return False
         # A role that is listed as absent may have been created just before the request was canceled.
-        return bool(secret) or self.holdings.marked((ROLE_CLASS, role))
+        return bool(secret) or self.claims.has_create_attempt((ROLE_CLASS, role))

@@ -17,29 +17,31 @@ from pydantic import ValidationError
 
 from freehold import claim_rules, logs
 from freehold.kube.errors import ApiError, Forbidden, Invalid
-from freehold.kube.objects import DEFINITIONS, Key
-from freehold.lifecycle.wishes import abandoned
-from freehold.postgres.cluster import PostgresClusterSpec, not_admitted
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key
+from freehold.lifecycle.wishes import is_abandoned
+from freehold.postgres.cluster import PostgresClusterSpec, namespace_denial
 from freehold.postgres.common import CLUSTERS, DATABASES
 from freehold.postgres.database import DATABASE, PostgresDatabaseSpec
 from freehold.postgres.database_status import DatabaseStatus, RoleStatus
-from freehold.resolve import describe
+from freehold.resolve import format_validation_error
 from freehold_controllers.postgres.databases import conditions, making, removing, roles, templates
-from freehold_controllers.postgres.databases.conditions import CLAIMED, REMOVED
-from freehold_controllers.postgres.databases.host import Host, Server
-from freehold_controllers.postgres.databases.tenant import Database, Tenant
-from freehold_controllers.postgres.dependents import databases_on
-from freehold_controllers.postgres.objects import Objects, Undone
+from freehold_controllers.postgres.databases.conditions import CLAIMED, CLEANED_UP
+from freehold_controllers.postgres.databases.host import ClusterContext, ReachableServer
+from freehold_controllers.postgres.databases.tenant import DatabaseContext, DatabaseResource
+from freehold_controllers.postgres.dependents import list_cluster_databases
+from freehold_controllers.postgres.objects import ChildClient, ReconcileError
 from freehold_controllers.postgres.report import PAUSED
-from freehold_controllers.postgres.services import Services
+from freehold_controllers.postgres.services import PostgresDependencies
 from freehold_controllers.reconciler import finalizer
-from freehold_controllers.runtime.work import Done, Result
+from freehold_controllers.runtime.work import ReconcileOutcome, Result
 
-AGAIN = timedelta(seconds=10)
+RETRY_INTERVAL = timedelta(seconds=10)
 """Requeue delay after a retryable error. It has no backoff, because one failing resource would delay the others."""
 
 
-async def serve(services: Services, objects: Objects, key: Key, result: Result) -> Result:
+async def reconcile_databases(
+    deps: PostgresDependencies, children: ChildClient, key: Key, result: ReconcileOutcome
+) -> ReconcileOutcome:
     """Reconcile the PostgresDatabases that reference a cluster, even if it is terminating or missing.
 
     Args:
@@ -52,149 +54,165 @@ async def serve(services: Services, objects: Objects, key: Key, result: Result) 
     Raises:
         ApiError: An API request failed.
     """
-    found = await databases_on(services.kube, key)
-    found = [each for each in found if not services.works_in or each.namespace in services.works_in]
-    cluster = await objects.get(CLUSTERS, key.name, key.namespace)
-    if not found and not (cluster and cluster.status.get("managedRolesStatus")):
+    objs = await list_cluster_databases(deps.kube, key)
+    objs = [each for each in objs if not deps.namespaces or each.namespace in deps.namespaces]
+    cluster_obj = await children.get(CLUSTERS, key.name, key.namespace)
+    if not objs and not (cluster_obj and cluster_obj.status.get("managedRolesStatus")):
         return result
-    host = Host(services, objects, key, cluster)
-    await host.read()
-    found.sort(key=lambda each: (each.created, each.uid))
-    tenants = [Tenant(host, each) for each in found if not each.deleting or finalizer.FINALIZER in each.finalizers]
-    failed: dict[Tenant, ApiError] = {}
-    for tenant in tenants:
-        with _alone(tenant, failed):
-            await _prepare(tenant)
-    if isinstance(host.state, Server) and not host.paused:
-        await templates.call_off(host, tenants)
-        await roles.arbitrate(host.state, tenants)
-    for tenant in tenants:
-        with _alone(tenant, failed):
-            if not tenant.stopped:
-                await _finish(tenant)
-        with _alone(tenant, failed):
-            if tenant not in failed:
-                await _conclude(tenant)
+    cluster = ClusterContext(deps, children, key, cluster_obj)
+    await cluster.load()
+    objs.sort(key=lambda each: (each.created, each.uid))
+    resources = [
+        DatabaseResource(cluster, each) for each in objs if not each.deleting or finalizer.FINALIZER in each.finalizers
+    ]
+    failed: dict[DatabaseResource, ApiError] = {}
+    for resource in resources:
+        with _isolate_errors(resource, failed):
+            await _prepare(resource)
+    if isinstance(cluster.state, ReachableServer) and not cluster.paused:
+        await templates.cancel_forbidden_copies(cluster, resources)
+        await roles.sync_roles(cluster.state, resources)
+    for resource in resources:
+        with _isolate_errors(resource, failed):
+            if not resource.blocked:
+                await _finish(resource)
+        with _isolate_errors(resource, failed):
+            if resource not in failed:
+                await _write_status_or_finalize(resource)
     if failed:
         raise next(iter(failed.values()))
-    if not any(each.report.again for each in tenants):
+    if not any(each.status.retry for each in resources):
         return result
-    return Done(every=min(AGAIN, result.every) if isinstance(result, Done) and result.every else AGAIN)
+    return Result(
+        interval=min(RETRY_INTERVAL, result.interval)
+        if isinstance(result, Result) and result.interval
+        else RETRY_INTERVAL
+    )
 
 
 @contextmanager
-def _alone(tenant: Tenant, failed: dict[Tenant, ApiError]) -> Iterator[None]:
+def _isolate_errors(resource: DatabaseResource, failed: dict[DatabaseResource, ApiError]) -> Iterator[None]:
     """Confine errors to one resource. Transient API errors are collected in `failed` and kept out of the status."""
     try:
-        with logs.about(kind=DATABASES.kind, namespace=tenant.found.namespace, resource=tenant.found.name):
+        with logs.with_fields(
+            kind=DATABASES.kind, namespace=resource.resource.namespace, resource=resource.resource.name
+        ):
             yield
-    except Undone as error:
-        tenant.stopped = error
+    except ReconcileError as error:
+        resource.blocked = error
     except ApiError as error:
-        tenant.stopped = Undone("Refused", error.message, soon=True)
+        resource.blocked = ReconcileError("Refused", error.message, retryable=True)
         if not isinstance(error, Forbidden | Invalid):
-            failed[tenant] = error
+            failed[resource] = error
 
 
-async def _prepare(tenant: Tenant) -> None:
-    host, services = tenant.host, tenant.host.services
+async def _prepare(resource: DatabaseResource) -> None:
+    cluster, deps = resource.cluster, resource.cluster.deps
     try:
-        spec = tenant.found.parsed(PostgresDatabaseSpec)
-        terms = host.found.parsed(PostgresClusterSpec) if host.found else None
+        spec = resource.resource.parsed(PostgresDatabaseSpec)
+        cluster_spec = cluster.resource.parsed(PostgresClusterSpec) if cluster.resource else None
     except ValidationError as error:
-        raise Undone("InvalidConfiguration", f"a manifest can't be used: {describe(error)}") from error
-    await tenant.holdings.read()
-    await _take_stock(tenant, spec)
-    if spec.paused or host.paused:
-        whose = "spec.paused" if spec.paused else f"spec.paused of {host.key}"
-        raise Undone(PAUSED, f"{whose} is true: nothing is changed before it is false again", waits=True)
-    if tenant.found.deleting:
-        await _give_notice(tenant)
-    elif faults := DATABASE.faults(spec):
-        raise Undone("InvalidConfiguration", "; ".join(faults))
-    elif terms and (closed := not_admitted(terms, host.key, tenant.found.namespace)):
-        raise Undone("NamespaceNotAllowed", closed)
-    elif host.found is None and isinstance(host.state, Undone):
-        raise host.state
+        raise ReconcileError(
+            "InvalidConfiguration", f"a manifest can't be used: {format_validation_error(error)}"
+        ) from error
+    await resource.claims.load()
+    await _collect_databases(resource, spec)
+    if spec.paused or cluster.paused:
+        paused_field = "spec.paused" if spec.paused else f"spec.paused of {cluster.key}"
+        raise ReconcileError(
+            PAUSED, f"{paused_field} is true: nothing is changed before it is false again", waiting=True
+        )
+    if resource.resource.deleting:
+        await _mark_for_removal(resource)
+    elif errors := DATABASE.validate(spec):
+        raise ReconcileError("InvalidConfiguration", "; ".join(errors))
+    elif cluster_spec and (denial := namespace_denial(cluster_spec, cluster.key, resource.resource.namespace)):
+        raise ReconcileError("NamespaceNotAllowed", denial)
+    elif cluster.resource is None and isinstance(cluster.state, ReconcileError):
+        raise cluster.state
     else:
-        tenant.report.found = await finalizer.add(services.kube, DATABASES, tenant.found, services.manager)
-        await tenant.keep()
-    for database in tenant.databases:
+        resource.status.resource = await finalizer.add(deps.kube, DATABASES, resource.resource, deps.manager)
+        await resource.checkpoint()
+    for database in resource.databases:
         if database.entry:
-            await making.prepare(database, database.entry)
-        with database.step(REMOVED):
+            await making.prepare_database(database, database.entry)
+        with database.step(CLEANED_UP):
             if database.entry is None:
-                await removing.prepare(database)
-            elif _in_hand(database):
-                await removing.dismiss(database, database.entry)
-    await tenant.keep()
+                await removing.prepare_removal(database)
+            elif _is_manageable(database):
+                await removing.retire_roles(database, database.entry)
+    await resource.checkpoint()
 
 
-async def _take_stock(tenant: Tenant, spec: PostgresDatabaseSpec) -> None:
+async def _collect_databases(resource: DatabaseResource, spec: PostgresDatabaseSpec) -> None:
     """Merge the databases in the spec with those recorded in the status and claims."""
     entries = {each.name: each for each in spec.databases}
-    known = {each.known.name for each in tenant.databases}
-    tenant.databases += [
-        Database(tenant, DatabaseStatus(name=name, ready=False)) for name in entries if name not in known
+    known = {each.status.name for each in resource.databases}
+    resource.databases += [
+        DatabaseContext(resource, DatabaseStatus(name=name, ready=False)) for name in entries if name not in known
     ]
-    for database in tenant.databases:
-        database.entry = entries.get(database.known.name)
-        await database.keep_listing()
+    for database in resource.databases:
+        database.entry = entries.get(database.status.name)
+        await database.record_retention()
 
 
-async def _give_notice(tenant: Tenant) -> None:
+async def _mark_for_removal(resource: DatabaseResource) -> None:
     """Mark all databases of a deleted resource for removal."""
-    annotations = tenant.found.annotations
+    annotations = resource.resource.annotations
     # Deleting the CRD uninstalls Freehold and must not delete data.
-    definition = await tenant.host.objects.get(DEFINITIONS, DATABASES.definition, "")
-    kept = (
+    definition = await resource.cluster.children.get(CUSTOM_RESOURCE_DEFINITIONS, DATABASES.crd_name, "")
+    retain = (
         (definition is not None and definition.deleting)
-        or abandoned(annotations)
-        or claim_rules.heir(tenant.holdings.holder, annotations)
+        or is_abandoned(annotations)
+        or claim_rules.transfer_target(resource.claims.holder, annotations)
     )
-    for database in tenant.databases:
+    for database in resource.databases:
         # Recover roles from the claims in case the status lost them.
-        _, *held = database.subjects
-        lacking = (each[1] for each in held if tenant.holdings.telling(each) and each[1] not in database.roles)
-        database.ask(*(RoleStatus(name=role, exists=True) for role in lacking))
+        _, *role_keys = database.catalog_keys
+        missing_roles = (
+            each[1] for each in role_keys if resource.claims.may_own_object(each) and each[1] not in database.roles
+        )
+        database.request_roles(*(RoleStatus(name=role, exists=True) for role in missing_roles))
         database.entry = None
-        if kept:
-            database.note(deletion_policy="Retain")
+        if retain:
+            database.update_status(deletion_policy="Retain")
 
 
-def _in_hand(database: Database) -> bool:
+def _is_manageable(database: DatabaseContext) -> bool:
     """Return True if the server is reachable and the database passed the ownership check."""
-    return CLAIMED in database.passed and isinstance(database.host.state, Server)
+    return CLAIMED in database.passed and isinstance(database.cluster.state, ReachableServer)
 
 
-async def _finish(tenant: Tenant) -> None:
-    for database in tenant.databases:
+async def _finish(resource: DatabaseResource) -> None:
+    for database in resource.databases:
         if database.entry:
-            await making.finish(database, database.entry)
-        if REMOVED not in database.trouble:
-            with database.step(REMOVED):
+            await making.finish_database(database, database.entry)
+        if CLEANED_UP not in database.errors:
+            with database.step(CLEANED_UP):
                 if database.entry is None:
-                    await removing.finish(database)
-                elif _in_hand(database):
-                    await removing.tidy(database, database.entry)
-    holdings = tenant.holdings
-    if not tenant.found.deleting:
-        tenant.databases = [each for each in tenant.databases if not each.gone]
+                    await removing.finish_removal(database)
+                elif _is_manageable(database):
+                    await removing.delete_unused_secret(database, database.entry)
+    claims = resource.claims
+    if not resource.resource.deleting:
+        resource.databases = [each for each in resource.databases if not each.removed]
         # Free retained objects for other resources. Keep unused claims, which admission may have acquired for the next
         # generation.
-        needed = {subject for each in tenant.databases for subject in each.subjects}
-        await holdings.release([each for each in holdings.held.keys() - needed if holdings.telling(each)])
-    elif tenant.gone:
+        needed = {key for each in resource.databases for key in each.catalog_keys}
+        await claims.release([each for each in claims.held.keys() - needed if claims.may_own_object(each)])
+    elif resource.finalized:
         # Keep claims with proof of ownership, so that a resource with this name can reclaim the retained objects.
-        await holdings.release([each for each in holdings.held if tenant.host.lost or not holdings.evidence(each)])
-        if heir := claim_rules.heir(holdings.holder, tenant.found.annotations):
-            await holdings.hand_over(heir)
+        await claims.release(
+            [each for each in claims.held if resource.cluster.data_gone or not claims.ownership_proof(each)]
+        )
+        if target := claim_rules.transfer_target(claims.holder, resource.resource.annotations):
+            await claims.transfer(target)
 
 
-async def _conclude(tenant: Tenant) -> None:
-    services = tenant.host.services
-    if tenant.gone and not tenant.stopped:
-        await finalizer.remove(services.kube, DATABASES, tenant.found, services.manager)
+async def _write_status_or_finalize(resource: DatabaseResource) -> None:
+    deps = resource.cluster.deps
+    if resource.finalized and not resource.blocked:
+        await finalizer.remove(deps.kube, DATABASES, resource.resource, deps.manager)
     else:
-        conditions.conclude(tenant)
-        await tenant.report.write()
+        conditions.summarize_status(resource)
+        await resource.status.write()

@@ -4,8 +4,8 @@ import hashlib
 import hmac
 from collections.abc import Iterator, Mapping
 
-from freehold_devstack.snowflake.auth.login import Login, Proof, RoleLimit, enabled
-from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value, mapped
+from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, RoleRestriction, require_enabled
+from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value, as_mapping
 from freehold_devstack.snowflake.errors import LoginError
 
 TOKENS = "PROGRAMMATIC_ACCESS_TOKENS"
@@ -17,49 +17,49 @@ def hash_secret(secret: str) -> str:
     return hashlib.sha256(secret.encode()).hexdigest()
 
 
-class AccessTokens:
+class AccessTokenAuthenticator:
     """Authenticates programmatic access tokens for one account."""
 
     def __init__(self, catalog: Catalog) -> None:
         self._catalog = catalog
 
-    def authenticate(self, login: Login, now: float) -> Proof:
+    def authenticate(self, login: LoginAttempt, now: float) -> AuthResult:
         """Return the token's user and role restriction.
 
         Raises:
             LoginError: 394400 for any token problem, with details in `cause`. 390101 for a disabled user.
         """
-        user, token = self._find(login.token)
+        user, token = self._find_token(login.token)
         if str(user.properties["LOGIN_NAME"]) != login.login_name.upper():
-            raise _invalid(f"it is a token of {user.name}")
+            raise _invalid_token_error(f"it is a token of {user.name}")
         if token["DISABLED"]:
-            raise _invalid("it is disabled")
+            raise _invalid_token_error("it is disabled")
         expires = token["EXPIRES_AT"]
         if isinstance(expires, int) and expires <= now * 1000:
-            raise _invalid("it has expired")
+            raise _invalid_token_error("it has expired")
         role = token["ROLE_RESTRICTION"]
         if role is None:
-            return Proof(enabled(user))
-        return Proof(enabled(user), RoleLimit(frozenset({str(role)}), _wrong_role, str(role)))
+            return AuthResult(require_enabled(user))
+        return AuthResult(require_enabled(user), RoleRestriction(frozenset({str(role)}), _role_denied_error, str(role)))
 
-    def _find(self, secret: str) -> tuple[CatalogObject, Mapping[str, Value]]:
+    def _find_token(self, secret: str) -> tuple[CatalogObject, Mapping[str, Value]]:
         hashed = hash_secret(secret)
         for user, token in self._tokens():
             if hmac.compare_digest(str(token["SECRET"]), hashed):
                 return user, token
-        raise _invalid("no user has this token")
+        raise _invalid_token_error("no user has this token")
 
     def _tokens(self) -> Iterator[tuple[CatalogObject, Mapping[str, Value]]]:
         for user in self._catalog.members("USER"):
-            for token in mapped(user.properties.get(TOKENS)).values():
-                yield user, mapped(token)
+            for token in as_mapping(user.properties.get(TOKENS)).values():
+                yield user, as_mapping(token)
 
 
-def _invalid(cause: str) -> LoginError:
+def _invalid_token_error(cause: str) -> LoginError:
     return LoginError(394400, "Programmatic access token is invalid.", cause=cause)
 
 
-def _wrong_role(role: str) -> LoginError:
+def _role_denied_error(role: str) -> LoginError:
     return LoginError(
         390186,
         f"Role '{role}' specified in the connect string is not granted to this user, or is not permitted for the "

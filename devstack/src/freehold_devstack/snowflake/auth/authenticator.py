@@ -5,18 +5,18 @@ from dataclasses import replace
 from functools import partial
 
 from freehold_devstack.snowflake.auth import login as words
-from freehold_devstack.snowflake.auth.access_token import AccessTokens
-from freehold_devstack.snowflake.auth.issuers import Issuers
-from freehold_devstack.snowflake.auth.key_pair import KeyPairs
-from freehold_devstack.snowflake.auth.login import Login, Proof, check_periods, enabled
-from freehold_devstack.snowflake.auth.oauth import ExternalOAuth, OAuthTokens
-from freehold_devstack.snowflake.auth.password import Passwords
+from freehold_devstack.snowflake.auth.access_token import AccessTokenAuthenticator
+from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.key_pair import KeyPairAuthenticator
+from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, check_lock_and_expiry, require_enabled
+from freehold_devstack.snowflake.auth.oauth import ExternalOAuth, OAuthAuthenticator
+from freehold_devstack.snowflake.auth.password import PasswordAuthenticator
 from freehold_devstack.snowflake.auth.policies import LoginPolicy
-from freehold_devstack.snowflake.auth.workload_identity import WorkloadIdentities
+from freehold_devstack.snowflake.auth.workload_identity import WorkloadIdentityAuthenticator
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.context import AccountIdentity
 from freehold_devstack.snowflake.errors import LoginError, session_lost
-from freehold_devstack.snowflake.network_access import admits, governing
+from freehold_devstack.snowflake.network_access import allows_address, effective_policy
 from freehold_devstack.snowflake.sessions import Session
 
 
@@ -35,20 +35,20 @@ class Authenticator:
         catalog: Catalog,
         *,
         integrations: Iterable[ExternalOAuth],
-        issuers: Issuers,
+        issuers: TrustedIssuers,
         policy: Callable[[str], LoginPolicy],
     ) -> None:
         self._catalog = catalog
         self._policy = policy
-        self._methods: Mapping[str, Callable[[Login, float], Proof]] = {
-            words.PASSWORD: Passwords(catalog).authenticate,
-            words.KEY_PAIR: KeyPairs(identity, catalog).authenticate,
-            words.ACCESS_TOKEN: AccessTokens(catalog).authenticate,
-            words.OAUTH: OAuthTokens(catalog, integrations, issuers).authenticate,
-            words.WORKLOAD_IDENTITY: WorkloadIdentities(catalog, issuers).authenticate,
+        self._methods: Mapping[str, Callable[[LoginAttempt, float], AuthResult]] = {
+            words.PASSWORD: PasswordAuthenticator(catalog).authenticate,
+            words.KEY_PAIR: KeyPairAuthenticator(identity, catalog).authenticate,
+            words.ACCESS_TOKEN: AccessTokenAuthenticator(catalog).authenticate,
+            words.OAUTH: OAuthAuthenticator(catalog, integrations, issuers).authenticate,
+            words.WORKLOAD_IDENTITY: WorkloadIdentityAuthenticator(catalog, issuers).authenticate,
         }
 
-    def authenticate(self, login: Login, now: float) -> Proof:
+    def authenticate(self, login: LoginAttempt, now: float) -> AuthResult:
         """Verify the credentials, enforce the login policy and record the login.
 
         Raises:
@@ -58,10 +58,10 @@ class Authenticator:
         if method is None:
             text = "The specified authenticator is not accepted by your Snowflake account configuration."
             raise LoginError(390139, f"{text} Contact your local system administrator to get the correct URL to use.")
-        proof = method(login, now)
-        check_periods(proof.user, now)
-        self._governing(proof.user).check(login)
-        return replace(proof, user=self._welcome(proof.user, now))
+        result = method(login, now)
+        check_lock_and_expiry(result.user, now)
+        self._effective_policy(result.user).check(login)
+        return replace(result, user=self._record_login(result.user, now))
 
     def check_session(self, session: Session) -> None:
         """Reject a query if the session's user was dropped or disabled, or its address is no longer allowed.
@@ -74,14 +74,18 @@ class Authenticator:
         user = self._catalog[session.user]
         if user.dropped_on is not None:
             raise session_lost()
-        self._governing(enabled(user)).check_address(session.authenticator, session.address)
+        self._effective_policy(require_enabled(user)).check_address(session.authenticator, session.address)
 
-    def _welcome(self, user: CatalogObject, now: float) -> CatalogObject:
+    def _record_login(self, user: CatalogObject, now: float) -> CatalogObject:
         """Record the login time and clear any lock."""
         properties = {**user.properties, "LAST_SUCCESS_LOGIN": int(now * 1000), "LOCKED_UNTIL": None}
         return self._catalog.update(user, replace(user, properties=properties))
 
-    def _governing(self, user: CatalogObject) -> LoginPolicy:
+    def _effective_policy(self, user: CatalogObject) -> LoginPolicy:
         """Return the user's login policy. A network policy attached in the catalog overrides the seeded one."""
-        policy, attached = self._policy(user.name), governing(self._catalog, user)
-        return policy if attached is None else replace(policy, admits=partial(admits, self._catalog, attached))
+        policy, attached = self._policy(user.name), effective_policy(self._catalog, user)
+        return (
+            policy
+            if attached is None
+            else replace(policy, allows_address=partial(allows_address, self._catalog, attached))
+        )

@@ -6,20 +6,20 @@ from freehold_devstack.snowflake import jws
 from freehold_devstack.snowflake.jws import InvalidTokenError, PublicKey
 
 
-class Issuers:
+class TrustedIssuers:
     """Public keys by issuer URL (the `iss` claim).
 
     Snowflake fetches the keys from the issuer. The emulator makes no outbound requests, so they are configured.
     """
 
     def __init__(self, keys: Mapping[str, Iterable[PublicKey]] | None = None) -> None:
-        self._keys = {url: tuple(known) for url, known in (keys or {}).items()}
+        self._keys = {url: tuple(issuer_keys) for url, issuer_keys in (keys or {}).items()}
 
     def trust(self, url: str, key: PublicKey) -> None:
         """Add a key for an issuer."""
         self._keys[url] = (*self._keys.get(url, ()), key)
 
-    def verify(self, token: jws.Token) -> str:
+    def verify(self, token: jws.Jwt) -> str:
         """Verify the token's signature and return the issuer URL.
 
         Raises:

@@ -5,22 +5,22 @@ import hashlib
 import uuid
 
 from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.auth.login import Login, Proof, enabled, find_user
+from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, find_user, require_enabled
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.context import AccountIdentity
 from freehold_devstack.snowflake.errors import LoginError
 from freehold_devstack.snowflake.jws import InvalidTokenError
 
-MAX_LIFE = 3600
+MAX_TOKEN_LIFETIME_SECONDS = 3600
 """Maximum token lifetime counted from `iat`, regardless of `exp`."""
-CLOCK_SKEW = 60
+CLOCK_SKEW_SECONDS = 60
 """Tolerance for an `iat` in the future."""
 
-KEYS = ("RSA_PUBLIC_KEY", "RSA_PUBLIC_KEY_2")
+KEY_PROPERTIES = ("RSA_PUBLIC_KEY", "RSA_PUBLIC_KEY_2")
 """User properties that hold the public keys, stored verbatim."""
 
 
-def der_of(key: str) -> bytes:
+def decode_key(key: str) -> bytes:
     """Decode a base64 key to DER, ignoring whitespace.
 
     Raises:
@@ -29,30 +29,30 @@ def der_of(key: str) -> bytes:
     return base64.b64decode("".join(key.split()), validate=True)
 
 
-class KeyPairs:
+class KeyPairAuthenticator:
     """Authenticates key pair JWTs for one account."""
 
     def __init__(self, identity: AccountIdentity, catalog: Catalog) -> None:
         self._identity = identity
         self._catalog = catalog
 
-    def authenticate(self, login: Login, now: float) -> Proof:
+    def authenticate(self, login: LoginAttempt, now: float) -> AuthResult:
         """Return the user who signed the token.
 
         Raises:
             LoginError: 390144 for any token problem, with details in `cause`.
         """
         try:
-            return Proof(enabled(self._signer(login, now)))
+            return AuthResult(require_enabled(self._verify_token(login, now)))
         except InvalidTokenError as error:
             raise LoginError(390144, f"JWT token is invalid. [{uuid.uuid4()}]", cause=str(error)) from None
 
-    def _signer(self, login: Login, now: float) -> CatalogObject:
+    def _verify_token(self, login: LoginAttempt, now: float) -> CatalogObject:
         """Verify the token's subject, times and signature, and return its user."""
         user = find_user(self._catalog, "LOGIN_NAME", login.login_name)
         if user is None:
             raise InvalidTokenError("no user has this login name")
-        token = jws.Token.parse(login.token)
+        token = jws.Jwt.parse(login.token)
         subject = token.claim("sub", str)
         if subject not in {f"{name}.{user.properties['LOGIN_NAME']}" for name in self._identity.names}:
             raise InvalidTokenError(f"sub {subject} is not this account and user")
@@ -60,17 +60,17 @@ class KeyPairs:
         if prefix != subject:
             raise InvalidTokenError(f"iss {token.claims['iss']} does not begin with sub {subject}")
         key = _registered_key(user, fingerprint)
-        token.check_times(now, skew=CLOCK_SKEW, life=MAX_LIFE)
+        token.check_times(now, skew=CLOCK_SKEW_SECONDS, max_age=MAX_TOKEN_LIFETIME_SECONDS)
         token.verify(key)
         return user
 
 
 def _registered_key(user: CatalogObject, fingerprint: str) -> jws.PublicKey:
-    for name in KEYS:
+    for name in KEY_PROPERTIES:
         stored = user.properties.get(name)
         if not stored:
             continue
-        der = der_of(str(stored))
+        der = decode_key(str(stored))
         if base64.b64encode(hashlib.sha256(der).digest()).decode() == fingerprint:
             return jws.read_der(der)
     raise InvalidTokenError(f"no public key of the user has the fingerprint {fingerprint}")

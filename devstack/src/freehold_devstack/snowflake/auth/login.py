@@ -6,7 +6,7 @@ from typing import Any
 
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.errors import UNKNOWN_NUMBER, LoginError
-from freehold_devstack.snowflake.payloads import Credentials
+from freehold_devstack.snowflake.payloads import LoginData
 
 PASSWORD = "SNOWFLAKE"  # noqa: S105 - authenticator name, not a password
 KEY_PAIR = "SNOWFLAKE_JWT"
@@ -16,7 +16,7 @@ WORKLOAD_IDENTITY = "WORKLOAD_IDENTITY"
 
 
 @dataclass(frozen=True)
-class Login:
+class LoginAttempt:
     """A client's login request.
 
     Attributes:
@@ -40,17 +40,17 @@ class Login:
     warehouse: str | None = None
 
     @classmethod
-    def parse(cls, sent: Credentials, query: Mapping[str, str], address: str = "") -> "Login":
+    def parse(cls, credentials: LoginData, query: Mapping[str, str], address: str = "") -> "LoginAttempt":
         """Build a request from the body and the URL query parameters."""
         return cls(
-            account=sent.account_name,
-            login_name=sent.login_name,
-            authenticator=(sent.authenticator or PASSWORD).upper(),
-            password=sent.password or "",
-            token=sent.token or "",
-            provider=(sent.provider or "").upper(),
+            account=credentials.account_name,
+            login_name=credentials.login_name,
+            authenticator=(credentials.authenticator or PASSWORD).upper(),
+            password=credentials.password or "",
+            token=credentials.token or "",
+            provider=(credentials.provider or "").upper(),
             address=address,
-            parameters=sent.session_parameters or {},
+            parameters=credentials.session_parameters or {},
             role=query.get("roleName") or None,
             database=query.get("databaseName") or None,
             schema=query.get("schemaName") or None,
@@ -59,7 +59,7 @@ class Login:
 
 
 @dataclass(frozen=True)
-class RoleLimit:
+class RoleRestriction:
     """Restricts a session to the roles that its token lists.
 
     Attributes:
@@ -68,27 +68,27 @@ class RoleLimit:
     """
 
     roles: frozenset[str]
-    refusal: Callable[[str], LoginError]
+    denial: Callable[[str], LoginError]
     default: str | None = None
 
 
 @dataclass(frozen=True)
-class Proof:
+class AuthResult:
     """The authenticated user and the role restriction of the credentials, if any."""
 
     user: CatalogObject
-    limit: RoleLimit | None = None
+    role_restriction: RoleRestriction | None = None
 
 
 def find_user(catalog: Catalog, attribute: str, value: str) -> CatalogObject | None:
     """Return the user with a matching attribute such as LOGIN_NAME (case-insensitive), or None."""
-    wanted = value.upper()
+    folded = value.upper()
     return next(
-        (user for user in catalog.members("USER") if str(user.properties.get(attribute) or "").upper() == wanted), None
+        (user for user in catalog.members("USER") if str(user.properties.get(attribute) or "").upper() == folded), None
     )
 
 
-def enabled(user: CatalogObject) -> CatalogObject:
+def require_enabled(user: CatalogObject) -> CatalogObject:
     """Return the user if it is enabled.
 
     Raises:
@@ -114,7 +114,7 @@ def check_lock(user: CatalogObject, now: float) -> None:
         )
 
 
-def check_periods(user: CatalogObject, now: float) -> None:
+def check_lock_and_expiry(user: CatalogObject, now: float) -> None:
     """Reject a locked user (390102) or an expired user (Snowflake's error number is unknown)."""
     check_lock(user, now)
     expiry = user.properties.get("EXPIRES_AT")

@@ -5,17 +5,17 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.auth.issuers import Issuers
-from freehold_devstack.snowflake.auth.login import Login, Proof, RoleLimit, enabled, find_user
+from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, RoleRestriction, find_user, require_enabled
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject
 from freehold_devstack.snowflake.errors import LoginError
 from freehold_devstack.snowflake.jws import ExpiredTokenError, InvalidTokenError
 
-CLOCK_SKEW = 60
+CLOCK_SKEW_SECONDS = 60
 """Tolerance for an `iat` in the future."""
 
-_ROLE = "session:role:"
-_ANY_ROLE = "session:role-any"
+_ROLE_SCOPE_PREFIX = "session:role:"
+_ANY_ROLE_SCOPE = "session:role-any"
 
 
 @dataclass(frozen=True)
@@ -39,25 +39,27 @@ class ExternalOAuth:
     scope_claim: str
     scope_delimiter: str
 
-    def limit(self, token: jws.Token, held: Iterable[str]) -> RoleLimit:
+    def role_restriction(self, token: jws.Jwt, user_roles: Iterable[str]) -> RoleRestriction:
         """Return the roles that the token's scopes allow. `session:role-any` expands to `user_roles`."""
-        written = token.claims.get(self.scope_claim, ())
-        scopes = written.split(self.scope_delimiter) if isinstance(written, str) else [str(each) for each in written]
-        named = {scope.removeprefix(_ROLE).upper() for scope in scopes if scope.startswith(_ROLE)}
-        if self.any_role and _ANY_ROLE in scopes:
-            named.update(held)
-        return RoleLimit(frozenset(named - self.blocked_roles), _wrong_role)
+        claim = token.claims.get(self.scope_claim, ())
+        scopes = claim.split(self.scope_delimiter) if isinstance(claim, str) else [str(each) for each in claim]
+        roles = {
+            scope.removeprefix(_ROLE_SCOPE_PREFIX).upper() for scope in scopes if scope.startswith(_ROLE_SCOPE_PREFIX)
+        }
+        if self.any_role and _ANY_ROLE_SCOPE in scopes:
+            roles.update(user_roles)
+        return RoleRestriction(frozenset(roles - self.blocked_roles), _role_denied_error)
 
 
-class OAuthTokens:
+class OAuthAuthenticator:
     """Authenticates OAuth access tokens against one account's security integrations."""
 
-    def __init__(self, catalog: Catalog, integrations: Iterable[ExternalOAuth], issuers: Issuers) -> None:
+    def __init__(self, catalog: Catalog, integrations: Iterable[ExternalOAuth], issuers: TrustedIssuers) -> None:
         self._catalog = catalog
         self._integrations = {integration.issuer: integration for integration in integrations}
         self._issuers = issuers
 
-    def authenticate(self, login: Login, now: float) -> Proof:
+    def authenticate(self, login: LoginAttempt, now: float) -> AuthResult:
         """Return the user that the token maps to.
 
         Raises:
@@ -65,32 +67,32 @@ class OAuthTokens:
                 another user's token, 390101 for a disabled user.
         """
         try:
-            integration, token = self._check(login.token, now)
+            integration, token = self._verify_token(login.token, now)
         except ExpiredTokenError as error:
             raise LoginError(390318, f"OAuth access token expired. [{uuid.uuid4()}]", cause=str(error)) from None
         except InvalidTokenError as error:
             raise LoginError(390303, f"Invalid OAuth access token. [{uuid.uuid4()}]", cause=str(error)) from None
-        user = self._user(integration, token)
+        user = self._map_user(integration, token)
         if login.login_name and login.login_name.upper() != user.properties["LOGIN_NAME"]:
             raise LoginError(
                 390309,
                 "The user you were trying to authenticate as differs from the user tied to the access token.",
                 cause=f"the token is mapped to {user.name}",
             )
-        held = (self._catalog[role].name for role in self._catalog.inherited_roles(user.id))
-        return Proof(enabled(user), integration.limit(token, held))
+        user_roles = (self._catalog[role].name for role in self._catalog.inherited_roles(user.id))
+        return AuthResult(require_enabled(user), integration.role_restriction(token, user_roles))
 
-    def _check(self, text: str, now: float) -> tuple[ExternalOAuth, jws.Token]:
-        token = jws.Token.parse(text)
+    def _verify_token(self, text: str, now: float) -> tuple[ExternalOAuth, jws.Jwt]:
+        token = jws.Jwt.parse(text)
         integration = self._integrations.get(self._issuers.verify(token))
         if integration is None:
             raise InvalidTokenError(f"no security integration has the issuer {token.claims['iss']}")
-        token.check_times(now, skew=CLOCK_SKEW)
+        token.check_times(now, skew=CLOCK_SKEW_SECONDS)
         if integration.audiences.isdisjoint(token.audiences):
             raise InvalidTokenError(f"aud {sorted(token.audiences)} is none of {sorted(integration.audiences)}")
         return integration, token
 
-    def _user(self, integration: ExternalOAuth, token: jws.Token) -> CatalogObject:
+    def _map_user(self, integration: ExternalOAuth, token: jws.Jwt) -> CatalogObject:
         claim = next((str(token.claims[name]) for name in integration.user_claims if name in token.claims), None)
         user = None if claim is None else find_user(self._catalog, integration.user_attribute, claim)
         if user is None:
@@ -99,5 +101,5 @@ class OAuthTokens:
         return user
 
 
-def _wrong_role(role: str) -> LoginError:
+def _role_denied_error(role: str) -> LoginError:
     return LoginError(390317, f"The role {role} is not listed in the Access Token or was filtered.")

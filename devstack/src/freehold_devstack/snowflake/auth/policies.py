@@ -5,16 +5,16 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from freehold_devstack.snowflake.auth import login as words
-from freehold_devstack.snowflake.auth.login import Login
+from freehold_devstack.snowflake.auth.login import LoginAttempt
 from freehold_devstack.snowflake.errors import LoginError
 
-Method = Literal["ALL", "KEYPAIR", "OAUTH", "PASSWORD", "PROGRAMMATIC_ACCESS_TOKEN", "WORKLOAD_IDENTITY"]
+AuthMethod = Literal["ALL", "KEYPAIR", "OAUTH", "PASSWORD", "PROGRAMMATIC_ACCESS_TOKEN", "WORKLOAD_IDENTITY"]
 """Method names in an authentication policy. Browser-based methods are omitted."""
 
 NetworkPolicyEvaluation = Literal["ENFORCED_REQUIRED", "ENFORCED_NOT_REQUIRED", "NOT_ENFORCED"]
 """Whether programmatic access tokens require a network policy, and whether it is enforced."""
 
-METHODS: dict[str, Method] = {
+METHODS: dict[str, AuthMethod] = {
     words.PASSWORD: "PASSWORD",
     words.KEY_PAIR: "KEYPAIR",
     words.ACCESS_TOKEN: "PROGRAMMATIC_ACCESS_TOKEN",
@@ -33,11 +33,11 @@ class LoginPolicy:
         allows_address: Checks a client's IP address. None if there is no network policy.
     """
 
-    methods: frozenset[Method] = frozenset({"ALL"})
-    admits: Callable[[str], bool] | None = None
+    methods: frozenset[AuthMethod] = frozenset({"ALL"})
+    allows_address: Callable[[str], bool] | None = None
     access_tokens: NetworkPolicyEvaluation = field(default="ENFORCED_REQUIRED")
 
-    def check(self, login: Login) -> None:
+    def check(self, login: LoginAttempt) -> None:
         """Check that the policy allows a login.
 
         Raises:
@@ -48,7 +48,7 @@ class LoginPolicy:
         if self.methods.isdisjoint({"ALL", method}):
             raise LoginError(390202, "Authentication attempt rejected by the current authentication policy.")
         by_token = login.authenticator == words.ACCESS_TOKEN
-        if self.admits is None and by_token and self.access_tokens == "ENFORCED_REQUIRED":
+        if self.allows_address is None and by_token and self.access_tokens == "ENFORCED_REQUIRED":
             raise LoginError(390432, "Fail : Network policy is required.")
         self.check_address(login.authenticator, login.address)
 
@@ -58,9 +58,11 @@ class LoginPolicy:
         Raises:
             LoginError: 390420.
         """
-        if self.admits is None or (authenticator == words.ACCESS_TOKEN and self.access_tokens == "NOT_ENFORCED"):
+        if self.allows_address is None or (
+            authenticator == words.ACCESS_TOKEN and self.access_tokens == "NOT_ENFORCED"
+        ):
             return
-        if not self.admits(address):
+        if not self.allows_address(address):
             raise LoginError(
                 390420, f"IP {address} is not allowed to access Snowflake. Contact your local security administrator."
             )

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 
 from freehold_devstack.snowflake import jws
-from freehold_devstack.snowflake.auth.issuers import Issuers
-from freehold_devstack.snowflake.auth.login import Login, Proof, enabled
+from freehold_devstack.snowflake.auth.issuers import TrustedIssuers
+from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, require_enabled
 from freehold_devstack.snowflake.catalog import Catalog, CatalogObject, Value
 from freehold_devstack.snowflake.errors import UNKNOWN_NUMBER, LoginError
 from freehold_devstack.snowflake.jws import InvalidTokenError
@@ -12,18 +12,18 @@ from freehold_devstack.snowflake.jws import InvalidTokenError
 PROPERTY = "WORKLOAD_IDENTITY"
 DEFAULT_AUDIENCE = "snowflakecomputing.com"
 """Required `aud` value for a user without an audience list."""
-CLOCK_SKEW = 60
+CLOCK_SKEW_SECONDS = 60
 """Tolerance for an `iat` in the future."""
 
 
-class WorkloadIdentities:
+class WorkloadIdentityAuthenticator:
     """Authenticates workload identity tokens for one account."""
 
-    def __init__(self, catalog: Catalog, issuers: Issuers) -> None:
+    def __init__(self, catalog: Catalog, issuers: TrustedIssuers) -> None:
         self._catalog = catalog
         self._issuers = issuers
 
-    def authenticate(self, login: Login, now: float) -> Proof:
+    def authenticate(self, login: LoginAttempt, now: float) -> AuthResult:
         """Return the user that has the token's workload identity.
 
         Raises:
@@ -31,26 +31,26 @@ class WorkloadIdentities:
                 a disabled user.
         """
         try:
-            return Proof(enabled(self._user(login, now)))
+            return AuthResult(require_enabled(self._verify_token(login, now)))
         except InvalidTokenError as error:
             raise LoginError(UNKNOWN_NUMBER, "The workload identity is not accepted.", cause=str(error)) from None
 
-    def _user(self, login: Login, now: float) -> CatalogObject:
+    def _verify_token(self, login: LoginAttempt, now: float) -> CatalogObject:
         if login.provider != "OIDC":
             raise InvalidTokenError(f"the endpoint checks no attestation of {login.provider or 'nobody'}")
-        token = jws.Token.parse(login.token)
+        token = jws.Jwt.parse(login.token)
         issuer, subject = self._issuers.verify(token), token.claim("sub", str)
-        token.check_times(now, skew=CLOCK_SKEW)
+        token.check_times(now, skew=CLOCK_SKEW_SECONDS)
         for user in self._catalog.members("USER"):
             workload = user.properties.get(PROPERTY)
-            if isinstance(workload, Mapping) and _is(workload, issuer, subject):
+            if isinstance(workload, Mapping) and _matches_identity(workload, issuer, subject):
                 if token.audiences.isdisjoint(_audiences(workload)):
                     raise InvalidTokenError(f"aud {sorted(token.audiences)} is none that {user.name} takes")
                 return user
         raise InvalidTokenError(f"no user has the issuer {issuer} and the subject {subject}")
 
 
-def _is(workload: Mapping[str, Value], issuer: str, subject: str) -> bool:
+def _matches_identity(workload: Mapping[str, Value], issuer: str, subject: str) -> bool:
     return (workload.get("TYPE"), workload.get("ISSUER"), workload.get("SUBJECT")) == ("OIDC", issuer, subject)
 
 

@@ -4,8 +4,8 @@ The text is stored verbatim. It is parsed only to find its references and result
 """
 
 from freehold_devstack.snowflake.bodies.expressions import Expression, parse_expression
-from freehold_devstack.snowflake.bodies.outputs import Output, Relations
+from freehold_devstack.snowflake.bodies.outputs import OutputColumn, Relations
 from freehold_devstack.snowflake.bodies.queries import Query, parse_query
-from freehold_devstack.snowflake.bodies.reading import Place
+from freehold_devstack.snowflake.bodies.reading import BodyOrigin
 
-__all__ = ["Expression", "Output", "Place", "Query", "Relations", "parse_expression", "parse_query"]
+__all__ = ["BodyOrigin", "Expression", "OutputColumn", "Query", "Relations", "parse_expression", "parse_query"]

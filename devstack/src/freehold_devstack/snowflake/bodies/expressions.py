@@ -6,22 +6,22 @@ from functools import lru_cache
 
 from sqlglot import exp
 
-from freehold_devstack.snowflake.bodies.outputs import Output, Relations, outputs_of, quoted
+from freehold_devstack.snowflake.bodies.outputs import OutputColumn, Relations, infer_outputs, quoted_identifier
 from freehold_devstack.snowflake.bodies.reading import (
+    DEFAULT_ORIGIN,
     DIALECT,
-    START,
-    Place,
+    BodyOrigin,
     distinct,
-    functions_of,
-    name_of,
+    name_parts,
     parse,
-    tables_of,
-    unexpected_start,
+    referenced_functions,
+    referenced_tables,
+    unexpected_start_error,
 )
 from freehold_devstack.snowflake.datatypes import DataType
 from freehold_devstack.snowflake.parser import Name
 
-_GIVEN = "given"
+_ARGUMENTS_RELATION = "given"
 """Name of the synthetic relation whose columns are the expression's arguments."""
 
 
@@ -41,7 +41,7 @@ class Expression:
     tables: tuple[Name, ...]
     functions: tuple[Name, ...]
     _tree: exp.Expr = field(repr=False, compare=False)
-    _place: Place = field(repr=False, compare=False)
+    _origin: BodyOrigin = field(repr=False, compare=False)
 
     @property
     def is_literal(self) -> bool:
@@ -50,15 +50,15 @@ class Expression:
         return isinstance(tree, exp.Literal | exp.Boolean | exp.Null)
 
     @property
-    def is_plain(self) -> bool:
+    def is_column_or_cast(self) -> bool:
         """True for a column or a cast, whose type is known exactly."""
         return isinstance(self._tree, exp.Column | exp.Cast)
 
     @property
-    def unstable(self) -> str | None:
+    def nondeterministic_function(self) -> str | None:
         """The name of a nondeterministic function in the expression, or None."""
-        found = next((call for call in self._tree.find_all(exp.Func) if _is_unstable(call)), None)
-        return None if found is None else found.sql(DIALECT).partition("(")[0]
+        match = next((call for call in self._tree.find_all(exp.Func) if _is_nondeterministic(call)), None)
+        return None if match is None else match.sql(DIALECT).partition("(")[0]
 
     @property
     def is_scalar(self) -> bool:
@@ -66,7 +66,10 @@ class Expression:
         return self._tree.find(exp.AggFunc, exp.Window, exp.Query) is None
 
     def type(
-        self, arguments: Iterable[Output], relations: Relations | None = None, container: Name = (_GIVEN, _GIVEN)
+        self,
+        arguments: Iterable[OutputColumn],
+        relations: Relations | None = None,
+        container: Name = (_ARGUMENTS_RELATION, _ARGUMENTS_RELATION),
     ) -> DataType | None:
         """Return the result type, or None if it cannot be inferred.
 
@@ -77,25 +80,33 @@ class Expression:
         Raises:
             SqlError: 000904 for an identifier that is neither an argument nor a column.
         """
-        query = exp.select(exp.alias_(self._tree.copy(), _GIVEN, quoted=True)).from_(exp.Table(this=quoted(_GIVEN)))
-        known = {**(relations or {}), (*container, _GIVEN): tuple(arguments)}
-        return outputs_of(query, known, container, self._place)[0].type
+        query = exp.select(exp.alias_(self._tree.copy(), _ARGUMENTS_RELATION, quoted=True)).from_(
+            exp.Table(this=quoted_identifier(_ARGUMENTS_RELATION))
+        )
+        all_relations = {**(relations or {}), (*container, _ARGUMENTS_RELATION): tuple(arguments)}
+        return infer_outputs(query, all_relations, container, self._origin)[0].type
 
 
-def _is_unstable(call: exp.Func) -> bool:
+def _is_nondeterministic(call: exp.Func) -> bool:
     return isinstance(call, exp.Rand | exp.Randn | exp.Randstr | exp.Uuid) or call.key.startswith(("current", "local"))
 
 
 @lru_cache(maxsize=1_000)
-def parse_expression(text: str, place: Place = START, *, fold_quoted: bool = False) -> Expression:
+def parse_expression(text: str, origin: BodyOrigin = DEFAULT_ORIGIN, *, fold_quoted: bool = False) -> Expression:
     """Parse one expression. See `parse_query` for the arguments.
 
     Raises:
         SqlError: 001003 if the text is not an expression.
     """
-    tree = parse(text, place, is_query=False, fold_quoted=fold_quoted)
+    tree = parse(text, origin, is_query=False, fold_quoted=fold_quoted)
     if not isinstance(tree, exp.Condition | exp.Subquery | exp.Interval):
-        raise unexpected_start(text, place)
-    outside = [column for column in tree.find_all(exp.Column, bfs=False) if column.find_ancestor(exp.Query) is None]
-    tables = [table for query in tree.find_all(exp.Query) if query.parent_select is None for table in tables_of(query)]
-    return Expression(text, distinct(map(name_of, outside)), distinct(tables), functions_of(tree), tree, place)
+        raise unexpected_start_error(text, origin)
+    outer_columns = [
+        column for column in tree.find_all(exp.Column, bfs=False) if column.find_ancestor(exp.Query) is None
+    ]
+    tables = [
+        table for query in tree.find_all(exp.Query) if query.parent_select is None for table in referenced_tables(query)
+    ]
+    return Expression(
+        text, distinct(map(name_parts, outer_columns)), distinct(tables), referenced_functions(tree), tree, origin
+    )

@@ -14,14 +14,14 @@ from sqlglot.schema import MappingSchema
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.bodies.grouping import check_grouping
-from freehold_devstack.snowflake.bodies.reading import DIALECT, Place
+from freehold_devstack.snowflake.bodies.reading import DIALECT, BodyOrigin
 from freehold_devstack.snowflake.datatypes import DataType, data_type
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.parser import Name
 
 
 @dataclass(frozen=True, slots=True)
-class Output:
+class OutputColumn:
     """A column of a relation or query result.
 
     Attributes:
@@ -33,77 +33,81 @@ class Output:
     type: DataType | None
 
 
-Relations = Mapping[Name, Sequence[Output]]
+Relations = Mapping[Name, Sequence[OutputColumn]]
 """Columns of tables and views, by FQN."""
 
 
-def quoted(name: str) -> exp.Identifier:
+def quoted_identifier(name: str) -> exp.Identifier:
     return exp.Identifier(this=name, quoted=True)
 
 
-_UNRESOLVED = re.compile(r"Ambiguous column '(?P<ambiguous>.*?)'|(?:Unknown column: |Column ')(?P<unknown>[^']*)")
-_AT = re.compile(r"Line: (\d+), Col: (\d+)")
+_UNRESOLVED_COLUMN_PATTERN = re.compile(
+    r"Ambiguous column '(?P<ambiguous>.*?)'|(?:Unknown column: |Column ')(?P<unknown>[^']*)"
+)
+_POSITION_PATTERN = re.compile(r"Line: (\d+), Col: (\d+)")
 
 
-def outputs_of(tree: exp.Query, relations: Relations, container: Name, place: Place) -> tuple[Output, ...]:
-    schema = _schema(relations)
+def infer_outputs(
+    tree: exp.Query, relations: Relations, container: Name, origin: BodyOrigin
+) -> tuple[OutputColumn, ...]:
+    schema = _build_schema(relations)
     try:
-        qualified = qualify(_qualified(tree.copy(), container), DIALECT, schema=schema, quote_identifiers=False)
+        qualified = qualify(_qualify_tables(tree.copy(), container), DIALECT, schema=schema, quote_identifiers=False)
         typed = annotate_types(qualified, schema=schema, dialect=DIALECT)
     except OptimizeError as error:
-        raise _unresolved(str(error), relations, place) from None
+        raise _unresolved_column_error(str(error), relations, origin) from None
     except SqlglotError as error:
         raise errors.unsupported(str(error)) from None
-    check_grouping(qualified, place)
+    check_grouping(qualified, origin)
     if any(select.is_star for select in typed.selects):
         raise errors.unsupported("SELECT * from what is neither a table nor a view")
-    return tuple(Output(select.alias_or_name, _type(select)) for select in typed.selects)
+    return tuple(OutputColumn(select.alias_or_name, _infer_type(select)) for select in typed.selects)
 
 
-def _qualified(tree: exp.Query, container: Name) -> exp.Query:
+def _qualify_tables(tree: exp.Query, container: Name) -> exp.Query:
     """Fully qualify and alias every table. sqlglot would fold the case of the aliases it generates."""
     for scope in traverse_scope(tree):
         for table in (source for source in scope.sources.values() if isinstance(source, exp.Table)):
             if not isinstance(table.this, exp.Identifier):
                 continue
             for level, name in zip(("catalog", "db"), container, strict=True):
-                table.set(level, table.args.get(level) or quoted(name))
+                table.set(level, table.args.get(level) or quoted_identifier(name))
             if not table.alias:
-                table.set("alias", exp.TableAlias(this=quoted(table.name)))
+                table.set("alias", exp.TableAlias(this=quoted_identifier(table.name)))
     return tree
 
 
-def _schema(relations: Relations) -> MappingSchema:
+def _build_schema(relations: Relations) -> MappingSchema:
     """Convert the relations to a sqlglot schema."""
     schema = MappingSchema(dialect=DIALECT, normalize=False)
     for path, columns in relations.items():
-        *qualifiers, name = map(quoted, path)
+        *qualifiers, name = map(quoted_identifier, path)
         table = exp.Table(this=name, **dict(zip(("db", "catalog"), reversed(qualifiers), strict=False)))
         # sqlglot parses string keys as SQL. It also accepts identifiers, despite its type hints.
-        types: dict[Any, str] = {quoted(column.name): str(column.type or "UNKNOWN") for column in columns}
+        types: dict[Any, str] = {quoted_identifier(column.name): str(column.type or "UNKNOWN") for column in columns}
         schema.add_table(table, types, normalize=False, match_depth=False)
     return schema
 
 
-def _unresolved(message: str, relations: Relations, place: Place) -> SqlError:
-    match, at = _UNRESOLVED.match(message), _AT.search(message)
+def _unresolved_column_error(message: str, relations: Relations, origin: BodyOrigin) -> SqlError:
+    match, position = _UNRESOLVED_COLUMN_PATTERN.match(message), _POSITION_PATTERN.search(message)
     if match is None:
         return errors.unsupported(message)
     name = match["ambiguous"] or match["unknown"]
-    holders = [columns for columns in relations.values() if any(column.name == name for column in columns)]
-    if match["ambiguous"] or (len(holders) > 1 and "for table" not in message):
+    matching_relations = [columns for columns in relations.values() if any(column.name == name for column in columns)]
+    if match["ambiguous"] or (len(matching_relations) > 1 and "for table" not in message):
         return errors.ambiguous_column(name)
-    line, end = (int(at[1]), int(at[2])) if at else (0, 0)
-    return place.invalid_identifier(name, line, end - len(name))
+    line, end = (int(position[1]), int(position[2])) if position else (0, 0)
+    return origin.invalid_identifier_error(name, line, end - len(name))
 
 
-def _type(select: exp.Expr) -> DataType | None:
-    found = select.unalias()
-    if isinstance(found, exp.Literal):
-        return _literal_type(found)
-    written = found.type.sql(DIALECT) if found.type else "UNKNOWN"
+def _infer_type(select: exp.Expr) -> DataType | None:
+    expression = select.unalias()
+    if isinstance(expression, exp.Literal):
+        return _literal_type(expression)
+    type_sql = expression.type.sql(DIALECT) if expression.type else "UNKNOWN"
     try:
-        return data_type(written)
+        return data_type(type_sql)
     except SqlError:
         return None
 

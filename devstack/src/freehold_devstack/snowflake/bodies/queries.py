@@ -6,15 +6,15 @@ from functools import lru_cache
 
 from sqlglot import exp
 
-from freehold_devstack.snowflake.bodies.outputs import Output, Relations, outputs_of
+from freehold_devstack.snowflake.bodies.outputs import OutputColumn, Relations, infer_outputs
 from freehold_devstack.snowflake.bodies.reading import (
+    DEFAULT_ORIGIN,
     DIALECT,
-    START,
-    Place,
-    functions_of,
+    BodyOrigin,
     parse,
-    tables_of,
-    unexpected_start,
+    referenced_functions,
+    referenced_tables,
+    unexpected_start_error,
 )
 from freehold_devstack.snowflake.parser import Name
 
@@ -33,9 +33,11 @@ class Query:
     tables: tuple[Name, ...]
     functions: tuple[Name, ...]
     _tree: exp.Query = field(repr=False, compare=False)
-    _place: Place = field(repr=False, compare=False)
+    _origin: BodyOrigin = field(repr=False, compare=False)
 
-    def outputs(self, relations: Relations, container: Name, arguments: Iterable[Output] = ()) -> tuple[Output, ...]:
+    def outputs(
+        self, relations: Relations, container: Name, arguments: Iterable[OutputColumn] = ()
+    ) -> tuple[OutputColumn, ...]:
         """Return the result columns.
 
         Args:
@@ -47,22 +49,24 @@ class Query:
             SqlError: 000904 for an unknown column, 002028 for an ambiguous column, 000979 or 001104 for an ungrouped
                 column, 000002 for `*` on a source with unknown columns.
         """
-        tree = _with_arguments(self._tree.copy(), arguments)
-        named = [select.this if isinstance(select, exp.Subquery) else select for select in tree.selects]
-        outputs = outputs_of(tree, relations, container, self._place)
-        if isinstance(tree.unnest(), exp.SetOperation) or any(select.is_star for select in named):
+        tree = _substitute_arguments(self._tree.copy(), arguments)
+        selects = [select.this if isinstance(select, exp.Subquery) else select for select in tree.selects]
+        outputs = infer_outputs(tree, relations, container, self._origin)
+        if isinstance(tree.unnest(), exp.SetOperation) or any(select.is_star for select in selects):
             return outputs
-        is_named = [isinstance(select, exp.Column | exp.Alias) for select in named]
-        return tuple(out if has else Output("", out.type) for out, has in zip(outputs, is_named, strict=True))
+        is_named = [isinstance(select, exp.Column | exp.Alias) for select in selects]
+        return tuple(
+            out if has_name else OutputColumn("", out.type) for out, has_name in zip(outputs, is_named, strict=True)
+        )
 
     @property
-    def untrackable(self) -> str | None:
+    def change_tracking_blocker(self) -> str | None:
         """The construct in the query that prevents change tracking, or None.
 
         https://docs.snowflake.com/en/user-guide/streams-intro#streams-on-views
         """
-        for found in self._tree.find_all(*_UNTRACKABLE):
-            return next(what for kind, what in _UNTRACKABLE.items() if isinstance(found, kind))
+        for node in self._tree.find_all(*_CHANGE_TRACKING_BLOCKERS):
+            return next(label for kind, label in _CHANGE_TRACKING_BLOCKERS.items() if isinstance(node, kind))
         if any(union.args.get("distinct") for union in self._tree.find_all(exp.Union)):
             return "UNION without ALL"
         if not all(_is_source(query) for query in self._tree.find_all(exp.Select)):
@@ -78,7 +82,7 @@ def _is_source(query: exp.Expr) -> bool:
     return outer is None or isinstance(outer, exp.From | exp.Join | exp.CTE)
 
 
-_UNTRACKABLE: Mapping[type[exp.Expr], str] = {
+_CHANGE_TRACKING_BLOCKERS: Mapping[type[exp.Expr], str] = {
     exp.Group: "GROUP BY",
     exp.Distinct: "DISTINCT",
     exp.Qualify: "QUALIFY",
@@ -91,7 +95,7 @@ _UNTRACKABLE: Mapping[type[exp.Expr], str] = {
 }
 
 
-def _with_arguments(tree: exp.Query, arguments: Iterable[Output]) -> exp.Query:
+def _substitute_arguments(tree: exp.Query, arguments: Iterable[OutputColumn]) -> exp.Query:
     """Replace each reference to an argument with a NULL of the argument's type."""
     types = {argument.name: argument.type for argument in arguments}
     for column in list(tree.find_all(exp.Column)):
@@ -102,7 +106,7 @@ def _with_arguments(tree: exp.Query, arguments: Iterable[Output]) -> exp.Query:
 
 
 @lru_cache(maxsize=1_000)
-def parse_query(text: str, place: Place = START, *, fold_quoted: bool = False) -> Query:
+def parse_query(text: str, origin: BodyOrigin = DEFAULT_ORIGIN, *, fold_quoted: bool = False) -> Query:
     """Parse one query.
 
     Args:
@@ -112,7 +116,7 @@ def parse_query(text: str, place: Place = START, *, fold_quoted: bool = False) -
     Raises:
         SqlError: 001003 if the text is not a query, 000002 if it selects from neither a table nor a view.
     """
-    tree = parse(text, place, is_query=True, fold_quoted=fold_quoted)
+    tree = parse(text, origin, is_query=True, fold_quoted=fold_quoted)
     if not isinstance(tree, exp.Query):
-        raise unexpected_start(text, place)
-    return Query(text, tables_of(tree), functions_of(tree), tree, place)
+        raise unexpected_start_error(text, origin)
+    return Query(text, referenced_tables(tree), referenced_functions(tree), tree, origin)

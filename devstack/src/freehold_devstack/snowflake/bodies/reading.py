@@ -16,63 +16,65 @@ from freehold_devstack.snowflake.tokens import Token, TokenKind, tokenize
 
 DIALECT = "snowflake"
 
-_MOST_TOKENS = 10_000
+_MAX_TOKENS = 10_000
 """sqlglot needs minutes to parse a single chain of more tokens than this."""
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class BodyOrigin:
     """Position of a body in its statement, for error messages. Lines are 1-based and positions 0-based."""
 
     line: int = 1
     position: int = 0
 
-    def syntax(self, token: str, line: int, position: int) -> SqlError:
+    def syntax_error(self, token: str, line: int, position: int) -> SqlError:
         """Return a syntax error for a position in the body."""
-        return errors.syntax(token, *self.in_statement(line, position))
+        return errors.syntax(token, *self.to_statement_position(line, position))
 
-    def invalid_identifier(self, name: str, line: int, position: int) -> SqlError:
+    def invalid_identifier_error(self, name: str, line: int, position: int) -> SqlError:
         """Return an invalid identifier error for a position in the body. Line 0 means no position."""
-        return errors.invalid_identifier(name, *(self.in_statement(line, position) if line else ()))
+        return errors.invalid_identifier(name, *(self.to_statement_position(line, position) if line else ()))
 
-    def in_statement(self, line: int, position: int) -> tuple[int, int]:
+    def to_statement_position(self, line: int, position: int) -> tuple[int, int]:
         """Convert a position in the body to a position in the statement."""
         return self.line + line - 1, position + (self.position if line == 1 else 0)
 
 
-START = Place()
+DEFAULT_ORIGIN = BodyOrigin()
 """Origin of a text that is not part of a statement."""
 
 
-def parse(text: str, place: Place, *, is_query: bool, fold_quoted: bool) -> exp.Expr:
+def parse(text: str, origin: BodyOrigin, *, is_query: bool, fold_quoted: bool) -> exp.Expr:
     """Parse the text into a single tree, with identifiers case-folded as in Snowflake."""
     tokens = tokenize(text)
-    if len(tokens) > _MOST_TOKENS:
-        raise errors.unnumbered(f"A query or expression has more than {_MOST_TOKENS} tokens.")
-    if is_query and tokens[0].keyword not in _STARTS:
-        raise unexpected_start(text, place)
-    _check_tokens(tokens, place)
+    if len(tokens) > _MAX_TOKENS:
+        raise errors.unnumbered(f"A query or expression has more than {_MAX_TOKENS} tokens.")
+    if is_query and tokens[0].keyword not in _QUERY_START_KEYWORDS:
+        raise unexpected_start_error(text, origin)
+    _check_tokens(tokens, origin)
     dialect = Dialect.get_or_raise(DIALECT)
     try:
         # Parse expressions as conditions. Otherwise sqlglot could read them as statements or unknown commands.
         trees = dialect.parse(text) if is_query else dialect.parse_into(exp.Condition, text)
     except ParseError as error:
-        found = error.errors[0]
-        raise place.syntax(found["highlight"], found["line"], found["col"] - len(found["highlight"])) from None
+        detail = error.errors[0]
+        raise origin.syntax_error(
+            detail["highlight"], detail["line"], detail["col"] - len(detail["highlight"])
+        ) from None
     except SqlglotError:
-        raise unexpected_start(text, place) from None
+        raise unexpected_start_error(text, origin) from None
     if len(trees) != 1 or trees[0] is None or any(map(_is_incomplete, trees[0].walk())):
-        raise unexpected_start(text, place)
+        raise unexpected_start_error(text, origin)
     for identifier in trees[0].find_all(exp.Identifier):
-        if not identifier.quoted and identifier.name.upper() in _NO_NAMES:
-            raise place.syntax(identifier.name, *position_of(identifier))
+        if not identifier.quoted and identifier.name.upper() in _RESERVED_WORDS:
+            raise origin.syntax_error(identifier.name, *identifier_position(identifier))
         if not identifier.quoted or fold_quoted:
             identifier.set("this", identifier.name.upper())
         identifier.set("quoted", True)
     return trees[0]
 
 
-_STARTS = ("SELECT", "WITH", "(")
+_QUERY_START_KEYWORDS = ("SELECT", "WITH", "(")
 
 
 def _is_incomplete(node: exp.Expr) -> bool:
@@ -94,13 +96,13 @@ def _is_incomplete(node: exp.Expr) -> bool:
     return False
 
 
-def position_of(identifier: exp.Expr) -> tuple[int, int]:
+def identifier_position(identifier: exp.Expr) -> tuple[int, int]:
     """Return the line and position of an identifier, or (0, -1) if it is not in the source text."""
     line, column, start, end = map(identifier.meta_get, ("line", "col", "start", "end"))
     return (line, column - (end - start + 1)) if line else (0, -1)
 
 
-_NO_NAMES = frozenset(
+_RESERVED_WORDS = frozenset(
     phrases("""
         ALL, AND, AS, BETWEEN, BY, CASE, CROSS, DISTINCT, ELSE, FROM, FULL, GROUP, HAVING, IN, INNER, INTERSECT, IS,
         JOIN, LIKE, MINUS, NATURAL, NOT, NULL, ON, OR, ORDER, QUALIFY, SELECT, THEN, UNION, USING, VALUES, WHEN, WHERE,
@@ -110,44 +112,48 @@ _NO_NAMES = frozenset(
 """Keywords that sqlglot accepts as identifiers when they are misplaced."""
 
 
-_UNFINISHED = frozenset({",", *phrases("AS, BY, EXCLUDE, FETCH, FROM, IN, IS, ON, SAMPLE, TABLESAMPLE, USING")})
-_ENDS = frozenset({",", ")", "]", "}", *phrases("FROM, GROUP, HAVING, ORDER, QUALIFY, UNION, WHERE")})
+_NEEDS_OPERAND = frozenset({",", *phrases("AS, BY, EXCLUDE, FETCH, FROM, IN, IS, ON, SAMPLE, TABLESAMPLE, USING")})
+_TERMINATORS = frozenset({",", ")", "]", "}", *phrases("FROM, GROUP, HAVING, ORDER, QUALIFY, UNION, WHERE")})
 
 
-def _check_tokens(tokens: Sequence[Token], place: Place) -> None:
+def _check_tokens(tokens: Sequence[Token], origin: BodyOrigin) -> None:
     """Reject errors that sqlglot ignores: missing operands and a second statement."""
-    for before, token in zip((None, *tokens), tokens, strict=False):
-        headless = token.keyword in {",", "FROM"} and (before is None or before.keyword == "(")
-        ends = token.keyword in _ENDS or token.kind is TokenKind.END
-        if headless or token.keyword == ";" or (ends and before is not None and before.keyword in _UNFINISHED):
-            raise place.syntax(token.text, token.line, token.position)
+    for previous, token in zip((None, *tokens), tokens, strict=False):
+        lacks_left_operand = token.keyword in {",", "FROM"} and (previous is None or previous.keyword == "(")
+        is_terminator = token.keyword in _TERMINATORS or token.kind is TokenKind.END
+        if (
+            lacks_left_operand
+            or token.keyword == ";"
+            or (is_terminator and previous is not None and previous.keyword in _NEEDS_OPERAND)
+        ):
+            raise origin.syntax_error(token.text, token.line, token.position)
 
 
-def unexpected_start(text: str, place: Place) -> SqlError:
+def unexpected_start_error(text: str, origin: BodyOrigin) -> SqlError:
     first = tokenize(text)[0]
-    return place.syntax(first.text, first.line, first.position)
+    return origin.syntax_error(first.text, first.line, first.position)
 
 
-def tables_of(tree: exp.Query) -> tuple[Name, ...]:
+def referenced_tables(tree: exp.Query) -> tuple[Name, ...]:
     """Return the tables and views that a query reads, excluding common table expressions."""
     sources = [source for scope in traverse_scope(tree) for source in scope.sources.values()]
-    found = [source for source in sources if isinstance(source, exp.Table)]
-    for table in found:
+    tables = [source for source in sources if isinstance(source, exp.Table)]
+    for table in tables:
         if isinstance(table.this, exp.Var):
             raise errors.unsupported("SELECT FROM a stage")
-    return distinct(name_of(table) for table in found if isinstance(table.this, exp.Identifier))
+    return distinct(name_parts(table) for table in tables if isinstance(table.this, exp.Identifier))
 
 
-def name_of(named: exp.Column | exp.Table) -> Name:
-    return tuple(part.name for part in named.parts)
+def name_parts(node: exp.Column | exp.Table) -> Name:
+    return tuple(part.name for part in node.parts)
 
 
-def functions_of(tree: exp.Expr) -> tuple[Name, ...]:
+def referenced_functions(tree: exp.Expr) -> tuple[Name, ...]:
     """Return the called functions that are not known built-ins."""
-    return distinct(map(_function, tree.find_all(exp.Anonymous)))
+    return distinct(map(_function_name, tree.find_all(exp.Anonymous)))
 
 
-def _function(call: exp.Anonymous) -> Name:
+def _function_name(call: exp.Anonymous) -> Name:
     name = call.this.name if isinstance(call.this, exp.Identifier) else str(call.this).upper()
     qualifier = call.parent.this if isinstance(call.parent, exp.Dot) and call.parent.expression is call else None
     return (*(part.name for part in qualifier.find_all(exp.Identifier)), name) if qualifier is not None else (name,)

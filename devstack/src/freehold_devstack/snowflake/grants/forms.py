@@ -3,24 +3,26 @@
 from collections.abc import Sequence
 
 from freehold_devstack.snowflake.grants.grantees import Grantee
-from freehold_devstack.snowflake.grants.securables import Existing, FutureObjects
-from freehold_devstack.snowflake.object_type import Form
+from freehold_devstack.snowflake.grants.securables import ExistingSecurable, FutureObjects
+from freehold_devstack.snowflake.object_type import StatementForm
 
-_On = Existing | FutureObjects
+_GrantTarget = ExistingSecurable | FutureObjects
 
 
-def _what(privileges: Sequence[str], on: _On) -> str:
+def _format_privileges_on(privileges: Sequence[str], on: _GrantTarget) -> str:
     return f"{', '.join(privileges) or 'ALL'} ON {on}"
 
 
-def grant_form(privileges: Sequence[str], on: _On, grantee: Grantee, *, grant_option: bool) -> Form:
+def grant_form(privileges: Sequence[str], on: _GrantTarget, grantee: Grantee, *, grant_option: bool) -> StatementForm:
     """Return the form of a GRANT. Empty `privileges` means ALL."""
     option = " WITH GRANT OPTION" if grant_option else ""
-    return Form("GRANT", "", (), f"{_what(privileges, on)} TO {grantee}{option}")
+    return StatementForm("GRANT", "", (), f"{_format_privileges_on(privileges, on)} TO {grantee}{option}")
 
 
-def revoke_form(privileges: Sequence[str], on: _On, grantee: Grantee, *, option_only: bool, cascade: bool) -> Form:
+def revoke_form(
+    privileges: Sequence[str], on: _GrantTarget, grantee: Grantee, *, option_only: bool, cascade: bool
+) -> StatementForm:
     """Return the form of a REVOKE. Empty `privileges` means ALL."""
     option = "GRANT OPTION FOR " if option_only else ""
-    ending = " CASCADE" if cascade else ""
-    return Form("REVOKE", "", (), f"{option}{_what(privileges, on)} FROM {grantee}{ending}")
+    suffix = " CASCADE" if cascade else ""
+    return StatementForm("REVOKE", "", (), f"{option}{_format_privileges_on(privileges, on)} FROM {grantee}{suffix}")

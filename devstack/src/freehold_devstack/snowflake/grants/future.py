@@ -16,15 +16,15 @@ from freehold_devstack.snowflake.grants.privileges import (
     WRITE,
     check_grantee,
     check_kind,
+    default_grantor,
     manages_grants,
-    represented,
 )
 from freehold_devstack.snowflake.grants.securables import FutureObjects
-from freehold_devstack.snowflake.object_type import Form
+from freehold_devstack.snowflake.object_type import StatementForm
 from freehold_devstack.snowflake.parser import phrases
-from freehold_devstack.snowflake.results import DONE, Result
+from freehold_devstack.snowflake.results import DONE, ResultSet
 
-_WITHOUT = frozenset(
+_NO_FUTURE_GRANTS = frozenset(
     phrases("""
         AGGREGATION POLICY, EXTERNAL FUNCTION, IMAGE REPOSITORY, JOIN POLICY, MASKING POLICY, PACKAGES POLICY,
         PROJECTION POLICY, ROW ACCESS POLICY, SESSION POLICY, SNAPSHOT, STORAGE LIFECYCLE POLICY, TAG
@@ -32,7 +32,7 @@ _WITHOUT = frozenset(
 )
 """Kinds that do not support future grants: https://docs.snowflake.com/en/sql-reference/sql/grant-privilege"""
 
-_WITHOUT_OWNERSHIP = frozenset(
+_NO_FUTURE_OWNERSHIP = frozenset(
     phrases("""
         AUTHENTICATION POLICY, EXPERIMENT, GATEWAY, NOTEBOOK, PASSWORD POLICY, PRIVACY POLICY, SERVICE, SNAPSHOT
         POLICY, SNAPSHOT SET, STREAMLIT
@@ -41,22 +41,22 @@ _WITHOUT_OWNERSHIP = frozenset(
 """Kinds that do not support future grants of OWNERSHIP."""
 
 
-def check_type(objects: FutureObjects, privileges: Sequence[str]) -> None:
+def check_future_type(objects: FutureObjects, privileges: Sequence[str]) -> None:
     """Check that the kind supports future grants of these privileges.
 
     Raises:
         SqlError: 999999 for an unsupported kind, 003008 for a privilege that the kind does not have.
     """
     kind = objects.object_type.kind
-    if kind in _WITHOUT or (OWNERSHIP in privileges and kind in _WITHOUT_OWNERSHIP):
+    if kind in _NO_FUTURE_GRANTS or (OWNERSHIP in privileges and kind in _NO_FUTURE_OWNERSHIP):
         raise errors.unnumbered(f"Future grants on objects of type {objects.kind} are not supported.")
     check_kind([privilege for privilege in privileges if privilege != OWNERSHIP], objects)
 
 
-def may_grant(context: Context, container: CatalogObject) -> bool:
+def may_grant_future(context: Context, container: CatalogObject) -> bool:
     """Return True if the session may manage future grants in the container."""
     managed = container.kind == "SCHEMA" and bool(container.properties.get("MANAGED ACCESS"))
-    return manages_grants(context) or (managed and context.authority.owns(container))
+    return manages_grants(context) or (managed and context.authorizer.owns(container))
 
 
 def check_future_grantee(context: Context, container: CatalogObject, grantee: CatalogObject) -> None:
@@ -70,7 +70,7 @@ def check_future_grantee(context: Context, container: CatalogObject, grantee: Ca
         return
     check_grantee(context, container, grantee, ())
     context.require(USAGE, context.catalog[grantee.parent])
-    if shares.is_in_a_share(context, grantee):
+    if shares.is_granted_to_share(context, grantee):
         raise errors.unnumbered("Cannot grant future grants to a database role that is granted to a share.")
 
 
@@ -88,7 +88,7 @@ class _FuturePrivileges:
     grantee: Grantee
 
     @property
-    def _wanted(self) -> list[str]:
+    def _effective_privileges(self) -> list[str]:
         return list(self.privileges) or sorted(self.objects.privileges)
 
 
@@ -99,22 +99,22 @@ class GrantFuture(_FuturePrivileges):
     grant_option: bool
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         return grant_form(self.privileges, self.objects, self.grantee, grant_option=self.grant_option)
 
-    def execute(self, context: Context) -> Result:
-        check_type(self.objects, self.privileges)
+    def execute(self, context: Context) -> ResultSet:
+        check_future_type(self.objects, self.privileges)
         container = self.objects.scope.resolve(context, "GRANT")
         grantee = self.grantee.resolve(context, "GRANT")
-        if not may_grant(context, container):
-            raise errors.grant_refused()
+        if not may_grant_future(context, container):
+            raise errors.grant_denied()
         check_future_grantee(context, container, grantee)
-        if self.objects.kind == "STAGE" and WRITE in self._wanted:
-            held = {grant.privilege for grant in future_instances(context, container, self.objects, grantee)}
-            if READ not in held.union(self._wanted):
+        if self.objects.kind == "STAGE" and WRITE in self._effective_privileges:
+            granted = {grant.privilege for grant in find_future_grants(context, container, self.objects, grantee)}
+            if READ not in granted.union(self._effective_privileges):
                 raise errors.unnumbered("A future grant of WRITE on stages takes one of READ.")
-        for privilege in self._wanted:
-            add_future(context, container, self.objects, grantee, privilege, grant_option=self.grant_option)
+        for privilege in self._effective_privileges:
+            add_future_grant(context, container, self.objects, grantee, privilege, grant_option=self.grant_option)
         return DONE
 
 
@@ -129,24 +129,29 @@ class RevokeFuture(_FuturePrivileges):
     cascade: bool
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         return revoke_form(
             self.privileges, self.objects, self.grantee, option_only=self.option_only, cascade=self.cascade
         )
 
-    def execute(self, context: Context) -> Result:
-        check_type(self.objects, self.privileges)
+    def execute(self, context: Context) -> ResultSet:
+        check_future_type(self.objects, self.privileges)
         container = self.objects.scope.resolve(context, "REVOKE")
         grantee = self.grantee.resolve(context, "REVOKE")
-        if not may_grant(context, container):
-            raise errors.revoke_refused()
+        if not may_grant_future(context, container):
+            raise errors.revoke_denied()
         _check_grantee_kind(grantee.kind)
-        held = future_instances(context, container, self.objects, grantee)
-        left = {grant.privilege for grant in held}.difference(self._wanted)
-        if self.objects.kind == "STAGE" and READ in self._wanted and WRITE in left and not self.option_only:
+        granted = find_future_grants(context, container, self.objects, grantee)
+        remaining = {grant.privilege for grant in granted}.difference(self._effective_privileges)
+        if (
+            self.objects.kind == "STAGE"
+            and READ in self._effective_privileges
+            and WRITE in remaining
+            and not self.option_only
+        ):
             raise errors.stage_order()
-        for grant in held:
-            if grant.privilege not in self._wanted:
+        for grant in granted:
+            if grant.privilege not in self._effective_privileges:
                 continue
             if self.option_only:
                 context.catalog.grant(replace(grant, grant_option=False))
@@ -155,7 +160,7 @@ class RevokeFuture(_FuturePrivileges):
         return DONE
 
 
-def future_instances(
+def find_future_grants(
     context: Context, container: CatalogObject, objects: FutureObjects, grantee: CatalogObject | None = None
 ) -> list[Grant]:
     """Return the container's future grants on a kind, optionally only those to one grantee."""
@@ -166,7 +171,7 @@ def future_instances(
     ]
 
 
-def add_future(
+def add_future_grant(
     context: Context,
     container: CatalogObject,
     objects: FutureObjects,
@@ -176,10 +181,12 @@ def add_future(
     grant_option: bool = False,
 ) -> None:
     """Store a future grant. An existing one is unchanged, except that it may gain the grant option."""
-    known = [grant for grant in future_instances(context, container, objects, grantee) if grant.privilege == privilege]
-    if not known:
-        by, kind = represented(context, container), objects.object_type.kind
-        context.catalog.grant(Grant(privilege, container.id, grantee.id, by, context.now, grant_option, kind))
-    for grant in known:
+    existing = [
+        grant for grant in find_future_grants(context, container, objects, grantee) if grant.privilege == privilege
+    ]
+    if not existing:
+        grantor_id, kind = default_grantor(context, container), objects.object_type.kind
+        context.catalog.grant(Grant(privilege, container.id, grantee.id, grantor_id, context.now, grant_option, kind))
+    for grant in existing:
         if grant_option and not grant.grant_option:
             context.catalog.grant(replace(grant, grant_option=True))

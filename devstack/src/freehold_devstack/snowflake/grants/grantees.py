@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.parser import Name, Parser, print_name
+from freehold_devstack.snowflake.parser import Name, Parser, format_name
 
 ROLE, DATABASE_ROLE, USER, SHARE = "ROLE", "DATABASE ROLE", "USER", "SHARE"
 KINDS = (DATABASE_ROLE, ROLE, USER, SHARE)
@@ -19,7 +19,7 @@ class Grantee:
     name: Name
 
     def __str__(self) -> str:
-        return f"{self.kind} {print_name(self.name)}"
+        return f"{self.kind} {format_name(self.name)}"
 
     def resolve(self, context: Context, verb: str) -> CatalogObject:
         """Return the grantee object. It need not be visible to the session, but a database role's database must be.
@@ -31,10 +31,10 @@ class Grantee:
         parent = context.catalog.account
         if object_type is not None:
             parent = context.container(object_type, self.name, verb)
-        found = context.catalog.find(self.kind, self.name[-1], parent.id)
-        if found is None:
+        grantee = context.catalog.find(self.kind, self.name[-1], parent.id)
+        if grantee is None:
             raise context.missing_in(parent, self.kind, self.name[-1])
-        return found
+        return grantee
 
 
 def parse_grantee(parser: Parser, *kinds: str) -> Grantee:

@@ -17,158 +17,168 @@ from freehold_devstack.snowflake.grants.privileges import (
     check_grantee,
     check_kind,
     check_stage,
-    grantable,
-    grantor,
+    find_grantor,
+    grantable_privileges,
     is_reserved_to_roles,
-    revocable,
+    revocable_grants,
 )
-from freehold_devstack.snowflake.grants.securables import AllObjects, Existing
-from freehold_devstack.snowflake.object_type import Form
-from freehold_devstack.snowflake.results import DONE, Result, status
+from freehold_devstack.snowflake.grants.securables import AllObjects, ExistingSecurable
+from freehold_devstack.snowflake.object_type import StatementForm
+from freehold_devstack.snowflake.results import DONE, ResultSet, status
 
-_NEVER_IN_BULK = frozenset({"PIPE", "TAG", "MASKING_POLICY"})
+_NO_BULK_GRANTS = frozenset({"PIPE", "TAG", "MASKING_POLICY"})
 
 
 @dataclass(frozen=True)
-class _Privileges:
+class _PrivilegeStatement:
     """Fields shared by GRANT and REVOKE. Empty `privileges` means ALL."""
 
     privileges: Sequence[str]
-    securable: Existing
+    securable: ExistingSecurable
     grantee: Grantee
 
-    def _wanted(self, context: Context, obj: CatalogObject) -> list[str]:
+    def _effective_privileges(self, context: Context, obj: CatalogObject) -> list[str]:
         """Return the privileges for one object, with ALL expanded. IMPORTED PRIVILEGES is stored as USAGE."""
         if self.privileges:
             return [USAGE if privilege == IMPORTED else privilege for privilege in self.privileges]
-        every = sorted(grantable(context, obj))
-        return every if self.grantee.kind != USER else [each for each in every if not is_reserved_to_roles(each)]
+        all_privileges = sorted(grantable_privileges(context, obj))
+        return (
+            all_privileges
+            if self.grantee.kind != USER
+            else [each for each in all_privileges if not is_reserved_to_roles(each)]
+        )
 
     def _check_bulk(self, verb: str) -> None:
-        if isinstance(self.securable, AllObjects) and self.securable.kind in _NEVER_IN_BULK:
+        if isinstance(self.securable, AllObjects) and self.securable.kind in _NO_BULK_GRANTS:
             raise errors.bulk_restricted(verb, self.securable.kind, self.grantee.kind)
 
-    def _counted(self, objects: int) -> Result:
+    def _affected_result(self, objects: int) -> ResultSet:
         return status(f"Statement executed successfully. {objects} objects affected.")
 
 
 @dataclass(frozen=True)
-class GrantPrivileges(_Privileges):
+class GrantPrivileges(_PrivilegeStatement):
     """GRANT <privileges> ON <securable> TO <grantee> [WITH GRANT OPTION]."""
 
     grant_option: bool
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         return grant_form(self.privileges, self.securable, self.grantee, grant_option=self.grant_option)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         self._check_bulk("grant")
         check_kind(self.privileges, self.securable)
         objects = self.securable.resolve(context, "GRANT")
         grantee = self.grantee.resolve(context, "GRANT")
         if grantee.kind == SHARE:
             shares.check_form(context, grantee, self.securable, self.privileges)
-        refused: set[str] = set()
+        denied: set[str] = set()
         permitted = False
         for obj in objects:
-            refusals = self._grant(context, obj, grantee)
-            permitted |= len(refusals) < len(self._wanted(context, obj))
-            refused |= refusals
-        if refused:
-            raise errors.grant_partial(refused) if permitted else errors.grant_refused()
-        return self._counted(len(objects)) if isinstance(self.securable, AllObjects) else DONE
+            denied_on_object = self._grant(context, obj, grantee)
+            permitted |= len(denied_on_object) < len(self._effective_privileges(context, obj))
+            denied |= denied_on_object
+        if denied:
+            raise errors.grant_partial(denied) if permitted else errors.grant_denied()
+        return self._affected_result(len(objects)) if isinstance(self.securable, AllObjects) else DONE
 
     def _grant(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
         """Grant on one object and return the privileges that the session may not grant."""
-        wanted = self._wanted(context, obj)
+        requested = self._effective_privileges(context, obj)
         check_imported(context, obj, self.privileges, "Grant")
-        check_stage(context, obj, wanted)
-        check_grantee(context, obj, grantee, wanted)
-        if obj.kind == "STAGE" and WRITE in wanted and READ not in {*wanted, *_held(context, obj, grantee)}:
+        check_stage(context, obj, requested)
+        check_grantee(context, obj, grantee, requested)
+        if (
+            obj.kind == "STAGE"
+            and WRITE in requested
+            and READ not in {*requested, *_held_privileges(context, obj, grantee)}
+        ):
             raise errors.unnumbered("READ must be granted on an internal stage before WRITE.")
-        refused = set()
-        for privilege in sorted(wanted, key=lambda each: (each != USAGE, each)):
-            by = grantor(context, obj, privilege)
-            if by is None:
-                refused.add(privilege)
+        denied = set()
+        for privilege in sorted(requested, key=lambda each: (each != USAGE, each)):
+            grantor_id = find_grantor(context, obj, privilege)
+            if grantor_id is None:
+                denied.add(privilege)
                 continue
             if grantee.kind == SHARE:
-                shares.check(context, grantee, obj, privilege)
-            grant = Grant(privilege, obj.id, grantee.id, by, context.now, grant_option=self.grant_option)
-            records.add(context, grant)
-        return refused
+                shares.check_shareable(context, grantee, obj, privilege)
+            grant = Grant(privilege, obj.id, grantee.id, grantor_id, context.now, grant_option=self.grant_option)
+            records.add_grant(context, grant)
+        return denied
 
 
 @dataclass(frozen=True)
-class RevokePrivileges(_Privileges):
+class RevokePrivileges(_PrivilegeStatement):
     """REVOKE [GRANT OPTION FOR] <privileges> ON <securable> FROM <grantee> [RESTRICT | CASCADE]."""
 
     option_only: bool
     cascade: bool
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         return revoke_form(
             self.privileges, self.securable, self.grantee, option_only=self.option_only, cascade=self.cascade
         )
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         self._check_bulk("revoke")
         check_kind(self.privileges, self.securable)
         objects = self.securable.resolve(context, "REVOKE")
         grantee = self.grantee.resolve(context, "REVOKE")
-        refused: set[str] = set()
-        outcomes: list[records.Outcome] = []
+        denied: set[str] = set()
+        outcomes: list[records.RevokeCounts] = []
         permitted = False
         for obj in objects:
             check_imported(context, obj, self.privileges, "Revoke")
             check_stage(context, obj, self.privileges)
-            refusals = self._refusals(context, obj, grantee)
-            permitted |= len(refusals) < len(self._wanted(context, obj))
-            refused |= refusals
-            outcomes.append(self._revoke(context, obj, grantee, refusals))
-        if refused:
-            raise errors.revoke_partial(refused) if permitted else errors.revoke_refused()
+            denied_on_object = self._denied_privileges(context, obj, grantee)
+            permitted |= len(denied_on_object) < len(self._effective_privileges(context, obj))
+            denied |= denied_on_object
+            outcomes.append(self._revoke(context, obj, grantee, denied_on_object))
+        if denied:
+            raise errors.revoke_partial(denied) if permitted else errors.revoke_denied()
         if skipped := sum(outcome.skipped for outcome in outcomes):
             raise errors.dependents_skipped(sum(outcome.revoked for outcome in outcomes), skipped)
-        return self._counted(sum(outcome.revoked > 0 for outcome in outcomes))
+        return self._affected_result(sum(outcome.revoked > 0 for outcome in outcomes))
 
-    def _refusals(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
+    def _denied_privileges(self, context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
         """Return the privileges that the session may not revoke, because it neither granted them nor may grant them."""
-        own = {grant.privilege for grant in revocable(context, obj, _instances(context, obj, grantee))}
+        revocable_privileges = {
+            grant.privilege for grant in revocable_grants(context, obj, _grants_to_grantee(context, obj, grantee))
+        }
         return {
             privilege
-            for privilege in self._wanted(context, obj)
-            if privilege not in own and grantor(context, obj, privilege) is None
+            for privilege in self._effective_privileges(context, obj)
+            if privilege not in revocable_privileges and find_grantor(context, obj, privilege) is None
         }
 
     def _revoke(
-        self, context: Context, obj: CatalogObject, grantee: CatalogObject, refused: set[str]
-    ) -> records.Outcome:
-        wanted = set(self._wanted(context, obj)) - refused
-        held = _held(context, obj, grantee)
-        if obj.kind == "STAGE" and READ in wanted and WRITE in held - wanted and not self.option_only:
+        self, context: Context, obj: CatalogObject, grantee: CatalogObject, denied: set[str]
+    ) -> records.RevokeCounts:
+        requested = set(self._effective_privileges(context, obj)) - denied
+        held = _held_privileges(context, obj, grantee)
+        if obj.kind == "STAGE" and READ in requested and WRITE in held - requested and not self.option_only:
             raise errors.unnumbered("WRITE must be revoked on an internal stage before READ.")
-        instances = [grant for grant in _instances(context, obj, grantee) if grant.privilege in wanted]
-        taken = revocable(context, obj, instances)
-        outcome = records.take(context, obj, taken, option_only=self.option_only, cascade=self.cascade)
-        if grantee.kind == SHARE and obj.kind == "DATABASE" and USAGE in wanted:
-            shares.withdraw(context, grantee, obj)
+        grants = [grant for grant in _grants_to_grantee(context, obj, grantee) if grant.privilege in requested]
+        to_revoke = revocable_grants(context, obj, grants)
+        outcome = records.revoke_grants(context, obj, to_revoke, option_only=self.option_only, cascade=self.cascade)
+        if grantee.kind == SHARE and obj.kind == "DATABASE" and USAGE in requested:
+            shares.revoke_database(context, grantee, obj)
         return outcome
 
 
-def _instances(context: Context, obj: CatalogObject, grantee: CatalogObject) -> list[Grant]:
+def _grants_to_grantee(context: Context, obj: CatalogObject, grantee: CatalogObject) -> list[Grant]:
     return [grant for grant in context.catalog.grants_on(obj) if grant.to == grantee.id]
 
 
-def _held(context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
-    return {grant.privilege for grant in _instances(context, obj, grantee)}
+def _held_privileges(context: Context, obj: CatalogObject, grantee: CatalogObject) -> set[str]:
+    return {grant.privilege for grant in _grants_to_grantee(context, obj, grantee)}
 
 
 def check_imported(context: Context, obj: CatalogObject, privileges: Sequence[str], verb: str) -> None:
     """Check that IMPORTED PRIVILEGES is used on imported databases only, and that nothing else is granted on them."""
-    imported = any(shares.is_imported(step) for step in context.catalog.lineage(obj))
+    imported = any(shares.is_imported(ancestor) for ancestor in context.catalog.lineage(obj))
     wants_imported = IMPORTED in privileges
     if imported and obj.kind != "DATABASE":
         raise errors.imported_object(verb)

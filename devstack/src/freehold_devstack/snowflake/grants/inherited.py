@@ -11,20 +11,20 @@ from freehold_devstack.snowflake.grants.grantees import DATABASE_ROLE, ROLE, Gra
 from freehold_devstack.snowflake.grants.privileges import (
     check_grantee,
     check_kind,
+    default_grantor,
     manages_grants,
     parse_privileges,
-    represented,
 )
 from freehold_devstack.snowflake.grants.securables import AllObjects, parse_securable
-from freehold_devstack.snowflake.object_type import Form, Statement
-from freehold_devstack.snowflake.object_types import Types
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.object_types import TypeRegistry
 from freehold_devstack.snowflake.parser import Parser
-from freehold_devstack.snowflake.results import DONE, Result
+from freehold_devstack.snowflake.results import DONE, ResultSet
 
 _PREPOSITIONS = {"GRANT": "TO", "REVOKE": "FROM"}
 
 
-def is_enabled(context: Context) -> bool:
+def inherited_grants_enabled(context: Context) -> bool:
     """Return True if the account has enabled inherited grants."""
     return context.parameter(context.catalog.account, "FEATURE_RBAC_INHERITED_GRANTS").value == "ENABLED"
 
@@ -35,7 +35,7 @@ def is_inherited(grant: Grant) -> bool:
 
 
 @dataclass(frozen=True)
-class Inherited:
+class InheritedGrantStatement:
     """{ GRANT | REVOKE } INHERITED <privileges> ON ALL <plural> IN <scope> { TO | FROM } [DATABASE] ROLE <role>."""
 
     verb: str
@@ -44,30 +44,38 @@ class Inherited:
     grantee: Grantee
 
     @property
-    def form(self) -> Form:
-        what = f"{INHERITED}{', '.join(self.privileges) or 'ALL'} ON {self.objects}"
-        return Form(self.verb, "", (), f"{what} {_PREPOSITIONS[self.verb]} {self.grantee}")
+    def form(self) -> StatementForm:
+        clause = f"{INHERITED}{', '.join(self.privileges) or 'ALL'} ON {self.objects}"
+        return StatementForm(self.verb, "", (), f"{clause} {_PREPOSITIONS[self.verb]} {self.grantee}")
 
-    def execute(self, context: Context) -> Result:
-        if not is_enabled(context):
+    def execute(self, context: Context) -> ResultSet:
+        if not inherited_grants_enabled(context):
             raise errors.unsupported("INHERITED GRANTS")
         check_kind(self.privileges, self.objects)
         container = self.objects.scope.resolve(context, self.verb)
         grantee = self.grantee.resolve(context, self.verb)
         if not manages_grants(context):
-            raise errors.grant_refused() if self.verb == "GRANT" else errors.revoke_refused()
+            raise errors.grant_denied() if self.verb == "GRANT" else errors.revoke_denied()
         check_grantee(context, container, grantee, ())
-        kind, by, catalog = INHERITED + self.objects.object_type.kind, represented(context, container), context.catalog
-        held = {it.privilege: it for it in catalog.future_grants(container) if (it.future, it.to) == (kind, grantee.id)}
+        kind, grantor_id, catalog = (
+            INHERITED + self.objects.object_type.kind,
+            default_grantor(context, container),
+            context.catalog,
+        )
+        existing = {
+            grant.privilege: grant
+            for grant in catalog.future_grants(container)
+            if (grant.future, grant.to) == (kind, grantee.id)
+        }
         for privilege in sorted({*self.privileges} or self.objects.privileges):
-            if self.verb == "GRANT" and privilege not in held:
-                catalog.grant(Grant(privilege, container.id, grantee.id, by, context.now, future=kind))
-            elif self.verb == "REVOKE" and privilege in held:
-                catalog.revoke(held[privilege])
+            if self.verb == "GRANT" and privilege not in existing:
+                catalog.grant(Grant(privilege, container.id, grantee.id, grantor_id, context.now, future=kind))
+            elif self.verb == "REVOKE" and privilege in existing:
+                catalog.revoke(existing[privilege])
         return DONE
 
 
-def parse_inherited(verb: str, parser: Parser, types: Types) -> Statement:
+def parse_inherited(verb: str, parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of GRANT INHERITED or REVOKE INHERITED."""
     start = parser.token
     privileges = parse_privileges(parser, types)
@@ -75,4 +83,4 @@ def parse_inherited(verb: str, parser: Parser, types: Types) -> Statement:
     if OWNERSHIP in privileges or not isinstance(objects, AllObjects):
         raise parser.unexpected(start)
     parser.expect(_PREPOSITIONS[verb])
-    return Inherited(verb, privileges, objects, parse_grantee(parser, ROLE, DATABASE_ROLE))
+    return InheritedGrantStatement(verb, privileges, objects, parse_grantee(parser, ROLE, DATABASE_ROLE))

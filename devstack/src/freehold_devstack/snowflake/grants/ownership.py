@@ -8,23 +8,29 @@ from freehold_devstack.snowflake.catalog import ROLE_KINDS, CatalogObject, Grant
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.errors import SqlError
 from freehold_devstack.snowflake.grants.future import (
-    add_future,
+    add_future_grant,
     check_future_grantee,
-    check_type,
-    future_instances,
-    may_grant,
+    check_future_type,
+    find_future_grants,
+    may_grant_future,
 )
 from freehold_devstack.snowflake.grants.grantees import DATABASE_ROLE, ROLE, SHARE, Grantee
 from freehold_devstack.snowflake.grants.privileges import managed_schema, manages_grants
-from freehold_devstack.snowflake.grants.securables import Account, AllObjects, Existing, FutureObjects, Securable
-from freehold_devstack.snowflake.object_type import Form
-from freehold_devstack.snowflake.results import DONE, Result, status
+from freehold_devstack.snowflake.grants.securables import (
+    AccountSecurable,
+    AllObjects,
+    ExistingSecurable,
+    FutureObjects,
+    Securable,
+)
+from freehold_devstack.snowflake.object_type import StatementForm
+from freehold_devstack.snowflake.results import DONE, ResultSet, status
 
-TARGET_IS_ACTIVE = "2026_07"
+ACTIVE_TARGET_BUNDLE = "2026_07"
 """From this bundle on, the new owner must be active in the session unless the session has MANAGE GRANTS."""
 
-_NEVER_TRANSFERRED = frozenset({SHARE})
-_NEVER_IN_BULK = frozenset({"PIPE"})
+_NOT_TRANSFERABLE = frozenset({SHARE})
+_NO_BULK_TRANSFER = frozenset({"PIPE"})
 
 
 @dataclass(frozen=True)
@@ -36,31 +42,31 @@ class GrantOwnership:
     current_grants: str | None
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         clause = "" if self.current_grants is None else f" {self.current_grants} CURRENT GRANTS"
-        return Form("GRANT", "", (), f"OWNERSHIP ON {self.securable} TO {self.grantee}{clause}")
+        return StatementForm("GRANT", "", (), f"OWNERSHIP ON {self.securable} TO {self.grantee}{clause}")
 
-    def execute(self, context: Context) -> Result:
-        if isinstance(self.securable, Account):
+    def execute(self, context: Context) -> ResultSet:
+        if isinstance(self.securable, AccountSecurable):
             raise errors.wrong_privilege(self.securable.kind, OWNERSHIP)
         if isinstance(self.securable, FutureObjects):
             return self._grant_future(context, self.securable)
-        if isinstance(self.securable, AllObjects) and self.securable.kind in _NEVER_IN_BULK:
+        if isinstance(self.securable, AllObjects) and self.securable.kind in _NO_BULK_TRANSFER:
             raise errors.bulk_restricted("grant", self.securable.kind, self.grantee.kind)
         objects = self.securable.resolve(context, "GRANT")
-        role = self._role(context)
-        for moved, obj in enumerate(objects):
+        role = self._resolve_new_owner(context)
+        for transferred, obj in enumerate(objects):
             try:
                 self._transfer(context, obj, role)
             except SqlError as error:
                 # Transfers made before the first failure are not rolled back.
-                error.keeps_changes = moved > 0
+                error.keeps_changes = transferred > 0
                 raise
         if isinstance(self.securable, AllObjects):
             return status(f"Statement executed successfully. {len(objects)} objects affected.")
         return DONE
 
-    def _role(self, context: Context) -> CatalogObject:
+    def _resolve_new_owner(self, context: Context) -> CatalogObject:
         role = self.grantee.resolve(context, "GRANT")
         if role.kind not in ROLE_KINDS:
             raise errors.unnumbered(f"OWNERSHIP can't be granted to a {role.kind.lower()}.")
@@ -68,47 +74,49 @@ class GrantOwnership:
 
     # --- Future objects ---
 
-    def _grant_future(self, context: Context, objects: FutureObjects) -> Result:
+    def _grant_future(self, context: Context, objects: FutureObjects) -> ResultSet:
         if self.current_grants == "REVOKE":
             raise errors.unnumbered("REVOKE CURRENT GRANTS can't be combined with future objects.")
-        check_type(objects, [OWNERSHIP])
+        check_future_type(objects, [OWNERSHIP])
         container = objects.scope.resolve(context, "GRANT")
-        role = self._role(context)
-        if not may_grant(context, container):
-            raise errors.grant_refused()
+        role = self._resolve_new_owner(context)
+        if not may_grant_future(context, container):
+            raise errors.grant_denied()
         check_future_grantee(context, container, role)
         if container.properties.get("MANAGED ACCESS"):
             _check_subordinate(context, container, role)
-        for grant in future_instances(context, container, objects):
+        for grant in find_future_grants(context, container, objects):
             if grant.privilege == OWNERSHIP and grant.to != role.id:
                 raise errors.future_ownership(objects.kind)
-        add_future(context, container, objects, role, OWNERSHIP)
+        add_future_grant(context, container, objects, role, OWNERSHIP)
         return DONE
 
     # --- Existing objects ---
 
     def _transfer(self, context: Context, obj: CatalogObject, role: CatalogObject) -> None:
-        self._check(context, obj, role)
+        self._check_transfer(context, obj, role)
         if obj.owner == role.id:
             return
-        self._settle_grants(context, obj, role)
-        changed = context.types[obj.kind].lifecycle.owner_changing(context, obj)
+        self._handle_current_grants(context, obj, role)
+        changed = context.types[obj.kind].lifecycle.before_owner_change(context, obj)
         context.catalog.update(context.catalog[obj.id], replace(changed, owner=role.id))
 
-    def _check(self, context: Context, obj: CatalogObject, role: CatalogObject) -> None:
+    def _check_transfer(self, context: Context, obj: CatalogObject, role: CatalogObject) -> None:
         if obj.owner is None and obj.kind == ROLE:
             raise errors.system_role(obj.name, "GRANT")
-        if obj.owner is None or obj.kind in _NEVER_TRANSFERRED:
-            raise errors.unnumbered(f"Ownership of {obj.kind} '{context.print_path(obj)}' can't be transferred.")
-        inside = {step.id for step in context.catalog.lineage(obj)} - {obj.id}
-        if role.kind == DATABASE_ROLE and role.parent not in inside:
+        if obj.owner is None or obj.kind in _NOT_TRANSFERABLE:
+            raise errors.unnumbered(f"Ownership of {obj.kind} '{context.format_path(obj)}' can't be transferred.")
+        ancestor_ids = {ancestor.id for ancestor in context.catalog.lineage(obj)} - {obj.id}
+        if role.kind == DATABASE_ROLE and role.parent not in ancestor_ids:
             raise errors.unnumbered(
-                f"Database role '{context.print_path(role)}' can only own what is in its own database."
+                f"Database role '{context.format_path(role)}' can only own what is in its own database."
             )
-        schema, manages = managed_schema(context, obj), manages_grants(context)
-        if not (manages or context.authority.owns(obj if schema is None else schema)):
-            raise errors.grant_refused()
-        if context.bundle(TARGET_IS_ACTIVE) and not (manages or role.id in context.authority.roles):
+        schema, has_manage_grants = managed_schema(context, obj), manages_grants(context)
+        if not (has_manage_grants or context.authorizer.owns(obj if schema is None else schema)):
+            raise errors.grant_denied()
+        if context.bundle_enabled(ACTIVE_TARGET_BUNDLE) and not (
+            has_manage_grants or role.id in context.authorizer.roles
+        ):
             raise errors.unnumbered(
                 f"{obj.kind} ownership can only be transferred to a role that is activated in the current session "
                 "or by a role with account-level MANAGE GRANTS."
@@ -122,17 +130,17 @@ class GrantOwnership:
                 "Future grants of OWNERSHIP in a managed access schema must be revoked before it is transferred."
             )
 
-    def _settle_grants(self, context: Context, obj: CatalogObject, new_owner: CatalogObject) -> None:
+    def _handle_current_grants(self, context: Context, obj: CatalogObject, new_owner: CatalogObject) -> None:
         """Apply COPY or REVOKE CURRENT GRANTS. Without either clause, a role keeps its grantees."""
         grants = [grant for grant in context.catalog.grants_on(obj) if grant.by is not None]
         match self.current_grants:
             case None if grants and obj.kind not in ROLE_KINDS:
                 first = min(grants, key=lambda grant: (context.catalog[grant.to].name, grant.privilege))
-                raise errors.dependent_grant(first.privilege, context.print_path(obj), context.catalog[first.to].name)
+                raise errors.dependent_grant(first.privilege, context.format_path(obj), context.catalog[first.to].name)
             case "REVOKE":
                 self._revoke_grants(context, obj, grants)
-            case "COPY" if not (manages_grants(context) or new_owner.id in context.authority.roles):
-                raise errors.grant_refused()
+            case "COPY" if not (manages_grants(context) or new_owner.id in context.authorizer.roles):
+                raise errors.grant_denied()
             case keyword:
                 for grant in grants:
                     if keyword == "COPY":
@@ -150,7 +158,7 @@ def _check_subordinate(context: Context, schema: CatalogObject, role: CatalogObj
     """Check that the role is subordinate to the schema owner, as a managed access schema requires."""
     if schema.owner is None or role.id not in context.catalog.inherited_roles(schema.owner):
         raise errors.unnumbered(
-            f"Ownership of objects in managed access schema '{context.print_path(schema)}' can only be transferred to "
+            f"Ownership of objects in managed access schema '{context.format_path(schema)}' can only be transferred to "
             "a subordinate role of the schema owner."
         )
 
@@ -159,14 +167,14 @@ def _check_subordinate(context: Context, schema: CatalogObject, role: CatalogObj
 class RevokeOwnership:
     """REVOKE OWNERSHIP ON <securable> FROM <role>. Always fails."""
 
-    securable: Existing
+    securable: ExistingSecurable
     grantee: Grantee
 
     @property
-    def form(self) -> Form:
-        return Form("REVOKE", "", (), f"OWNERSHIP ON {self.securable} FROM {self.grantee}")
+    def form(self) -> StatementForm:
+        return StatementForm("REVOKE", "", (), f"OWNERSHIP ON {self.securable} FROM {self.grantee}")
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         self.securable.resolve(context, "REVOKE")
         self.grantee.resolve(context, "REVOKE")
-        raise errors.unnumbered("OWNERSHIP can only be transferred.", family=errors.EXECUTION)
+        raise errors.unnumbered("OWNERSHIP can only be transferred.", prefix=errors.EXECUTION)

@@ -11,11 +11,11 @@ from freehold_devstack.snowflake.grants.privileges import IMPORTED, check_kind, 
 from freehold_devstack.snowflake.grants.roles import GrantRole, RevokeRole
 from freehold_devstack.snowflake.grants.securables import FutureObjects, parse_securable
 from freehold_devstack.snowflake.object_type import Statement
-from freehold_devstack.snowflake.object_types import Types
+from freehold_devstack.snowflake.object_types import TypeRegistry
 from freehold_devstack.snowflake.parser import Parser
 
 
-def parse_grant(parser: Parser, types: Types) -> Statement:
+def parse_grant(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of a GRANT statement."""
     if parser.accept("INHERITED"):
         return parse_inherited("GRANT", parser, types)
@@ -34,11 +34,11 @@ def parse_grant(parser: Parser, types: Types) -> Statement:
         return GrantFuture(privileges, securable, grantee, _parse_grant_option(parser, grantee))
     if IMPORTED in privileges:
         check_kind(privileges, securable)
-        return GrantPrivileges(privileges, securable, _only_role(grantee), grant_option=False)
-    return GrantPrivileges(privileges, securable, grantee, _parse_grant_option(parser, grantee, users=True))
+        return GrantPrivileges(privileges, securable, _require_role_or_user(grantee), grant_option=False)
+    return GrantPrivileges(privileges, securable, grantee, _parse_grant_option(parser, grantee, allow_users=True))
 
 
-def parse_revoke(parser: Parser, types: Types) -> Statement:
+def parse_revoke(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of a REVOKE statement."""
     if parser.accept("INHERITED"):
         return parse_inherited("REVOKE", parser, types)
@@ -74,26 +74,26 @@ def _parse_role_grantee(parser: Parser, role: Grantee) -> Grantee:
 def _parse_privilege_grantee(parser: Parser, preposition: str) -> Grantee:
     parser.expect(preposition)
     kinds = (DATABASE_ROLE, ROLE, USER, SHARE)
-    if any(parser.at(*words.split()) for words in (*kinds, "APPLICATION")):
+    if any(parser.at(*kind.split()) for kind in (*kinds, "APPLICATION")):
         return parse_grantee(parser, *kinds)
     return Grantee(ROLE, (parser.identifier(),))
 
 
-def _only_role(grantee: Grantee) -> Grantee:
+def _require_role_or_user(grantee: Grantee) -> Grantee:
     if grantee.kind not in {ROLE, USER}:
         raise errors.unnumbered(f"{IMPORTED} can't be granted to a {grantee.kind.lower()}.")
     return grantee
 
 
-def _parse_grant_option(parser: Parser, grantee: Grantee, *, users: bool = False) -> bool:
-    allowed = grantee.kind in {ROLE, DATABASE_ROLE} or (users and grantee.kind == USER)
+def _parse_grant_option(parser: Parser, grantee: Grantee, *, allow_users: bool = False) -> bool:
+    allowed = grantee.kind in {ROLE, DATABASE_ROLE} or (allow_users and grantee.kind == USER)
     return allowed and parser.accept("WITH", "GRANT", "OPTION")
 
 
 def _parse_current_grants(parser: Parser) -> str | None:
     if parser.at_end():
         return None
-    keyword = parser.choose("COPY", "REVOKE")
+    keyword = parser.expect_one_of("COPY", "REVOKE")
     parser.expect("CURRENT", "GRANTS")
     return keyword
 

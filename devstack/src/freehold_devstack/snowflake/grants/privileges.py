@@ -7,23 +7,23 @@ from freehold_devstack.snowflake.access import ACCOUNT_PRIVILEGES, OWNERSHIP, RE
 from freehold_devstack.snowflake.catalog import ACCOUNT_ID, CatalogObject, Grant
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.grants.grantees import DATABASE_ROLE, ROLE, SHARE, USER
-from freehold_devstack.snowflake.grants.securables import Existing, FutureObjects
-from freehold_devstack.snowflake.object_types import Types
+from freehold_devstack.snowflake.grants.securables import ExistingSecurable, FutureObjects
+from freehold_devstack.snowflake.object_types import TypeRegistry
 from freehold_devstack.snowflake.parser import Parser
 
 IMPORTED = "IMPORTED PRIVILEGES"
 REFERENCE_USAGE = "REFERENCE_USAGE"
 READ, WRITE, USAGE = "READ", "WRITE", "USAGE"
 
-_RENAMED = {"CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
+_RENAMED_PRIVILEGES = {"CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
 
-_OF_CLASSES = frozenset(
+_CLASS_PRIVILEGES = frozenset(
     f"CREATE SNOWFLAKE.{name}" for name in ("CORE.BUDGET", "ML.ANOMALY_DETECTION", "ML.CLASSIFICATION", "ML.FORECAST")
 )
 """Schema privileges for creating class instances: https://docs.snowflake.com/en/sql-reference/snowflake-db-classes"""
 
 
-def parse_privileges(parser: Parser, types: Types) -> list[str]:
+def parse_privileges(parser: Parser, types: TypeRegistry) -> list[str]:
     """Parse the privilege list before ON. Return an empty list for ALL.
 
     Raises:
@@ -32,38 +32,38 @@ def parse_privileges(parser: Parser, types: Types) -> list[str]:
     if parser.accept("ALL"):
         parser.accept("PRIVILEGES")
         return []
-    listed = parser.list_of(lambda: _parse_of_class(parser) or parser.choose_any(types.grantable))
-    privileges = [_RENAMED.get(words, words) for words in listed]
+    listed = parser.list_of(lambda: _parse_class_privilege(parser) or parser.expect_any(types.grantable))
+    privileges = [_RENAMED_PRIVILEGES.get(privilege, privilege) for privilege in listed]
     if OWNERSHIP in privileges and len(privileges) > 1:
-        raise errors.unnumbered("Cannot specify OWNERSHIP in privilege list.", family="")
+        raise errors.unnumbered("Cannot specify OWNERSHIP in privilege list.", prefix="")
     return privileges
 
 
-def _parse_of_class(parser: Parser) -> str | None:
+def _parse_class_privilege(parser: Parser) -> str | None:
     if not parser.at("CREATE", "SNOWFLAKE"):
         return None
     first = parser.advance()
     privilege = f"CREATE {'.'.join(parser.name(parts=3))}"
-    if privilege not in _OF_CLASSES:
+    if privilege not in _CLASS_PRIVILEGES:
         raise parser.unexpected(first)
     return privilege
 
 
-def check_kind(privileges: Iterable[str], securable: Existing | FutureObjects) -> None:
+def check_kind(privileges: Iterable[str], securable: ExistingSecurable | FutureObjects) -> None:
     """Raise 003008 for a privilege that the object kind does not have."""
     is_policy = securable.kind.endswith("_POLICY") and securable.kind != "NETWORK_POLICY"
     kind = "POLICY" if is_policy else securable.kind
-    special = {"DATABASE": frozenset({IMPORTED, REFERENCE_USAGE}), "SCHEMA": _OF_CLASSES}.get(securable.kind, ())
+    special = {"DATABASE": frozenset({IMPORTED, REFERENCE_USAGE}), "SCHEMA": _CLASS_PRIVILEGES}.get(securable.kind, ())
     for privilege in privileges:
         if privilege not in securable.privileges and privilege not in special:
             raise errors.wrong_privilege(kind, privilege)
 
 
-def grantable(context: Context, obj: CatalogObject) -> frozenset[str]:
+def grantable_privileges(context: Context, obj: CatalogObject) -> frozenset[str]:
     """Return the privileges that ALL expands to on this object. OWNERSHIP is excluded."""
     if obj.id == ACCOUNT_ID:
         return ACCOUNT_PRIVILEGES
-    privileges = context.types[obj.kind].rights.grantable
+    privileges = context.types[obj.kind].access.grantable
     if obj.kind != "STAGE":
         return privileges
     return privileges - ({READ, WRITE} if obj.properties.get("URL") else {USAGE})
@@ -72,7 +72,7 @@ def grantable(context: Context, obj: CatalogObject) -> frozenset[str]:
 def check_stage(context: Context, obj: CatalogObject, privileges: Iterable[str]) -> None:
     """Raise 003038 for a privilege that does not apply to an internal or external stage."""
     for privilege in privileges:
-        if obj.kind == "STAGE" and privilege not in grantable(context, obj):
+        if obj.kind == "STAGE" and privilege not in grantable_privileges(context, obj):
             raise errors.stage_privilege(privilege, "external" if obj.properties.get("URL") else "internal")
 
 
@@ -81,9 +81,11 @@ def check_grantee(context: Context, obj: CatalogObject, grantee: CatalogObject, 
 
     https://docs.snowflake.com/en/sql-reference/sql/grant-privilege, grant-privilege-user
     """
-    if grantee.kind == DATABASE_ROLE and grantee.parent not in {step.id for step in context.catalog.lineage(obj)}:
+    if grantee.kind == DATABASE_ROLE and grantee.parent not in {
+        ancestor.id for ancestor in context.catalog.lineage(obj)
+    }:
         raise errors.unnumbered(
-            f"Database role '{context.print_path(grantee)}' can only be granted privileges on its database and the "
+            f"Database role '{context.format_path(grantee)}' can only be granted privileges on its database and the "
             "objects in it."
         )
     if REFERENCE_USAGE in privileges and grantee.kind != SHARE:
@@ -112,10 +114,10 @@ def managed_schema(context: Context, obj: CatalogObject) -> CatalogObject | None
 
 
 def manages_grants(context: Context) -> bool:
-    return context.authority.holds_on_account("MANAGE GRANTS")
+    return context.authorizer.has_account_privilege("MANAGE GRANTS")
 
 
-def represented(context: Context, obj: CatalogObject) -> int:
+def default_grantor(context: Context, obj: CatalogObject) -> int:
     """Return the grantor recorded for MANAGE GRANTS: the object's owner, or ACCOUNTADMIN for system objects."""
     if obj.owner is not None:
         return obj.owner
@@ -125,14 +127,14 @@ def represented(context: Context, obj: CatalogObject) -> int:
     return accountadmin.id
 
 
-def grantor(context: Context, obj: CatalogObject, privilege: str) -> int | None:
+def find_grantor(context: Context, obj: CatalogObject, privilege: str) -> int | None:
     """Return the role to record as grantor, or None if the session may not grant the privilege.
 
     https://docs.snowflake.com/en/sql-reference/sql/show-grants#usage-notes
     """
-    authority, schema = context.authority, managed_schema(context, obj)
+    authority, schema = context.authorizer, managed_schema(context, obj)
     if obj.id == ACCOUNT_ID and privilege in RESERVED_TO_ACCOUNTADMIN:
-        return represented(context, obj) if context.has_role("ACCOUNTADMIN") else None
+        return default_grantor(context, obj) if context.has_role("ACCOUNTADMIN") else None
     if schema is not None and authority.owns(schema):
         return schema.owner
     if schema is None and authority.owns(obj):
@@ -141,18 +143,18 @@ def grantor(context: Context, obj: CatalogObject, privilege: str) -> int | None:
         for grant in context.catalog.grants_on(obj):
             if grant.privilege == privilege and grant.grant_option and grant.to in authority.roles:
                 return grant.to
-    return represented(context, obj) if manages_grants(context) else None
+    return default_grantor(context, obj) if manages_grants(context) else None
 
 
-def revocable(context: Context, obj: CatalogObject, instances: Iterable[Grant]) -> list[Grant]:
+def revocable_grants(context: Context, obj: CatalogObject, grants: Iterable[Grant]) -> list[Grant]:
     """Return the grants that the session may revoke.
 
     These are the grants made by its roles, or all grants with MANAGE GRANTS. System grants are never revocable.
     """
     schema = managed_schema(context, obj)
-    all_of_them = manages_grants(context) or (schema is not None and context.authority.owns(schema))
+    may_revoke_all = manages_grants(context) or (schema is not None and context.authorizer.owns(schema))
     return [
         grant
-        for grant in instances
-        if grant.by is not None and (all_of_them or (schema is None and grant.by in context.authority.roles))
+        for grant in grants
+        if grant.by is not None and (may_revoke_all or (schema is None and grant.by in context.authorizer.roles))
     ]

@@ -6,20 +6,20 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import ACCOUNT_PRIVILEGES
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.ddl import KNOWN, Target, parse_name, parse_target, parse_type
+from freehold_devstack.snowflake.ddl import UNSUPPORTED_KINDS, ObjectTarget, parse_name, parse_target, parse_type
 from freehold_devstack.snowflake.listing import objects_in
 from freehold_devstack.snowflake.object_type import ObjectType
-from freehold_devstack.snowflake.object_types import Types
-from freehold_devstack.snowflake.parser import Name, Parser, Vocabulary, print_name
+from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.parser import KeywordTable, Name, Parser, format_name
 from freehold_devstack.snowflake.tokens import TokenKind
-from freehold_devstack.snowflake.unbuilt import UNBUILT, UnbuiltType
+from freehold_devstack.snowflake.unbuilt import UNIMPLEMENTED_TYPES, UnimplementedType
 
-_KNOWN = Vocabulary({kind: kind for kind in KNOWN})
-_UNBUILT = Vocabulary({each.plural: each for each in UNBUILT.values()})
+_KNOWN_KINDS = KeywordTable({kind: kind for kind in UNSUPPORTED_KINDS})
+_UNIMPLEMENTED_PLURALS = KeywordTable({each.plural: each for each in UNIMPLEMENTED_TYPES.values()})
 
 
 @dataclass(frozen=True)
-class Account:
+class AccountSecurable:
     """ON ACCOUNT."""
 
     kind = "ACCOUNT"
@@ -33,10 +33,10 @@ class Account:
 
 
 @dataclass(frozen=True)
-class OneObject:
+class ObjectSecurable:
     """ON <kind> <name>."""
 
-    target: Target
+    target: ObjectTarget
 
     def __str__(self) -> str:
         return f"{self.target.object_type.kind} {self.target}"
@@ -49,7 +49,7 @@ class OneObject:
     @property
     def privileges(self) -> frozenset[str]:
         """The privileges of the kind, excluding OWNERSHIP."""
-        return self.target.object_type.rights.grantable
+        return self.target.object_type.access.grantable
 
     def resolve(self, context: Context, verb: str) -> list[CatalogObject]:
         """Return the object. TABLE and VIEW are interchangeable.
@@ -63,21 +63,21 @@ class OneObject:
 
 
 @dataclass(frozen=True)
-class Scope:
+class GrantScope:
     """IN { DATABASE | SCHEMA } <name>."""
 
     object_type: ObjectType
     name: Name
 
     def __str__(self) -> str:
-        return f"IN {self.object_type.kind} {print_name(self.name)}"
+        return f"IN {self.object_type.kind} {format_name(self.name)}"
 
     def resolve(self, context: Context, verb: str) -> CatalogObject:
         return context.resolve(self.object_type, self.name, verb)
 
 
 @dataclass(frozen=True)
-class InAccount:
+class AccountScope:
     """IN ACCOUNT. Valid only for inherited grants."""
 
     def __str__(self) -> str:
@@ -88,11 +88,11 @@ class InAccount:
 
 
 @dataclass(frozen=True)
-class Several:
+class BulkSecurable:
     """Base of ON ALL and ON FUTURE: an object type and a container."""
 
-    object_type: ObjectType | UnbuiltType
-    scope: Scope | InAccount
+    object_type: ObjectType | UnimplementedType
+    scope: GrantScope | AccountScope
 
     @property
     def kind(self) -> str:
@@ -102,13 +102,13 @@ class Several:
     @property
     def privileges(self) -> frozenset[str]:
         """The privileges of the type, excluding OWNERSHIP."""
-        if isinstance(self.object_type, UnbuiltType):
+        if isinstance(self.object_type, UnimplementedType):
             return self.object_type.grantable
-        return self.object_type.rights.grantable
+        return self.object_type.access.grantable
 
 
 @dataclass(frozen=True)
-class AllObjects(Several):
+class AllObjects(BulkSecurable):
     """ON ALL <plural> IN { DATABASE | SCHEMA } <name>. Covers existing objects only."""
 
     def __str__(self) -> str:
@@ -117,28 +117,28 @@ class AllObjects(Several):
     def resolve(self, context: Context, verb: str) -> list[CatalogObject]:
         """Return the visible objects, ordered by container and name. Temporary and system objects are excluded."""
         root = self.scope.resolve(context, verb)
-        if isinstance(self.object_type, UnbuiltType):
+        if isinstance(self.object_type, UnimplementedType):
             return []
         return [
             obj
             for obj in objects_in(context, self.object_type, root)
-            if obj.owner is not None and not context.is_temporary(obj) and context.sees(obj)
+            if obj.owner is not None and not context.is_temporary(obj) and context.can_see(obj)
         ]
 
 
 @dataclass(frozen=True)
-class FutureObjects(Several):
+class FutureObjects(BulkSecurable):
     """ON FUTURE <plural> IN { DATABASE | SCHEMA } <name>."""
 
     def __str__(self) -> str:
         return f"FUTURE {self.object_type.plural} {self.scope}"
 
 
-Existing = Account | OneObject | AllObjects
-Securable = Existing | FutureObjects
+ExistingSecurable = AccountSecurable | ObjectSecurable | AllObjects
+Securable = ExistingSecurable | FutureObjects
 
 
-def parse_securable(parser: Parser, types: Types, *, in_account: bool = False) -> Securable:
+def parse_securable(parser: Parser, types: TypeRegistry, *, in_account: bool = False) -> Securable:
     """Parse the ON clause, up to TO or FROM. `in_account` allows ALL ... IN ACCOUNT.
 
     Raises:
@@ -146,27 +146,27 @@ def parse_securable(parser: Parser, types: Types, *, in_account: bool = False) -
     """
     parser.expect("ON")
     if parser.accept("ACCOUNT"):
-        return Account()
+        return AccountSecurable()
     if parser.accept("ALL"):
-        return AllObjects(*_parse_several(parser, types, in_account=in_account))
+        return AllObjects(*_parse_bulk(parser, types, in_account=in_account))
     if parser.accept("FUTURE"):
-        return FutureObjects(*_parse_several(parser, types))
+        return FutureObjects(*_parse_bulk(parser, types))
     if parser.token.kind is TokenKind.WORD and not at_kind(parser, types):
         raise errors.unnumbered(f"Object type or Class '{parser.token.value}' does not exist or not authorized.")
-    return OneObject(parse_target(parser, parse_type(parser, types), types))
+    return ObjectSecurable(parse_target(parser, parse_type(parser, types), types))
 
 
-def at_kind(parser: Parser, types: Types) -> bool:
+def at_kind(parser: Parser, types: TypeRegistry) -> bool:
     """Return True if the next tokens name an object type, implemented or not."""
-    return types.is_next(parser) or parser.at_any(_KNOWN)
+    return types.at_type(parser) or parser.at_any(_KNOWN_KINDS)
 
 
-def _parse_several(
-    parser: Parser, types: Types, *, in_account: bool = False
-) -> tuple[ObjectType | UnbuiltType, Scope | InAccount]:
+def _parse_bulk(
+    parser: Parser, types: TypeRegistry, *, in_account: bool = False
+) -> tuple[ObjectType | UnimplementedType, GrantScope | AccountScope]:
     plural = parser.token
-    built = types.parse(parser, plural=True, creating=False)
-    object_type = built or parser.accept_any(_UNBUILT) or parse_type(parser, types, plural=True)
+    implemented = types.parse(parser, plural=True, creating=False)
+    object_type = implemented or parser.accept_any(_UNIMPLEMENTED_PLURALS) or parse_type(parser, types, plural=True)
     # Schemas cannot be nested.
     kinds: tuple[str, ...] = ("DATABASE", "SCHEMA")
     if isinstance(object_type, ObjectType):
@@ -175,6 +175,6 @@ def _parse_several(
         kinds = ("DATABASE",) if object_type.container == "DATABASE" else kinds
     parser.expect("IN")
     if in_account and parser.accept("ACCOUNT"):
-        return object_type, InAccount()
-    container = types[parser.choose(*kinds)]
-    return object_type, Scope(container, parse_name(parser, container, types))
+        return object_type, AccountScope()
+    container = types[parser.expect_one_of(*kinds)]
+    return object_type, GrantScope(container, parse_name(parser, container, types))

@@ -10,12 +10,12 @@ from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.grants.grantees import DATABASE_ROLE, SHARE
 from freehold_devstack.snowflake.grants.privileges import REFERENCE_USAGE, USAGE, manages_grants
-from freehold_devstack.snowflake.grants.securables import AllObjects, Existing, Scope
+from freehold_devstack.snowflake.grants.securables import AllObjects, ExistingSecurable, GrantScope
 
 ORIGIN = "ORIGIN"
 """Database property that holds the source share, as ORGANIZATION.ACCOUNT.SHARE."""
 
-_SHAREABLE: Mapping[str, frozenset[str]] = {
+_SHAREABLE_PRIVILEGES: Mapping[str, frozenset[str]] = {
     "DATABASE": frozenset({USAGE, REFERENCE_USAGE}),
     "SCHEMA": frozenset({USAGE}),
     "FUNCTION": frozenset({USAGE}),
@@ -24,31 +24,31 @@ _SHAREABLE: Mapping[str, frozenset[str]] = {
     "TAG": frozenset({"READ"}),
 }
 
-_READ_ONLY = frozenset({USAGE, "SELECT", "REFERENCES", "READ"})
+_READ_ONLY_PRIVILEGES = frozenset({USAGE, "SELECT", "REFERENCES", "READ"})
 """Privileges that a shared database role may hold."""
 
 
-def check_form(context: Context, share: CatalogObject, securable: Existing, privileges: Sequence[str]) -> None:
+def check_form(context: Context, share: CatalogObject, securable: ExistingSecurable, privileges: Sequence[str]) -> None:
     """Validate the parts of a GRANT to a share that do not depend on the objects.
 
     Raises:
         SqlError: 003102 without privileges on the share, 003111 for an unsupported bulk grant, 999999 for ALL.
     """
-    if not (context.authority.owns(share) or manages_grants(context)):
-        raise errors.grant_refused()
+    if not (context.authorizer.owns(share) or manages_grants(context)):
+        raise errors.grant_denied()
     if not privileges:
         raise errors.unnumbered("ALL PRIVILEGES can't be granted to a share.")
     if not isinstance(securable, AllObjects):
         return
     in_bulk = securable.kind == "TABLE" or (securable.kind == "VIEW" and not share.properties["SECURE_OBJECTS_ONLY"])
-    in_schema = isinstance(securable.scope, Scope) and securable.scope.object_type.kind == "SCHEMA"
+    in_schema = isinstance(securable.scope, GrantScope) and securable.scope.object_type.kind == "SCHEMA"
     if not (in_bulk and in_schema) or list(privileges) != ["SELECT"]:
         raise errors.bulk_restricted("grant", securable.kind, SHARE)
 
 
-def check(context: Context, share: CatalogObject, obj: CatalogObject, privilege: str) -> None:
+def check_shareable(context: Context, share: CatalogObject, obj: CatalogObject, privilege: str) -> None:
     """Reject a privilege that cannot be shared or whose prerequisite grants are missing."""
-    if privilege not in _SHAREABLE.get(obj.kind, frozenset()):
+    if privilege not in _SHAREABLE_PRIVILEGES.get(obj.kind, frozenset()):
         raise errors.unnumbered(f"Privilege '{privilege}' on {obj.kind} can't be granted to a share.")
     if privilege == REFERENCE_USAGE:
         if shared_database(context, share) is None:
@@ -58,7 +58,9 @@ def check(context: Context, share: CatalogObject, obj: CatalogObject, privilege:
     must_be_secure = obj.kind == "FUNCTION" or (obj.kind == "VIEW" and share.properties["SECURE_OBJECTS_ONLY"])
     if must_be_secure and not is_secure(obj):
         raise errors.not_secure()
-    if obj.kind not in {"DATABASE", "SCHEMA"} and not _is_in(context, share, context.catalog[obj.parent or 0]):
+    if obj.kind not in {"DATABASE", "SCHEMA"} and not _share_has_usage(
+        context, share, context.catalog[obj.parent or 0]
+    ):
         raise errors.unnumbered(f"USAGE on its schema must be granted to share '{share.name}' first.")
 
 
@@ -75,28 +77,28 @@ def shared_database(context: Context, share: CatalogObject) -> CatalogObject | N
 def check_database(context: Context, share: CatalogObject, obj: CatalogObject) -> None:
     """Check that the object is in the share's database. The database must be shared before its contents."""
     database = shared_database(context, share)
-    own = next(step for step in context.catalog.lineage(obj) if step.kind == "DATABASE")
+    object_database = next(ancestor for ancestor in context.catalog.lineage(obj) if ancestor.kind == "DATABASE")
     if database is None and obj.kind != "DATABASE":
         raise errors.share_without_database(share.name)
-    if database is not None and database.id != own.id:
-        raise errors.other_database_shared(obj.kind, context.print_path(obj))
+    if database is not None and database.id != object_database.id:
+        raise errors.other_database_shared(obj.kind, context.format_path(obj))
 
 
-def withdraw(context: Context, share: CatalogObject, database: CatalogObject) -> None:
+def revoke_database(context: Context, share: CatalogObject, database: CatalogObject) -> None:
     """Revoke the share's grants on a database and everything in it."""
     for grant in context.catalog.grants_to(share.id):
-        if database.id in {step.id for step in context.catalog.lineage(context.catalog[grant.on])}:
+        if database.id in {ancestor.id for ancestor in context.catalog.lineage(context.catalog[grant.on])}:
             context.catalog.revoke(grant)
 
 
 def check_role(context: Context, share: CatalogObject, role: CatalogObject) -> None:
     """Reject a database role that cannot be granted to the share."""
-    if not (context.authority.owns(share) or manages_grants(context)):
-        raise errors.grant_refused()
+    if not (context.authorizer.owns(share) or manages_grants(context)):
+        raise errors.grant_denied()
     check_database(context, share, role)
     if context.catalog.future_grants_to(role.id):
         raise errors.unnumbered("Cannot share a database role with future grants to it.")
-    if any(context.catalog[held].kind == DATABASE_ROLE for held in context.catalog.granted_roles(role.id)):
+    if any(context.catalog[role_id].kind == DATABASE_ROLE for role_id in context.catalog.granted_roles(role.id)):
         raise errors.unnumbered("Cannot share a database role that another database role is granted to.")
     for grant in context.catalog.grants_to(role.id):
         _check_role_privilege(share, context.catalog[grant.on], grant.privilege)
@@ -104,7 +106,7 @@ def check_role(context: Context, share: CatalogObject, role: CatalogObject) -> N
 
 def _check_role_privilege(share: CatalogObject, obj: CatalogObject, privilege: str) -> None:
     name = f"privilege '{privilege}' on {obj.kind.capitalize()} '{obj.name}'"
-    if privilege not in _READ_ONLY:
+    if privilege not in _READ_ONLY_PRIVILEGES:
         raise errors.unnumbered(f"Cannot share a database role that is granted {name}.")
     if obj.kind == "VIEW" and not is_secure(obj) and share.properties["SECURE_OBJECTS_ONLY"]:
         raise errors.unnumbered(f"Cannot share a database role that is granted {name}:\n{errors.NOT_SECURE}")
@@ -117,14 +119,14 @@ def is_imported(obj: CatalogObject) -> bool:
 
 def is_shared(context: Context, database: CatalogObject) -> bool:
     """Return True if the database is in a share or was created from one."""
-    holders = (context.catalog[grant.to] for grant in context.catalog.grants_on(database))
-    return is_imported(database) or any(holder.kind == SHARE for holder in holders)
+    grantees = (context.catalog[grant.to] for grant in context.catalog.grants_on(database))
+    return is_imported(database) or any(grantee.kind == SHARE for grantee in grantees)
 
 
-def is_in_a_share(context: Context, role: CatalogObject) -> bool:
+def is_granted_to_share(context: Context, role: CatalogObject) -> bool:
     """Return True if the database role is granted to a share."""
     return any(context.catalog[grant.to].kind == SHARE for grant in context.catalog.grants_on(role))
 
 
-def _is_in(context: Context, share: CatalogObject, obj: CatalogObject) -> bool:
+def _share_has_usage(context: Context, share: CatalogObject, obj: CatalogObject) -> bool:
     return any(grant.to == share.id and grant.privilege == USAGE for grant in context.catalog.grants_on(obj))

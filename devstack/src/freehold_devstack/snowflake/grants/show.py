@@ -13,39 +13,39 @@ from freehold_devstack.snowflake.catalog import PUBLIC, ROLE_KINDS, CatalogObjec
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.ddl import parse_name, parse_target, parse_type
 from freehold_devstack.snowflake.grants.grantees import DATABASE_ROLE, ROLE, SHARE, USER, Grantee, parse_grantee
-from freehold_devstack.snowflake.grants.inherited import is_enabled, is_inherited
+from freehold_devstack.snowflake.grants.inherited import inherited_grants_enabled, is_inherited
 from freehold_devstack.snowflake.grants.privileges import REFERENCE_USAGE, USAGE, managed_schema, manages_grants
-from freehold_devstack.snowflake.grants.securables import Account, OneObject, Scope, at_kind
+from freehold_devstack.snowflake.grants.securables import AccountSecurable, GrantScope, ObjectSecurable, at_kind
 from freehold_devstack.snowflake.grants.shares import ORIGIN
-from freehold_devstack.snowflake.object_type import Form, Statement
-from freehold_devstack.snowflake.object_types import Types
-from freehold_devstack.snowflake.parser import Parser, print_name
-from freehold_devstack.snowflake.results import Column, Result, text, timestamp
-from freehold_devstack.snowflake.unbuilt import UNBUILT
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.object_types import TypeRegistry
+from freehold_devstack.snowflake.parser import Parser, format_name
+from freehold_devstack.snowflake.results import ResultColumn, ResultSet, text, timestamp
+from freehold_devstack.snowflake.unbuilt import UNIMPLEMENTED_TYPES
 
-BARE_GRANTEES = "2026_06"
+UNQUALIFIED_GRANTEES_BUNDLE = "2026_06"
 """From this bundle on, SHOW GRANTS OF DATABASE ROLE omits the database from grantees that are database roles."""
 
-_COMMON = (
+_COMMON_COLUMNS = (
     timestamp("created_on"), text("privilege"), text("granted_on"), text("name"), text("granted_to"),
     text("grantee_name"), text("grant_option"), text("granted_by"),
 )  # fmt: skip
-_ON = (*_COMMON, text("granted_by_role_type"))
-_INHERITANCE = ("is_inherited", "inherited_from", "inherited_from_database", "inherited_from_schema")
-_NOT_INHERITED: dict[str, Scalar] = {**dict.fromkeys(_INHERITANCE, ""), "is_inherited": "false"}
-_TO_USER = (*_COMMON[:4], text("role"), *_COMMON[4:])
-_OF = (timestamp("created_on"), text("role"), text("granted_to"), text("grantee_name"), text("granted_by"))
-_OF_SHARE = (timestamp("created_on"), text("share"), *_OF[2:])
-_FUTURE = (
+_ON_COLUMNS = (*_COMMON_COLUMNS, text("granted_by_role_type"))
+_INHERITANCE_COLUMN_NAMES = ("is_inherited", "inherited_from", "inherited_from_database", "inherited_from_schema")
+_NOT_INHERITED: dict[str, Scalar] = {**dict.fromkeys(_INHERITANCE_COLUMN_NAMES, ""), "is_inherited": "false"}
+_TO_USER_COLUMNS = (*_COMMON_COLUMNS[:4], text("role"), *_COMMON_COLUMNS[4:])
+_OF_COLUMNS = (timestamp("created_on"), text("role"), text("granted_to"), text("grantee_name"), text("granted_by"))
+_OF_SHARE_COLUMNS = (timestamp("created_on"), text("share"), *_OF_COLUMNS[2:])
+_FUTURE_COLUMNS = (
     timestamp("created_on"), text("privilege"), text("grant_on"), text("name"), text("grant_to"),
     text("grantee_name"), text("grant_option"),
 )  # fmt: skip
 
-_Order = tuple[str, ...]
+_SortKey = tuple[str, ...]
 
 
 @dataclass(frozen=True)
-class _Row:
+class _GrantRow:
     """One row of SHOW GRANTS. Ownership is also shown as a grant."""
 
     context: Context
@@ -62,17 +62,17 @@ class _Row:
     @property
     def granted_on(self) -> str:
         kind = self.obj.kind if self.grant.future is None else self.grant.future.removeprefix(INHERITED)
-        found = self.context.types.get(kind) or UNBUILT.get(kind)
-        return kind if found is None else found.securable
+        object_type = self.context.types.get(kind) or UNIMPLEMENTED_TYPES.get(kind)
+        return kind if object_type is None else object_type.securable
 
     @property
     def name(self) -> str:
-        path = self.context.print_path(self.obj)
+        path = self.context.format_path(self.obj)
         return path if self.grant.future is None else f"{path}.<{self.granted_on}>"
 
     @property
     def grantee_name(self) -> str:
-        name = print_name((self.grantee.name,))
+        name = format_name((self.grantee.name,))
         return f"{self.context.identity.locator}.{name}" if self.grantee.kind == SHARE else name
 
     @property
@@ -83,7 +83,7 @@ class _Row:
 
     def cells(self) -> dict[str, Scalar]:
         """Return the values by column name, covering all SHOW GRANTS variants."""
-        by = None if self.grant.by is None else self.context.catalog[self.grant.by]
+        grantor = None if self.grant.by is None else self.context.catalog[self.grant.by]
         kind = self.grantee.kind.replace(" ", "_")
         return {
             "created_on": self.grant.created_on,
@@ -95,41 +95,46 @@ class _Row:
             "grant_to": kind,
             "grantee_name": self.grantee_name,
             "grant_option": str(self.grant_option).lower(),
-            "granted_by": "" if by is None else print_name((by.name,)),
-            "granted_by_role_type": "" if by is None else by.kind.replace(" ", "_"),
+            "granted_by": "" if grantor is None else format_name((grantor.name,)),
+            "granted_by_role_type": "" if grantor is None else grantor.kind.replace(" ", "_"),
             "role": self.name if self.obj.kind == ROLE else None,
-            **self._inheritance(),
+            **self._inheritance_cells(),
         }
 
-    def _inheritance(self) -> dict[str, Scalar]:
+    def _inheritance_cells(self) -> dict[str, Scalar]:
         if not is_inherited(self.grant):
             return _NOT_INHERITED
         path = () if self.obj.parent is None else self.context.catalog.path(self.obj)
         values = ("true", self.obj.kind, *path, "", "")
-        return {**dict(zip(_INHERITANCE, values, strict=False)), "name": ""}
+        return {**dict(zip(_INHERITANCE_COLUMN_NAMES, values, strict=False)), "name": ""}
 
 
-def _ownership(obj: CatalogObject) -> list[Grant]:
+def _ownership_grants(obj: CatalogObject) -> list[Grant]:
     if obj.owner is None:
         return []
     return [Grant(OWNERSHIP, obj.id, obj.owner, obj.owner, obj.created_on, grant_option=True)]
 
 
-def _rows(context: Context, grants: Iterable[Grant], order: Callable[[_Row], _Order]) -> list[_Row]:
+def _sorted_rows(
+    context: Context, grants: Iterable[Grant], sort_key: Callable[[_GrantRow], _SortKey]
+) -> list[_GrantRow]:
     """Return sorted rows for grants whose object and grantee still exist. REFERENCE_USAGE is never shown."""
-    live = context.catalog.is_live
-    rows = [_Row(context, grant) for grant in grants if grant.privilege != REFERENCE_USAGE]
-    return sorted((row for row in rows if live(row.obj) and live(row.grantee)), key=order)
+    is_live = context.catalog.is_live
+    rows = [_GrantRow(context, grant) for grant in grants if grant.privilege != REFERENCE_USAGE]
+    return sorted((row for row in rows if is_live(row.obj) and is_live(row.grantee)), key=sort_key)
 
 
-def _table(columns: tuple[Column, ...], cells: Iterable[Mapping[str, Scalar]]) -> Result:
-    return Result(columns, [tuple(row[column.name] for column in columns) for row in cells])
+def _result_from_cells(columns: tuple[ResultColumn, ...], cells: Iterable[Mapping[str, Scalar]]) -> ResultSet:
+    return ResultSet(columns, [tuple(row[column.name] for column in columns) for row in cells])
 
 
-def _result(
-    context: Context, columns: tuple[Column, ...], grants: Iterable[Grant], order: Callable[[_Row], _Order]
-) -> Result:
-    return _table(columns, [row.cells() for row in _rows(context, grants, order)])
+def _result_from_grants(
+    context: Context,
+    columns: tuple[ResultColumn, ...],
+    grants: Iterable[Grant],
+    sort_key: Callable[[_GrantRow], _SortKey],
+) -> ResultSet:
+    return _result_from_cells(columns, [row.cells() for row in _sorted_rows(context, grants, sort_key)])
 
 
 @dataclass(frozen=True)
@@ -141,105 +146,113 @@ class ShowGrants:
         query: Returns the rows before LIMIT is applied.
     """
 
-    words: str
-    answer: Callable[[Context], Result]
+    clause: str
+    query: Callable[[Context], ResultSet]
     limit: int | None = None
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         limit = "" if self.limit is None else f" LIMIT {self.limit}"
-        return Form("SHOW", "GRANTS", (), f"{self.words}{limit}".strip())
+        return StatementForm("SHOW", "GRANTS", (), f"{self.clause}{limit}".strip())
 
-    def execute(self, context: Context) -> Result:
-        result = self.answer(context)
-        return Result(result.columns, result.rows[: self.limit])
+    def execute(self, context: Context) -> ResultSet:
+        result = self.query(context)
+        return ResultSet(result.columns, result.rows[: self.limit])
 
 
 # --- SHOW GRANTS ON ---
 
 
-def _management(obj: CatalogObject) -> list[Grant]:
+def _managed_access_grants(obj: CatalogObject) -> list[Grant]:
     """Return the implicit MANAGE GRANTS that the owner of a managed access schema holds on it."""
     if obj.owner is None or not obj.properties.get("MANAGED ACCESS"):
         return []
     return [Grant("MANAGE GRANTS", obj.id, obj.owner, obj.owner, obj.created_on)]
 
 
-def _on(obj_of: Callable[[Context], CatalogObject]) -> Callable[[Context], Result]:
-    def answer(context: Context) -> Result:
-        obj = obj_of(context)
+def _query_grants_on(resolve_object: Callable[[Context], CatalogObject]) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        obj = resolve_object(context)
         grants = [
             grant
             for grant in context.catalog.grants_on(obj)
             # Grants of an account role to users appear only in SHOW GRANTS OF.
             if obj.kind != ROLE or context.catalog[grant.to].kind != USER
         ]
-        return _result(
+        return _result_from_grants(
             context,
-            _ON,
-            (*_ownership(obj), *_management(obj), *grants),
+            _ON_COLUMNS,
+            (*_ownership_grants(obj), *_managed_access_grants(obj), *grants),
             lambda row: (row.grantee.name, row.grant.privilege),
         )
 
-    return answer
+    return query
 
 
-def _parse_on(parser: Parser, types: Types) -> tuple[str, Callable[[Context], Result]]:
+def _parse_on(parser: Parser, types: TypeRegistry) -> tuple[str, Callable[[Context], ResultSet]]:
     if parser.accept("ACCOUNT"):
-        return "ON ACCOUNT", _on(lambda context: Account().resolve(context, "SHOW")[0])
+        return "ON ACCOUNT", _query_grants_on(lambda context: AccountSecurable().resolve(context, "SHOW")[0])
     if not at_kind(parser, types):
         name = parser.name(parts=3)
-        return f"ON {print_name(name)}", _on(lambda context: context.resolve_relation(name, "SHOW"))
-    securable = OneObject(parse_target(parser, parse_type(parser, types), types))
-    return f"ON {securable}", _on(lambda context: securable.resolve(context, "SHOW")[0])
+        return f"ON {format_name(name)}", _query_grants_on(lambda context: context.resolve_relation(name, "SHOW"))
+    securable = ObjectSecurable(parse_target(parser, parse_type(parser, types), types))
+    return f"ON {securable}", _query_grants_on(lambda context: securable.resolve(context, "SHOW")[0])
 
 
 # --- SHOW GRANTS TO and OF ---
 
 
-def _known(context: Context, grantee: Grantee) -> CatalogObject:
+def _resolve_principal(context: Context, grantee: Grantee) -> CatalogObject:
     """Resolve the role, user or share whose grants are shown.
 
     Raises:
         SqlError: 002003 for a role or share that the session cannot resolve, 003001 for another user.
     """
-    found = grantee.resolve(context, "SHOW")
-    authority = context.authority
-    if found.id == context.session.user or found.id in authority.roles or authority.owns(found):
-        return found
-    if manages_grants(context) or (grantee.kind != USER and context.sees(found)):
-        return found
+    principal = grantee.resolve(context, "SHOW")
+    authority = context.authorizer
+    if principal.id == context.session.user or principal.id in authority.roles or authority.owns(principal):
+        return principal
+    if manages_grants(context) or (grantee.kind != USER and context.can_see(principal)):
+        return principal
     if grantee.kind == USER:
-        raise context.insufficient(OWNERSHIP, found)
-    raise context.missing(grantee.kind, context.print_path(found))
+        raise context.insufficient(OWNERSHIP, principal)
+    raise context.missing(grantee.kind, context.format_path(principal))
 
 
-def _by_kind_and_name(row: _Row) -> _Order:
+def _by_kind_and_name(row: _GrantRow) -> _SortKey:
     return (row.granted_on, row.name, row.grant.privilege)
 
 
-def _to(grantee: Grantee) -> Callable[[Context], Result]:
-    def answer(context: Context) -> Result:
-        found = _known(context, grantee)
-        return _granted_to(context, found)
+def _query_grants_to(grantee: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        principal = _resolve_principal(context, grantee)
+        return _show_grants_to(context, principal)
 
-    return answer
+    return query
 
 
-def _granted_to(context: Context, grantee: CatalogObject) -> Result:
+def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
     catalog = context.catalog
     owned = catalog.owned_by(grantee.id) if grantee.kind in ROLE_KINDS else []
-    grants = [grant for obj in owned for grant in _ownership(obj)] + catalog.grants_to(grantee.id)
+    grants = [grant for obj in owned for grant in _ownership_grants(obj)] + catalog.grants_to(grantee.id)
     grants += filter(is_inherited, catalog.future_grants_to(grantee.id))
-    columns = (*_COMMON, *map(text, _INHERITANCE)) if is_enabled(context) else _COMMON
+    columns = (
+        (*_COMMON_COLUMNS, *map(text, _INHERITANCE_COLUMN_NAMES))
+        if inherited_grants_enabled(context)
+        else _COMMON_COLUMNS
+    )
     if (grantee.kind, grantee.name) != (ROLE, PUBLIC):
-        return _result(context, _TO_USER if grantee.kind == USER else columns, grants, _by_kind_and_name)
-    cells = [row.cells() for row in _rows(context, grants, _by_kind_and_name)]
-    cells += [_of_everybody(grantee, name) for name in PUBLIC_DATABASE_ROLES]
-    return _table(columns, sorted(cells, key=lambda row: [str(row[each]) for each in ("granted_on", "name")]))
+        return _result_from_grants(
+            context, _TO_USER_COLUMNS if grantee.kind == USER else columns, grants, _by_kind_and_name
+        )
+    cells = [row.cells() for row in _sorted_rows(context, grants, _by_kind_and_name)]
+    cells += [_public_database_role_row(grantee, name) for name in PUBLIC_DATABASE_ROLES]
+    return _result_from_cells(
+        columns, sorted(cells, key=lambda row: [str(row[each]) for each in ("granted_on", "name")])
+    )
 
 
-def _of_everybody(public: CatalogObject, name: str) -> dict[str, Scalar]:
+def _public_database_role_row(public: CatalogObject, name: str) -> dict[str, Scalar]:
     """Return the row that grants a database role of SNOWFLAKE to PUBLIC. That database is not emulated."""
     return {
         "created_on": public.created_on,
@@ -254,65 +267,67 @@ def _of_everybody(public: CatalogObject, name: str) -> dict[str, Scalar]:
     }
 
 
-def _to_session_user(context: Context) -> Result:
+def _show_grants_to_session_user(context: Context) -> ResultSet:
     if context.session.user is None:
         raise errors.unsupported("SHOW GRANTS without a user")
-    return _granted_to(context, context.catalog[context.session.user])
+    return _show_grants_to(context, context.catalog[context.session.user])
 
 
-def _of(role: Grantee) -> Callable[[Context], Result]:
-    def answer(context: Context) -> Result:
-        found = _known(context, role)
-        rows = _rows(context, context.catalog.grants_on(found), lambda row: (row.grantee.kind, row.grantee.name))
-        cells = [row.cells() | {"role": row.name, "grantee_name": _holder(context, row)} for row in rows]
-        return _table(_OF, cells)
+def _query_grants_of(role: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        principal = _resolve_principal(context, role)
+        rows = _sorted_rows(
+            context, context.catalog.grants_on(principal), lambda row: (row.grantee.kind, row.grantee.name)
+        )
+        cells = [row.cells() | {"role": row.name, "grantee_name": _format_grantee(context, row)} for row in rows]
+        return _result_from_cells(_OF_COLUMNS, cells)
 
-    return answer
-
-
-def _holder(context: Context, row: _Row) -> str:
-    qualified = row.grantee.kind == DATABASE_ROLE and not context.bundle(BARE_GRANTEES)
-    return context.print_path(row.grantee) if qualified else row.grantee_name
+    return query
 
 
-def _of_share(share: Grantee) -> Callable[[Context], Result]:
-    def answer(context: Context) -> Result:
-        found = _known(context, share)
-        origin = f"{context.identity.qualified}.{print_name((found.name,))}"
+def _format_grantee(context: Context, row: _GrantRow) -> str:
+    qualified = row.grantee.kind == DATABASE_ROLE and not context.bundle_enabled(UNQUALIFIED_GRANTEES_BUNDLE)
+    return context.format_path(row.grantee) if qualified else row.grantee_name
+
+
+def _query_grants_of_share(share: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        principal = _resolve_principal(context, share)
+        origin = f"{context.identity.qualified}.{format_name((principal.name,))}"
         rows = [
-            (database.created_on, found.name, "ACCOUNT", account, "")
+            (database.created_on, principal.name, "ACCOUNT", account, "")
             for account, catalog in sorted(context.peers.items())
             for database in catalog.members("DATABASE")
             if database.properties.get(ORIGIN) == origin
         ]
-        return Result(_OF_SHARE, rows)
+        return ResultSet(_OF_SHARE_COLUMNS, rows)
 
-    return answer
+    return query
 
 
 # --- SHOW FUTURE GRANTS ---
 
 
-def _future_order(row: _Row) -> _Order:
+def _future_order(row: _GrantRow) -> _SortKey:
     return (row.grantee.name, row.granted_on, row.name, row.grant.privilege)
 
 
-def _future_in(scope: Scope) -> Callable[[Context], Result]:
-    def answer(context: Context) -> Result:
+def _query_future_grants_in(scope: GrantScope) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
         container = scope.resolve(context, "SHOW")
-        return _result(
-            context, _FUTURE, filterfalse(is_inherited, context.catalog.future_grants(container)), _future_order
+        return _result_from_grants(
+            context, _FUTURE_COLUMNS, filterfalse(is_inherited, context.catalog.future_grants(container)), _future_order
         )
 
-    return answer
+    return query
 
 
-def _future_to(role: Grantee) -> Callable[[Context], Result]:
-    def answer(context: Context) -> Result:
-        grants = context.catalog.future_grants_to(_known(context, role).id)
-        return _result(context, _FUTURE, filterfalse(is_inherited, grants), _future_order)
+def _query_future_grants_to(role: Grantee) -> Callable[[Context], ResultSet]:
+    def query(context: Context) -> ResultSet:
+        grants = context.catalog.future_grants_to(_resolve_principal(context, role).id)
+        return _result_from_grants(context, _FUTURE_COLUMNS, filterfalse(is_inherited, grants), _future_order)
 
-    return answer
+    return query
 
 
 # --- Parsing ---
@@ -322,27 +337,27 @@ def _parse_limit(parser: Parser) -> int | None:
     return parser.integer() if parser.accept("LIMIT") else None
 
 
-def _parse_grantee_form(parser: Parser) -> tuple[str, Callable[[Context], Result]]:
+def _parse_grantee_form(parser: Parser) -> tuple[str, Callable[[Context], ResultSet]]:
     if parser.accept("TO"):
         grantee = parse_grantee(parser, ROLE, DATABASE_ROLE, USER, SHARE)
-        return f"TO {grantee}", _to(grantee)
+        return f"TO {grantee}", _query_grants_to(grantee)
     if parser.accept("OF"):
         grantee = parse_grantee(parser, ROLE, DATABASE_ROLE, SHARE)
-        return f"OF {grantee}", _of_share(grantee) if grantee.kind == SHARE else _of(grantee)
-    return "", _to_session_user
+        return f"OF {grantee}", _query_grants_of_share(grantee) if grantee.kind == SHARE else _query_grants_of(grantee)
+    return "", _show_grants_to_session_user
 
 
-def parse_show_grants(parser: Parser, types: Types) -> Statement:
+def parse_show_grants(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of SHOW GRANTS."""
-    words, answer = _parse_on(parser, types) if parser.accept("ON") else _parse_grantee_form(parser)
-    return ShowGrants(words, answer, _parse_limit(parser))
+    clause, query = _parse_on(parser, types) if parser.accept("ON") else _parse_grantee_form(parser)
+    return ShowGrants(clause, query, _parse_limit(parser))
 
 
-def parse_show_future_grants(parser: Parser, types: Types) -> Statement:
+def parse_show_future_grants(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of SHOW FUTURE GRANTS."""
-    if parser.choose("IN", "TO") == "TO":
+    if parser.expect_one_of("IN", "TO") == "TO":
         role = parse_grantee(parser, ROLE, DATABASE_ROLE)
-        return ShowGrants(f"FUTURE TO {role}", _future_to(role), _parse_limit(parser))
-    container = types[parser.choose("DATABASE", "SCHEMA")]
-    scope = Scope(container, parse_name(parser, container, types))
-    return ShowGrants(f"FUTURE {scope}", _future_in(scope), _parse_limit(parser))
+        return ShowGrants(f"FUTURE TO {role}", _query_future_grants_to(role), _parse_limit(parser))
+    container = types[parser.expect_one_of("DATABASE", "SCHEMA")]
+    scope = GrantScope(container, parse_name(parser, container, types))
+    return ShowGrants(f"FUTURE {scope}", _query_future_grants_in(scope), _parse_limit(parser))

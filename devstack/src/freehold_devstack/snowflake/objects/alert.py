@@ -4,12 +4,26 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.access import OWNERSHIP, Authority
-from freehold_devstack.snowflake.bodies import Place, parse_query
+from freehold_devstack.snowflake.access import OWNERSHIP, Authorizer
+from freehold_devstack.snowflake.bodies import BodyOrigin, parse_query
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import REFUSED, Act, Action, Given, Part, Property
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.grammar import (
+    UNSET_FORBIDDEN,
+    AlterAction,
+    AlterHandler,
+    CustomClause,
+    ObjectProperty,
+    PropertyValues,
+)
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.results import text
 from freehold_devstack.snowflake.scripting import parse_body
@@ -21,47 +35,47 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    describe_as_shown,
-    stored,
+    describe_from_show,
+    property_getter,
 )
 from freehold_devstack.snowflake.tasks.schedules import check_schedule
-from freehold_devstack.snowflake.values import Names, Text
+from freehold_devstack.snowflake.values import QualifiedName, Text
 
-_SUSPENDED: Given = {"STATE": "suspended"}
+_SUSPENDED: PropertyValues = {"STATE": "suspended"}
 
 
-def _condition(parser: Parser) -> Given:
+def _parse_condition(parser: Parser) -> PropertyValues:
     """Parse `EXISTS ( <SELECT, SHOW or CALL> )`."""
     parser.expect("EXISTS")
     is_query = not (parser.at("(", "SHOW") or parser.at("(", "CALL"))
-    place = Place(parser.token.line, parser.token.position + 1)
-    condition = parser.bracketed()
+    origin = BodyOrigin(parser.token.line, parser.token.position + 1)
+    condition = parser.parenthesized()
     if is_query:
-        parse_query(condition, place, fold_quoted=parser.fold_quoted)
+        parse_query(condition, origin, fold_quoted=parser.fold_quoted)
     return {"CONDITION": condition}
 
 
-def _action(parser: Parser) -> Given:
+def _parse_action(parser: Parser) -> PropertyValues:
     return {"ACTION": parse_body(parser)}
 
 
-def _if_then(parser: Parser) -> Given:
+def _parse_if_then(parser: Parser) -> PropertyValues:
     parser.expect("(")
-    condition = _condition(parser)
+    condition = _parse_condition(parser)
     parser.expect(")", "THEN")
-    return {**condition, **_action(parser)}
+    return {**condition, **_parse_action(parser)}
 
 
-def _with(alert: CatalogObject, given: Given) -> CatalogObject:
+def _with_properties(alert: CatalogObject, given: PropertyValues) -> CatalogObject:
     return replace(alert, properties={**alert.properties, **given})
 
 
-def _storing(read: Callable[[Parser], Given]) -> Callable[[Parser], Act]:
-    def parse(parser: Parser) -> Act:
-        given = read(parser)
+def _update_action(parse_properties: Callable[[Parser], PropertyValues]) -> Callable[[Parser], AlterHandler]:
+    def parse(parser: Parser) -> AlterHandler:
+        given = parse_properties(parser)
 
         def act(context: Context, alert: CatalogObject) -> None:
-            context.catalog.update(alert, _with(alert, given))
+            context.catalog.update(alert, _with_properties(alert, given))
 
         return act
 
@@ -69,30 +83,30 @@ def _storing(read: Callable[[Parser], Given]) -> Callable[[Parser], Act]:
 
 
 def _resume(context: Context, alert: CatalogObject) -> None:
-    owner = Authority(context.catalog, context.session.role if alert.owner is None else alert.owner)
+    owner = Authorizer(context.catalog, context.session.role if alert.owner is None else alert.owner)
     for privilege in ("EXECUTE ALERT", *(() if alert.properties["WAREHOUSE"] else ("EXECUTE MANAGED ALERT",))):
-        if not owner.holds_on_account(privilege):
+        if not owner.has_account_privilege(privilege):
             raise context.insufficient(privilege, context.catalog.account)
-    context.catalog.update(alert, _with(alert, {"STATE": "started"}))
+    context.catalog.update(alert, _with_properties(alert, {"STATE": "started"}))
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     schedule, warehouse = draft.properties["SCHEDULE"], draft.properties["WAREHOUSE"]
     if schedule is not None:
         check_schedule(str(schedule))
     if "WAREHOUSE" in given:
         name = ".".join(map(str, warehouse)) if isinstance(warehouse, tuple) else str(warehouse)
-        found = context.catalog.find("WAREHOUSE", name)
-        if found is None or not context.sees(found):
+        warehouse_obj = context.catalog.find("WAREHOUSE", name)
+        if warehouse_obj is None or not context.can_see(warehouse_obj):
             raise errors.task_warehouse(name)
-        draft = _with(draft, {"WAREHOUSE": name})
-    return _with(draft, _SUSPENDED) if context.catalog.get(draft.id) is None else draft
+        draft = _with_properties(draft, {"WAREHOUSE": name})
+    return _with_properties(draft, _SUSPENDED) if context.catalog.get(draft.id) is None else draft
 
 
 _COLUMNS = (
     *(CREATED_ON, NAME, DATABASE_NAME, SCHEMA_NAME, OWNER, COMMENT),
     *(
-        ShowColumn(text(each), stored(each.upper()))
+        ShowColumn(text(each), property_getter(each.upper()))
         for each in ("warehouse", "schedule", "state", "condition", "action")
     ),
 )
@@ -102,26 +116,30 @@ TYPE = ObjectType(
     kind="ALERT",
     plural="ALERTS",
     container="SCHEMA",
-    clauses=(Part("IF", _if_then),),
+    clauses=(CustomClause("IF", _parse_if_then),),
     required=("CONDITION",),
     properties=(
-        Property("WAREHOUSE", Names()),
-        Property("SCHEDULE", Text(), unset=REFUSED),
-        Property("COMMENT", Text(), default=""),
+        ObjectProperty("WAREHOUSE", QualifiedName()),
+        ObjectProperty("SCHEDULE", Text(), unset=UNSET_FORBIDDEN),
+        ObjectProperty("COMMENT", Text(), default=""),
     ),
-    rights=Rights(grantable=_PRIVILEGES, shown_to=_PRIVILEGES),
+    access=AccessRules(grantable=_PRIVILEGES, shown_to=_PRIVILEGES),
     actions=(
-        Action("RESUME", lambda _: _resume, "OPERATE"),
-        Action("SUSPEND", _storing(lambda _: _SUSPENDED), "OPERATE"),
-        Action("MODIFY CONDITION", _storing(_condition)),
-        Action("MODIFY ACTION", _storing(_action)),
+        AlterAction("RESUME", lambda _: _resume, "OPERATE"),
+        AlterAction("SUSPEND", _update_action(lambda _: _SUSPENDED), "OPERATE"),
+        AlterAction("MODIFY CONDITION", _update_action(_parse_condition)),
+        AlterAction("MODIFY ACTION", _update_action(_parse_action)),
         # One property per UNSET, because no separator is documented.
-        Action("UNSET WAREHOUSE", _storing(lambda _: {"WAREHOUSE": None})),
-        Action("UNSET COMMENT", _storing(lambda _: {"COMMENT": ""})),
+        AlterAction("UNSET WAREHOUSE", _update_action(lambda _: {"WAREHOUSE": None})),
+        AlterAction("UNSET COMMENT", _update_action(lambda _: {"COMMENT": ""})),
     ),
-    show=Show((*_COLUMNS, OWNER_ROLE_TYPE), starts_with=True, limit=True, named=True),
-    describe=describe_as_shown(_COLUMNS),
+    show=ShowGrammar((*_COLUMNS, OWNER_ROLE_TYPE), starts_with=True, limit=True, names_missing_scope=True),
+    describe=describe_from_show(_COLUMNS),
     renames=False,
-    copying=Copying(clone=OWNERSHIP, cloned=lambda _context, alert, _copies: _with(alert, _SUSPENDED)),
-    lifecycle=Lifecycle(settle=_settle, owner_changing=lambda _context, alert: _with(alert, _SUSPENDED)),
+    cloning=CloneRules(
+        clone_privilege=OWNERSHIP, after_clone=lambda _context, alert, _copies: _with_properties(alert, _SUSPENDED)
+    ),
+    lifecycle=LifecycleHooks(
+        normalize=_normalize, before_owner_change=lambda _context, alert: _with_properties(alert, _SUSPENDED)
+    ),
 )

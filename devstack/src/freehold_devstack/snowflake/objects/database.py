@@ -6,16 +6,23 @@ from functools import partial
 from freehold_devstack.snowflake import errors, failover, replication, shared_databases
 from freehold_devstack.snowflake.catalog import CatalogObject, Grant, Scalar
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Clause, Given, Property
+from freehold_devstack.snowflake.grammar import Clause, ObjectProperty, PropertyValues
 from freehold_devstack.snowflake.grants.shares import ORIGIN, is_imported
-from freehold_devstack.snowflake.network_access import check_unassociated
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.network_access import check_rules_unused
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.parameters import STORAGE_PARAMETERS
 from freehold_devstack.snowflake.parser import Parser, phrases
 from freehold_devstack.snowflake.policies import check_unused_outside
-from freehold_devstack.snowflake.relations.constraints import references
+from freehold_devstack.snowflake.relations.constraints import referencing_keys
 from freehold_devstack.snowflake.replication import FAILOVER, PRIMARY, REPLICATION, is_replica
-from freehold_devstack.snowflake.results import Result, text, timestamp
+from freehold_devstack.snowflake.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.session_statements import make_current
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
@@ -27,7 +34,7 @@ from freehold_devstack.snowflake.show_columns import (
 from freehold_devstack.snowflake.values import Text
 
 _RETENTION = "DATA_RETENTION_TIME_IN_DAYS"
-_READ_ONLY = {"INFORMATION_SCHEMA": None}
+_READ_ONLY_SCHEMAS = {"INFORMATION_SCHEMA": None}
 """Initial schemas of a replica or imported database."""
 
 
@@ -41,7 +48,7 @@ def check_retention(_context: Context, draft: CatalogObject, _given: frozenset[s
 
 def check_unused(context: Context, container: CatalogObject) -> None:
     """Block dropping a database or schema whose network rules or policies are used outside it."""
-    check_unassociated(context, container)
+    check_rules_unused(context, container)
     check_unused_outside(context, container)
 
 
@@ -49,17 +56,17 @@ def check_unreferenced(context: Context, container: CatalogObject) -> None:
     """Block dropping a database or schema that foreign keys reference from outside."""
     is_inside = partial(context.catalog.contains, container)
     for table in filter(is_inside, context.catalog.of_kind("TABLE")):
-        if any(not is_inside(reference.table) for reference in references(context, table)):
+        if any(not is_inside(reference.table) for reference in referencing_keys(context, table)):
             raise errors.unnumbered(f"Cannot drop the {container.kind.lower()} because of dependencies")
 
 
-def _created(context: Context, database: CatalogObject) -> None:
+def _after_create(context: Context, database: CatalogObject) -> None:
     """Add the initial schemas and make the database current. Replicas and imported databases get no PUBLIC schema."""
     if context.catalog.members("SCHEMA", database.id):
         make_current(context, database)
         return
     public_role = context.catalog.find("ROLE", "PUBLIC")
-    schemas = {"INFORMATION_SCHEMA": None, "PUBLIC": database.owner} if _is_own(database) else _READ_ONLY
+    schemas = {"INFORMATION_SCHEMA": None, "PUBLIC": database.owner} if _is_local(database) else _READ_ONLY_SCHEMAS
     for name, owner in schemas.items():
         schema = context.catalog.add(
             CatalogObject(
@@ -78,13 +85,13 @@ def _created(context: Context, database: CatalogObject) -> None:
     make_current(context, database)
 
 
-def _describe(context: Context, database: CatalogObject) -> Result:
-    schemas = [schema for schema in context.catalog.members("SCHEMA", database.id) if context.sees(schema)]
+def _describe(context: Context, database: CatalogObject) -> ResultSet:
+    schemas = [schema for schema in context.catalog.members("SCHEMA", database.id) if context.can_see(schema)]
     columns = (timestamp("created_on"), text("name"), text("kind"))
-    return Result(columns, [(schema.created_on, schema.name, schema.kind) for schema in schemas])
+    return ResultSet(columns, [(schema.created_on, schema.name, schema.kind) for schema in schemas])
 
 
-def _parse_source(parser: Parser) -> Given:
+def _parse_source(parser: Parser) -> PropertyValues:
     """Parse an optional FROM SHARE, FROM LISTING or AS REPLICA OF clause."""
     if parser.accept("FROM", "SHARE"):
         return {ORIGIN: shared_databases.parse_share(parser)}
@@ -100,37 +107,37 @@ def _parse_source(parser: Parser) -> Given:
     return {}
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     if context.catalog.get(draft.id) is not None:
         shared_databases.check_alterable(draft, given)
         return check_retention(context, draft, given)
     if "CLONE" in given:
         # A clone does not inherit replication or failover settings.
-        own = {name: value for name, value in draft.properties.items() if name not in {REPLICATION, FAILOVER}}
-        draft = replace(draft, properties=own)
+        properties = {name: value for name, value in draft.properties.items() if name not in {REPLICATION, FAILOVER}}
+        draft = replace(draft, properties=properties)
     draft = check_retention(context, draft, given)
     if shared_databases.LISTING in given:
         return shared_databases.from_listing(context, draft)
     if ORIGIN in given:
         shared_databases.check_import(context, draft)
-    return replication.replicating(context, draft) if PRIMARY in given else draft
+    return replication.link_replica(context, draft) if PRIMARY in given else draft
 
 
-def _is_own(database: CatalogObject) -> bool:
+def _is_local(database: CatalogObject) -> bool:
     return not (is_imported(database) or is_replica(database))
 
 
-def _guarding(context: Context, database: CatalogObject) -> None:
+def _check_writable(context: Context, database: CatalogObject) -> None:
     shared_databases.check_writable(context, database)
     replication.check_writable(database)
 
 
-def _redefining(_context: Context, database: CatalogObject) -> None:
-    if not _is_own(database):
+def _check_create_or_alter(_context: Context, database: CatalogObject) -> None:
+    if not _is_local(database):
         raise errors.unsupported("CREATE OR ALTER of a database that is a replica or from a share")
 
 
-def _dropping(context: Context, database: CatalogObject) -> None:
+def _before_drop(context: Context, database: CatalogObject) -> None:
     replication.check_no_replicas(context, database)
     check_unused(context, database)
 
@@ -162,7 +169,7 @@ _COLUMNS = (
     OWNER_ROLE_TYPE,
     ShowColumn(text("object_visibility"), lambda *_: None),
 )
-_TERSE = (
+_TERSE_COLUMNS = (
     *_COLUMNS[:2],
     ShowColumn(text("kind"), _kind),
     ShowColumn(text("database_name"), lambda *_: None),
@@ -174,9 +181,9 @@ TYPE = ObjectType(
     plural="DATABASES",
     modifiers=(Clause("TRANSIENT", "TRANSIENT"),),
     signature=_parse_source,
-    properties=(Property("COMMENT", Text(), default="", unset="", privilege="MODIFY"),),
+    properties=(ObjectProperty("COMMENT", Text(), default="", unset="", privilege="MODIFY"),),
     parameters=STORAGE_PARAMETERS,
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset(
             phrases("""
             APPLYBUDGET, CREATE DATABASE ROLE, CREATE SCHEMA, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE
@@ -186,24 +193,24 @@ TYPE = ObjectType(
         visible_with=("MONITOR USAGE",),
     ),
     actions=(*replication.ACTIONS, failover.PROMOTION),
-    show=Show(_COLUMNS, terse=_TERSE, history=True, starts_with=True, limit=True, privileges=True),
+    show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, history=True, starts_with=True, limit=True, privileges=True),
     extra_shows=(("REPLICATION DATABASES", replication.parse_show),),
     describe=_describe,
     or_alter=True,
-    retained=True,
+    restorable=True,
     cascades=True,
     swaps=True,
-    copying=Copying(
-        clone="USAGE",
-        clonable=_is_own,
+    cloning=CloneRules(
+        clone_privilege="USAGE",
+        is_clonable=_is_local,
     ),
     sources=frozenset({ORIGIN, PRIMARY}),
-    lifecycle=Lifecycle(
-        settle=_settle,
-        created=_created,
-        dropping=_dropping,
-        restricting=check_unreferenced,
-        redefining=_redefining,
-        guarding=_guarding,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
+        after_create=_after_create,
+        before_drop=_before_drop,
+        before_drop_restrict=check_unreferenced,
+        before_or_alter=_check_create_or_alter,
+        check_writable=_check_writable,
     ),
 )

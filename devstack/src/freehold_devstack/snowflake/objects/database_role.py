@@ -6,10 +6,17 @@ from dataclasses import replace
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Grant, Scalar
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Property
+from freehold_devstack.snowflake.grammar import ObjectProperty
 from freehold_devstack.snowflake.grants import records
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
-from freehold_devstack.snowflake.objects.role import holders, is_inherited
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
+from freehold_devstack.snowflake.objects.role import count_grantees, is_inherited
 from freehold_devstack.snowflake.results import number, text
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
@@ -21,27 +28,29 @@ from freehold_devstack.snowflake.show_columns import (
 from freehold_devstack.snowflake.values import Text
 
 
-def _created(context: Context, role: CatalogObject) -> None:
+def _after_create(context: Context, role: CatalogObject) -> None:
     """Give the new role irrevocable USAGE on its database."""
     if role.parent is not None:
         context.catalog.grant(Grant("USAGE", role.parent, role.id, None, context.now))
 
 
-def _dropping(context: Context, role: CatalogObject) -> None:
+def _before_drop(context: Context, role: CatalogObject) -> None:
     """Transfer the role's objects to the session's role and remove its grants. Future grants require MANAGE GRANTS."""
     catalog = context.catalog
-    made = (grant for grant in catalog.grants_by(role.id) if grant.future is not None)
-    if any((*catalog.future_grants_to(role.id), *made)) and not context.authority.holds_on_account("MANAGE GRANTS"):
+    future_grants_by_role = (grant for grant in catalog.grants_by(role.id) if grant.future is not None)
+    if any(
+        (*catalog.future_grants_to(role.id), *future_grants_by_role)
+    ) and not context.authorizer.has_account_privilege("MANAGE GRANTS"):
         raise errors.unnumbered(
-            f"Database role '{context.print_path(role)}' has future grants: dropping it takes MANAGE GRANTS."
+            f"Database role '{context.format_path(role)}' has future grants: dropping it takes MANAGE GRANTS."
         )
-    records.inherit(context, role)
-    records.forget(context, role)
+    records.reassign_owned(context, role)
+    records.revoke_all(context, role)
 
 
-def _cloned(context: Context, role: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:
+def _after_clone(context: Context, role: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:
     """Move the original role's grants and ownership in a cloned database to the cloned role."""
-    _created(context, role)
+    _after_create(context, role)
     original = next(old for old, new in copies.items() if new == role.id)
     catalog = context.catalog
     for obj in map(catalog.__getitem__, (*copies.values(), *([] if role.parent is None else [role.parent]))):
@@ -54,7 +63,7 @@ def _cloned(context: Context, role: CatalogObject, copies: Mapping[int, int]) ->
     return catalog[role.id]
 
 
-def _database_roles(context: Context, role: CatalogObject) -> Scalar:
+def _count_database_roles(context: Context, role: CatalogObject) -> Scalar:
     """Return the number of database roles granted to the role."""
     return len(set(context.catalog.granted_roles(role.id)))
 
@@ -65,9 +74,9 @@ _COLUMNS = (
     ShowColumn(text("is_default"), lambda *_: "N"),
     ShowColumn(text("is_current"), lambda *_: "N"),
     ShowColumn(text("is_inherited"), is_inherited),
-    ShowColumn(number("granted_to_roles"), lambda context, obj: holders(context, obj, "ROLE")),
-    ShowColumn(number("granted_to_database_roles"), lambda context, obj: holders(context, obj, "DATABASE ROLE")),
-    ShowColumn(number("granted_database_roles"), _database_roles),
+    ShowColumn(number("granted_to_roles"), lambda context, obj: count_grantees(context, obj, "ROLE")),
+    ShowColumn(number("granted_to_database_roles"), lambda context, obj: count_grantees(context, obj, "DATABASE ROLE")),
+    ShowColumn(number("granted_database_roles"), _count_database_roles),
     OWNER,
     COMMENT,
     OWNER_ROLE_TYPE,
@@ -79,21 +88,21 @@ TYPE = ObjectType(
     container="DATABASE",
     title="Role",
     qualified=True,
-    properties=(Property("COMMENT", Text(), default="", unset=""),),
-    show=Show(_COLUMNS, required=True, limit=True),
+    properties=(ObjectProperty("COMMENT", Text(), default="", unset=""),),
+    show=ShowGrammar(_COLUMNS, scope_required=True, limit=True),
     or_alter=True,
     moves=False,
     tagged_at_creation=False,
-    copying=Copying(
-        clone="OWNERSHIP",
-        cloned=_cloned,
+    cloning=CloneRules(
+        clone_privilege="OWNERSHIP",
+        after_clone=_after_clone,
     ),
-    rights=Rights(
+    access=AccessRules(
         # Any privilege on the database is enough to list its roles.
         shown_when=lambda *_: True,
     ),
-    lifecycle=Lifecycle(
-        created=_created,
-        dropping=_dropping,
+    lifecycle=LifecycleHooks(
+        after_create=_after_create,
+        before_drop=_before_drop,
     ),
 )

@@ -6,9 +6,16 @@ from freehold_devstack.snowflake import errors, format_options
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.create import TEMPORARY
-from freehold_devstack.snowflake.grammar import REFUSED, Clause, Property
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
-from freehold_devstack.snowflake.results import Result, text
+from freehold_devstack.snowflake.grammar import UNSET_FORBIDDEN, Clause, ObjectProperty
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
+from freehold_devstack.snowflake.results import ResultSet, text
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
     CREATED_ON,
@@ -17,29 +24,31 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    stored,
+    property_getter,
 )
 from freehold_devstack.snowflake.values import Text
 
 _OPTIONS = format_options.all_options()
-_NAMES = frozenset(option.name for option in _OPTIONS)
-_COMMON = frozenset({"TYPE", "COMMENT", "TRANSIENT"})
+_OPTION_NAMES = frozenset(option.name for option in _OPTIONS)
+_COMMON_PROPERTIES = frozenset({"TYPE", "COMMENT", "TRANSIENT"})
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Store every option of the format's type and discard the others."""
     format_type = str(draft.properties["TYPE"])
     old = context.catalog.get(draft.id)
     if old is not None and old.properties["TYPE"] != format_type:
         raise errors.unsupported("CREATE OR ALTER FILE FORMAT TYPE")
-    options = format_options.settled(format_type, draft.properties, given & _NAMES)
-    common = {name: value for name, value in draft.properties.items() if name in _COMMON}
+    options = format_options.resolve_options(format_type, draft.properties, given & _OPTION_NAMES)
+    common = {name: value for name, value in draft.properties.items() if name in _COMMON_PROPERTIES}
     return replace(draft, properties={**common, **options})
 
 
-def _describe(_context: Context, file_format: CatalogObject) -> Result:
+def _describe(_context: Context, file_format: CatalogObject) -> ResultSet:
     columns = tuple(map(text, ("property", "property_type", "property_value", "property_default")))
-    return Result(columns, list(format_options.described(str(file_format.properties["TYPE"]), file_format.properties)))
+    return ResultSet(
+        columns, list(format_options.describe_rows(str(file_format.properties["TYPE"]), file_format.properties))
+    )
 
 
 def _format_options(_context: Context, file_format: CatalogObject) -> Scalar:
@@ -51,7 +60,7 @@ _COLUMNS = (
     NAME,
     DATABASE_NAME,
     SCHEMA_NAME,
-    ShowColumn(text("type"), stored("TYPE")),
+    ShowColumn(text("type"), property_getter("TYPE")),
     OWNER,
     COMMENT,
     ShowColumn(text("format_options"), _format_options),
@@ -64,25 +73,25 @@ TYPE = ObjectType(
     container="SCHEMA",
     modifiers=tuple(Clause(word, "TRANSIENT", TEMPORARY) for word in ("TEMP", "TEMPORARY", "VOLATILE")),
     properties=(
-        Property("TYPE", format_options.TYPES, "CSV", only="CREATE"),
+        ObjectProperty("TYPE", format_options.TYPES, "CSV", only="CREATE"),
         *(
-            Property(option.name, format_options.OptionValue(option.type), option.default, unset=REFUSED)
+            ObjectProperty(option.name, format_options.OptionValue(option.type), option.default, unset=UNSET_FORBIDDEN)
             for option in _OPTIONS
         ),
-        Property("COMMENT", Text(), default="", unset=REFUSED),
+        ObjectProperty("COMMENT", Text(), default="", unset=UNSET_FORBIDDEN),
     ),
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset({"USAGE"}),
         describe="USAGE",
     ),
     or_alter=True,
-    copying=Copying(
-        clone="USAGE",
+    cloning=CloneRules(
+        clone_privilege="USAGE",
     ),
     taggable=False,
-    show=Show(_COLUMNS, cut=True),
+    show=ShowGrammar(_COLUMNS, truncates=True),
     describe=_describe,
-    lifecycle=Lifecycle(
-        settle=_settle,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
     ),
 )

@@ -5,22 +5,22 @@ from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import data_type
 from freehold_devstack.snowflake.functions import register
-from freehold_devstack.snowflake.grammar import REFUSED, Property
-from freehold_devstack.snowflake.policies import RETURNS, arguments_of, check_unused, policy_type, settled
+from freehold_devstack.snowflake.grammar import UNSET_FORBIDDEN, ObjectProperty
+from freehold_devstack.snowflake.policies import RETURNS, check_unused, normalize_policy, policy_arguments, policy_type
 from freehold_devstack.snowflake.values import Boolean
 
 _EXEMPT = "EXEMPT_OTHER_POLICIES"
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Check that the return type matches the first argument. EXEMPT_OTHER_POLICIES can change only while unused."""
-    masked = arguments_of(draft)[0].type
-    if masked is None or masked.base != data_type(str(draft.properties[RETURNS])).base:
+    masked_type = policy_arguments(draft)[0].type
+    if masked_type is None or masked_type.base != data_type(str(draft.properties[RETURNS])).base:
         raise errors.unnumbered("Masking policy function argument and return type mismatch.")
     old = context.catalog.get(draft.id)
     if old is not None and old.properties[_EXEMPT] != draft.properties[_EXEMPT]:
         check_unused(context, old)
-    return settled(context, draft, given)
+    return normalize_policy(context, draft, given)
 
 
 def _options(_context: Context, policy: CatalogObject) -> Scalar:
@@ -31,7 +31,7 @@ register(policy_references.FUNCTION)
 
 TYPE = policy_type(
     "MASKING POLICY",
-    settle=_settle,
-    properties=(Property(_EXEMPT, Boolean(), False, unset=REFUSED, only="CREATE"),),
+    normalize=_normalize,
+    properties=(ObjectProperty(_EXEMPT, Boolean(), False, unset=UNSET_FORBIDDEN, only="CREATE"),),
     options=_options,
 )

@@ -7,48 +7,48 @@ from functools import partial
 from ipaddress import IPv4Network
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value, listed, texts
+from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value, as_strings, as_tuple
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action, Property
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler, ObjectProperty
 from freehold_devstack.snowflake.network_access import (
     IP_LISTS,
-    PARAMETER,
+    NETWORK_POLICY_PARAMETER,
     RULE_LISTS,
-    check_change,
-    entries,
-    holders,
+    attachment_targets,
+    check_policy_change,
     is_network,
-    rules,
+    list_property,
+    policy_rules,
 )
-from freehold_devstack.snowflake.object_type import Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.object_type import AccessRules, LifecycleHooks, ObjectType, ShowColumn, ShowGrammar
 from freehold_devstack.snowflake.parser import Name, Parser
-from freehold_devstack.snowflake.results import Result, number, text
+from freehold_devstack.snowflake.results import ResultSet, number, text
 from freehold_devstack.snowflake.show_columns import COMMENT, CREATED_ON, NAME
-from freehold_devstack.snowflake.values import ListOf, Names, Text, read_value
+from freehold_devstack.snowflake.values import ListOf, QualifiedName, Text, read_value
 
-_MAX_CHARACTERS = 100_000
+_MAX_ALLOWED_IP_LIST_CHARS = 100_000
 
 # --- Validation and lifecycle ---
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Validate the policy and replace rule names with IDs, so that the lists track changes to the rules."""
     properties = dict(draft.properties)
     for name in RULE_LISTS:
         if name in given:
-            properties[name] = _resolved(context, draft, _names(properties[name]))
-    if len(",".join(entries(draft, IP_LISTS[0]))) > _MAX_CHARACTERS:
-        raise errors.unnumbered(f"{IP_LISTS[0]} is longer than {_MAX_CHARACTERS} characters.")
-    settled = replace(draft, properties=properties)
-    check_change(context, settled)
-    return settled
+            properties[name] = _resolve_rule_ids(context, draft, _rule_names(properties[name]))
+    if len(",".join(list_property(draft, IP_LISTS[0]))) > _MAX_ALLOWED_IP_LIST_CHARS:
+        raise errors.unnumbered(f"{IP_LISTS[0]} is longer than {_MAX_ALLOWED_IP_LIST_CHARS} characters.")
+    normalized = replace(draft, properties=properties)
+    check_policy_change(context, normalized)
+    return normalized
 
 
-def _names(value: Value) -> list[Name]:
-    return [texts(name) for name in listed(value)]
+def _rule_names(value: Value) -> list[Name]:
+    return [as_strings(name) for name in as_tuple(value)]
 
 
-def _resolved(context: Context, policy: CatalogObject, names: Iterable[Name]) -> tuple[int, ...]:
+def _resolve_rule_ids(context: Context, policy: CatalogObject, names: Iterable[Name]) -> tuple[int, ...]:
     ids = []
     for name in names:
         rule = context.resolve(context.types["NETWORK RULE"], name, "ALTER")
@@ -61,38 +61,40 @@ def _resolved(context: Context, policy: CatalogObject, names: Iterable[Name]) ->
     return tuple(ids)
 
 
-def _dropping(context: Context, policy: CatalogObject) -> None:
-    for holder in holders(context.catalog, policy):
-        raise errors.network_policy_attached(policy.name, holder.kind, holder.name)
+def _before_drop(context: Context, policy: CatalogObject) -> None:
+    for target in attachment_targets(context.catalog, policy):
+        raise errors.network_policy_attached(policy.name, target.kind, target.name)
 
 
-def _redefining(context: Context, policy: CatalogObject) -> None:
-    for holder in holders(context.catalog, policy):
+def _check_replaceable(context: Context, policy: CatalogObject) -> None:
+    for target in attachment_targets(context.catalog, policy):
         raise errors.unnumbered(
-            f"Network policy {policy.name} cannot be replaced as it is attached to {holder.kind} {holder.name}."
+            f"Network policy {policy.name} cannot be replaced as it is attached to {target.kind} {target.name}."
         )
 
 
-def _renamed(context: Context, old: CatalogObject, new: CatalogObject) -> None:
-    for holder in holders(context.catalog, old):
-        context.catalog.update(holder, replace(holder, parameters={**holder.parameters, PARAMETER: new.name}))
+def _after_rename(context: Context, old: CatalogObject, new: CatalogObject) -> None:
+    for target in attachment_targets(context.catalog, old):
+        context.catalog.update(
+            target, replace(target, parameters={**target.parameters, NETWORK_POLICY_PARAMETER: new.name})
+        )
 
 
 # --- ALTER actions ---
 
 
-def _change_rules(name: str, parser: Parser, *, add: bool) -> Act:
+def _parse_rule_change(name: str, parser: Parser, *, add: bool) -> AlterHandler:
     parser.expect("=")
     literal = parser.literal()
-    names = _names(read_value(name, ListOf(Names(), low=1), literal))
+    names = _rule_names(read_value(name, ListOf(QualifiedName(), low=1), literal))
 
     def act(context: Context, policy: CatalogObject) -> None:
-        old = tuple(map(int, entries(policy, name)))
-        changed = _resolved(context, policy, names)
+        old = tuple(map(int, list_property(policy, name)))
+        changed = _resolve_rule_ids(context, policy, names)
         kept = [rule for rule in old if add or rule not in changed]
         new = (*kept, *(rule for rule in dict.fromkeys(changed) if add and rule not in old))
         altered = replace(policy, properties={**policy.properties, name: new})
-        check_change(context, altered)
+        check_policy_change(context, altered)
         context.catalog.update(policy, altered)
 
     return act
@@ -101,17 +103,20 @@ def _change_rules(name: str, parser: Parser, *, add: bool) -> Act:
 # --- Type declaration ---
 
 
-def _describe(context: Context, policy: CatalogObject) -> Result:
+def _describe(context: Context, policy: CatalogObject) -> ResultSet:
     """Describe the non-empty lists."""
-    shown = {name: ",".join(entries(policy, name)) for name in IP_LISTS}
+    shown = {name: ",".join(list_property(policy, name)) for name in IP_LISTS}
     for name in RULE_LISTS:
-        listed = [{"fullyQualifiedRuleName": context.print_path(each)} for each in rules(context.catalog, policy, name)]
-        shown[name] = json.dumps(listed, separators=(",", ":")) if listed else ""
-    return Result((text("name"), text("value")), [(name, value) for name, value in shown.items() if value])
+        references = [
+            {"fullyQualifiedRuleName": context.format_path(each)}
+            for each in policy_rules(context.catalog, policy, name)
+        ]
+        shown[name] = json.dumps(references, separators=(",", ":")) if references else ""
+    return ResultSet((text("name"), text("value")), [(name, value) for name, value in shown.items() if value])
 
 
-def _count(name: str) -> Callable[[Context, CatalogObject], Scalar]:
-    return lambda _, policy: len(entries(policy, name))
+def _entry_count(name: str) -> Callable[[Context, CatalogObject], Scalar]:
+    return lambda _, policy: len(list_property(policy, name))
 
 
 def _is_blockable(value: str) -> bool:
@@ -125,40 +130,40 @@ TYPE = ObjectType(
     kind="NETWORK POLICY",
     plural="NETWORK POLICIES",
     properties=(
-        *(Property(name, ListOf(Names()), (), unset=()) for name in RULE_LISTS),
-        Property(IP_LISTS[0], ListOf(_ADDRESSES), (), unset=()),
-        Property(IP_LISTS[1], ListOf(_BLOCKABLE), (), unset=()),
-        Property("COMMENT", Text(), default="", unset=""),
+        *(ObjectProperty(name, ListOf(QualifiedName()), (), unset=()) for name in RULE_LISTS),
+        ObjectProperty(IP_LISTS[0], ListOf(_ADDRESSES), (), unset=()),
+        ObjectProperty(IP_LISTS[1], ListOf(_BLOCKABLE), (), unset=()),
+        ObjectProperty("COMMENT", Text(), default="", unset=""),
     ),
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset({"USAGE"}),
         shown_to=frozenset(),
     ),
     actions=tuple(
-        Action(f"{verb} {name}", partial(_change_rules, name, add=verb == "ADD"))
+        AlterAction(f"{verb} {name}", partial(_parse_rule_change, name, add=verb == "ADD"))
         for verb in ("ADD", "REMOVE")
         for name in RULE_LISTS
     ),
-    show=Show(
+    show=ShowGrammar(
         (
             CREATED_ON,
             NAME,
             COMMENT,
-            *(ShowColumn(number(f"entries_in_{name.lower()}"), _count(name)) for name in IP_LISTS),
-            ShowColumn(number("entries_in_allowed_network_rules"), _count(RULE_LISTS[0])),
-            ShowColumn(number("entries_in_blocked_network_rules"), _count(RULE_LISTS[1])),
+            *(ShowColumn(number(f"entries_in_{name.lower()}"), _entry_count(name)) for name in IP_LISTS),
+            ShowColumn(number("entries_in_allowed_network_rules"), _entry_count(RULE_LISTS[0])),
+            ShowColumn(number("entries_in_blocked_network_rules"), _entry_count(RULE_LISTS[1])),
         ),
         like=False,
-        cut=True,
+        truncates=True,
     ),
     describe=_describe,
     or_alter=True,
     tagged_at_creation=False,
-    lifecycle=Lifecycle(
-        settle=_settle,
-        dropping=_dropping,
-        replacing=_redefining,
-        redefining=_redefining,
-        renamed=_renamed,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
+        before_drop=_before_drop,
+        before_replace=_check_replaceable,
+        before_or_alter=_check_replaceable,
+        after_rename=_after_rename,
     ),
 )

@@ -1,7 +1,7 @@
 """PROCEDURE: https://docs.snowflake.com/en/sql-reference/sql/create-procedure and related pages."""
 
-from freehold_devstack.snowflake.grammar import Given, Part
-from freehold_devstack.snowflake.object_type import Lifecycle, ObjectType, Rights, Show
+from freehold_devstack.snowflake.grammar import CustomClause, PropertyValues
+from freehold_devstack.snowflake.object_type import AccessRules, LifecycleHooks, ObjectType, ShowGrammar
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.routines.definition import (
     ACTIONS,
@@ -9,26 +9,26 @@ from freehold_devstack.snowflake.routines.definition import (
     CLAUSES,
     MODIFIERS,
     PARAMETERS,
+    after_rename,
+    keyword_action,
+    normalize_routine,
     parse_body,
-    properties,
-    renamed,
-    setting,
-    settle,
+    routine_properties,
 )
-from freehold_devstack.snowflake.routines.description import describe, never, shown_columns
-from freehold_devstack.snowflake.routines.signature import overload, parse_procedure_arguments
+from freehold_devstack.snowflake.routines.description import always_no_column, describe, routine_show_columns
+from freehold_devstack.snowflake.routines.signature import overload_key, parse_procedure_arguments
 
-_RIGHTS = ("OWNER", "CALLER", "RESTRICTED CALLER")
+_EXECUTE_AS_OPTIONS = ("OWNER", "CALLER", "RESTRICTED CALLER")
 
 
-def _parse_rights(parser: Parser) -> Given:
-    for rights in _RIGHTS:
+def _parse_execute_as(parser: Parser) -> PropertyValues:
+    for rights in _EXECUTE_AS_OPTIONS:
         if parser.accept_phrase(rights):
             return {"EXECUTE_AS": rights}
     raise parser.unexpected()
 
 
-def _parse_body(parser: Parser) -> Given:
+def _parse_body(parser: Parser) -> PropertyValues:
     """Parse a string or a Snowflake Scripting block. Either one ends the statement."""
     if parser.at("BEGIN") or parser.at("DECLARE"):
         return {BLOCK: parser.rest()}
@@ -39,31 +39,39 @@ TYPE = ObjectType(
     kind="PROCEDURE",
     plural="PROCEDURES",
     container="SCHEMA",
-    overload=overload,
+    overload=overload_key,
     modifiers=MODIFIERS,
     signature=parse_procedure_arguments,
     clauses=(
         *CLAUSES,
-        Part("EXECUTE AS", _parse_rights, {"EXECUTE_AS": "OWNER"}),
-        Part("AS", _parse_body, {"BODY": None}),
+        CustomClause("EXECUTE AS", _parse_execute_as, {"EXECUTE_AS": "OWNER"}),
+        CustomClause("AS", _parse_body, {"BODY": None}),
     ),
     required=("RETURNS",),
-    properties=properties("user-defined procedure"),
+    properties=routine_properties("user-defined procedure"),
     parameters=(*PARAMETERS, "AUTO_EVENT_LOGGING"),
     parameters_in_create=False,
     if_not_exists=False,
     or_alter=True,
     copies_grants=True,
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset({"USAGE"}),
         describe="USAGE",
         shown_to=frozenset({"USAGE"}),
     ),
-    actions=(*ACTIONS, *(setting(f"EXECUTE AS {rights}", "EXECUTE_AS", rights) for rights in _RIGHTS)),
-    show=Show(shown_columns(never("is_aggregate")), named=True, cut=True, own=True),
+    actions=(
+        *ACTIONS,
+        *(keyword_action(f"EXECUTE AS {rights}", "EXECUTE_AS", rights) for rights in _EXECUTE_AS_OPTIONS),
+    ),
+    show=ShowGrammar(
+        routine_show_columns(always_no_column("is_aggregate")),
+        names_missing_scope=True,
+        truncates=True,
+        has_user_form=True,
+    ),
     describe=describe,
-    lifecycle=Lifecycle(
-        settle=settle,
-        renamed=renamed,
+    lifecycle=LifecycleHooks(
+        normalize=normalize_routine,
+        after_rename=after_rename,
     ),
 )

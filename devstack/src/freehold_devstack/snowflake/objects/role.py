@@ -3,24 +3,24 @@
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Property
+from freehold_devstack.snowflake.grammar import ObjectProperty
 from freehold_devstack.snowflake.grants import records, shares
-from freehold_devstack.snowflake.object_type import Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.object_type import AccessRules, LifecycleHooks, ObjectType, ShowColumn, ShowGrammar
 from freehold_devstack.snowflake.results import boolean, number, text
 from freehold_devstack.snowflake.show_columns import COMMENT, CREATED_ON, NAME, OWNER
 from freehold_devstack.snowflake.values import Text
 
 
-def _dropping(context: Context, role: CatalogObject) -> None:
+def _before_drop(context: Context, role: CatalogObject) -> None:
     """Transfer the role's objects to the session's role and revoke all grants to, on and by the role."""
-    name = context.print_path(role)
+    name = context.format_path(role)
     if role.id == context.session.role:
-        raise errors.unnumbered(f"Cannot drop role {name} as it is the current primary role.", family=errors.EXECUTION)
+        raise errors.unnumbered(f"Cannot drop role {name} as it is the current primary role.", prefix=errors.EXECUTION)
     for owned in context.catalog.owned_by(role.id):
         if owned.kind == "DATABASE" and shares.is_shared(context, owned):
             raise errors.unnumbered(f"Cannot drop role {name} as it owns the shared database {owned.name}.")
-    records.inherit(context, role)
-    records.forget(context, role)
+    records.reassign_owned(context, role)
+    records.revoke_all(context, role)
 
 
 def _is_default(context: Context, role: CatalogObject) -> Scalar:
@@ -33,7 +33,7 @@ def is_inherited(context: Context, role: CatalogObject) -> Scalar:
     return "Y" if role.id in context.catalog.inherited_roles(context.session.role) else "N"
 
 
-def holders(context: Context, role: CatalogObject, kind: str) -> Scalar:
+def count_grantees(context: Context, role: CatalogObject, kind: str) -> Scalar:
     """Return the number of the role's grantees of the given kind."""
     return len({grant.to for grant in context.catalog.grants_on(role) if context.catalog[grant.to].kind == kind})
 
@@ -44,25 +44,25 @@ _COLUMNS = (
     ShowColumn(text("is_default"), _is_default),
     ShowColumn(text("is_current"), lambda context, obj: "Y" if context.is_current(obj) else "N"),
     ShowColumn(text("is_inherited"), is_inherited),
-    ShowColumn(number("assigned_to_users"), lambda context, obj: holders(context, obj, "USER")),
-    ShowColumn(number("granted_to_roles"), lambda context, obj: holders(context, obj, "ROLE")),
+    ShowColumn(number("assigned_to_users"), lambda context, obj: count_grantees(context, obj, "USER")),
+    ShowColumn(number("granted_to_roles"), lambda context, obj: count_grantees(context, obj, "ROLE")),
     ShowColumn(number("granted_roles"), lambda context, obj: len(set(context.catalog.granted_roles(obj.id)))),
     OWNER,
     COMMENT,
 )
 
-_TERSE = (*_COLUMNS[:5], ShowColumn(boolean("is_from_organization_user_group"), lambda *_: False))
+_TERSE_COLUMNS = (*_COLUMNS[:5], ShowColumn(boolean("is_from_organization_user_group"), lambda *_: False))
 
 TYPE = ObjectType(
     kind="ROLE",
     plural="ROLES",
-    properties=(Property("COMMENT", Text(), default="", unset=""),),
-    show=Show(_COLUMNS, terse=_TERSE, starts_with=True, limit=True),
+    properties=(ObjectProperty("COMMENT", Text(), default="", unset=""),),
+    show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, starts_with=True, limit=True),
     or_alter=True,
-    rights=Rights(
+    access=AccessRules(
         visible_with=("MONITOR ROLE",),
     ),
-    lifecycle=Lifecycle(
-        dropping=_dropping,
+    lifecycle=LifecycleHooks(
+        before_drop=_before_drop,
     ),
 )

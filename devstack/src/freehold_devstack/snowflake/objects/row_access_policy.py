@@ -3,15 +3,15 @@
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.policies import RETURNS, policy_type, settled
+from freehold_devstack.snowflake.policies import RETURNS, normalize_policy, policy_type
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Check that the policy returns BOOLEAN."""
     returns = draft.properties[RETURNS]
     if returns != "BOOLEAN":
         raise errors.unnumbered(f"Row access policy return type '{returns}' is not BOOLEAN.")
-    return settled(context, draft, given)
+    return normalize_policy(context, draft, given)
 
 
-TYPE = policy_type("ROW ACCESS POLICY", settle=_settle)
+TYPE = policy_type("ROW ACCESS POLICY", normalize=_normalize)

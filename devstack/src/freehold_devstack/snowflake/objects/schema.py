@@ -6,12 +6,19 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action, Clause, Given, Property
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler, Clause, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.objects.database import check_retention, check_unreferenced, check_unused
 from freehold_devstack.snowflake.parameters import STORAGE_PARAMETERS
 from freehold_devstack.snowflake.parser import Parser, phrases
-from freehold_devstack.snowflake.results import Result, text, timestamp
+from freehold_devstack.snowflake.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.session_statements import make_current
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
@@ -20,11 +27,11 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
 )
-from freehold_devstack.snowflake.unbuilt import UNBUILT
+from freehold_devstack.snowflake.unbuilt import UNIMPLEMENTED_TYPES
 from freehold_devstack.snowflake.values import Text
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Validate the schema. A schema in a transient database is always transient."""
     if draft.name == "INFORMATION_SCHEMA":
         raise errors.unnumbered("INFORMATION_SCHEMA is read-only.")
@@ -33,7 +40,7 @@ def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
     return check_retention(context, replace(draft, properties={**draft.properties, "TRANSIENT": transient}), given)
 
 
-def _cloning(context: Context, source: CatalogObject, given: Given) -> None:
+def _before_clone(context: Context, source: CatalogObject, given: PropertyValues) -> None:
     """Require the extra privileges for cloning WITH MANAGED ACCESS."""
     if "MANAGED ACCESS" not in given:
         return
@@ -43,21 +50,21 @@ def _cloning(context: Context, source: CatalogObject, given: Given) -> None:
         context.require("MANAGE GRANTS", context.catalog.account, primary_only=True)
 
 
-def _managed_access(enabled: bool) -> Action:
-    def parse(_parser: Parser) -> Act:
+def _managed_access_action(enabled: bool) -> AlterAction:
+    def parse(_parser: Parser) -> AlterHandler:
         def act(context: Context, schema: CatalogObject) -> None:
             properties = {**schema.properties, "MANAGED ACCESS": enabled}
             context.catalog.update(schema, replace(schema, properties=properties))
 
         return act
 
-    return Action(f"{'ENABLE' if enabled else 'DISABLE'} MANAGED ACCESS", parse)
+    return AlterAction(f"{'ENABLE' if enabled else 'DISABLE'} MANAGED ACCESS", parse)
 
 
-def _describe(context: Context, schema: CatalogObject) -> Result:
-    inside = [obj for obj in context.catalog.children(schema.id) if context.sees(obj)]
+def _describe(context: Context, schema: CatalogObject) -> ResultSet:
+    children = [obj for obj in context.catalog.children(schema.id) if context.can_see(obj)]
     columns = (timestamp("created_on"), text("name"), text("kind"))
-    return Result(columns, [(obj.created_on, obj.name, obj.kind) for obj in inside])
+    return ResultSet(columns, [(obj.created_on, obj.name, obj.kind) for obj in children])
 
 
 def _options(_context: Context, schema: CatalogObject) -> Scalar:
@@ -82,14 +89,14 @@ _COLUMNS = (
     ShowColumn(timestamp("dropped_on"), lambda _, obj: obj.dropped_on, history=True),
     OWNER_ROLE_TYPE,
 )
-_TERSE = (
+_TERSE_COLUMNS = (
     *_COLUMNS[:2],
     ShowColumn(text("kind"), lambda *_: None),
     ShowColumn(text("database_name"), _database_name),
     ShowColumn(text("schema_name"), lambda *_: None),
 )
 
-_CREATABLE = phrases("""
+_CREATABLE_KINDS = phrases("""
     FILE FORMAT, FUNCTION, MASKING POLICY, NETWORK RULE, PROCEDURE, ROW ACCESS POLICY, SEQUENCE, STAGE, STREAM,
     STREAMLIT, TABLE, TAG, TASK, TEMPORARY TABLE, VIEW
 """)
@@ -100,31 +107,31 @@ TYPE = ObjectType(
     container="DATABASE",
     modifiers=(Clause("TRANSIENT", "TRANSIENT"),),
     clauses=(Clause("WITH MANAGED ACCESS", "MANAGED ACCESS"),),
-    properties=(Property("COMMENT", Text(), default="", unset=""),),
+    properties=(ObjectProperty("COMMENT", Text(), default="", unset=""),),
     parameters=(*STORAGE_PARAMETERS, "PIPE_EXECUTION_PAUSED"),
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset(
             phrases("ADD SEARCH OPTIMIZATION, APPLYBUDGET, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE")
         )
-        | {f"CREATE {kind}" for kind in (*_CREATABLE, *UNBUILT)},
+        | {f"CREATE {kind}" for kind in (*_CREATABLE_KINDS, *UNIMPLEMENTED_TYPES)},
         alter="MODIFY",
         describe="MONITOR",
     ),
-    actions=(_managed_access(enabled=True), _managed_access(enabled=False)),
-    show=Show(_COLUMNS, terse=_TERSE, history=True, starts_with=True, limit=True, privileges=True),
+    actions=(_managed_access_action(enabled=True), _managed_access_action(enabled=False)),
+    show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, history=True, starts_with=True, limit=True, privileges=True),
     describe=_describe,
     or_alter=True,
-    retained=True,
+    restorable=True,
     cascades=True,
     swaps=True,
-    copying=Copying(
-        clone="USAGE",
-        cloning=_cloning,
+    cloning=CloneRules(
+        clone_privilege="USAGE",
+        before_clone=_before_clone,
     ),
-    lifecycle=Lifecycle(
-        settle=_settle,
-        dropping=check_unused,
-        restricting=check_unreferenced,
-        created=make_current,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
+        before_drop=check_unused,
+        before_drop_restrict=check_unreferenced,
+        after_create=make_current,
     ),
 )

@@ -7,8 +7,22 @@ from functools import partial
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action, Clause, Given, Part, Property
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.grammar import (
+    AlterAction,
+    AlterHandler,
+    Clause,
+    CustomClause,
+    ObjectProperty,
+    PropertyValues,
+)
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.results import number, text
 from freehold_devstack.snowflake.show_columns import (
@@ -19,18 +33,18 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    describe_as_shown,
-    stored,
+    describe_from_show,
+    property_getter,
 )
 from freehold_devstack.snowflake.tokens import TokenKind
 from freehold_devstack.snowflake.values import Text
 
-_SMALLEST, _LARGEST = -(2**63), 2**63 - 1
+_INT64_MIN, _INT64_MAX = -(2**63), 2**63 - 1
 
 # --- Parsing ---
 
 
-def _parse_with(parser: Parser) -> Given:
+def _parse_with(parser: Parser) -> PropertyValues:
     """Skip the optional WITH before the first clause."""
     if parser.at("WITH", "TAG") or not parser.accept("WITH"):
         return {}
@@ -39,7 +53,7 @@ def _parse_with(parser: Parser) -> Given:
     return {}
 
 
-def _parse_number(name: str, preposition: str, parser: Parser) -> Given:
+def _parse_number(name: str, preposition: str, parser: Parser) -> PropertyValues:
     """Parse `[<preposition>] [=] <number>`."""
     parser.accept(preposition)
     parser.accept("=")
@@ -48,7 +62,7 @@ def _parse_number(name: str, preposition: str, parser: Parser) -> Given:
     if literal.kind is not TokenKind.NUMBER or not re.fullmatch(r"-?\d+", literal.value):
         raise parser.unexpected(first)
     value = int(literal.value)
-    if not _SMALLEST <= value <= _LARGEST:
+    if not _INT64_MIN <= value <= _INT64_MAX:
         raise errors.unnumbered(f"{name} of a sequence must be a 64-bit integer: {literal.value}")
     if name == "INCREMENT" and value == 0:
         raise errors.unnumbered("INCREMENT of a sequence can't be 0.")
@@ -58,23 +72,23 @@ def _parse_number(name: str, preposition: str, parser: Parser) -> Given:
 _parse_increment = partial(_parse_number, "INCREMENT", "BY")
 
 
-def _changing(given: Given) -> Act:
+def _update_action(given: PropertyValues) -> AlterHandler:
     def act(context: Context, sequence: CatalogObject) -> None:
         changed = replace(sequence, properties={**sequence.properties, **given})
-        context.catalog.update(sequence, _settle(context, changed, frozenset(given)))
+        context.catalog.update(sequence, _normalize(context, changed, frozenset(given)))
 
     return act
 
 
-def _parse_order(parser: Parser, *, ordered: bool) -> Act:
-    given: Given = {"ORDERED": ordered}
+def _parse_order(parser: Parser, *, ordered: bool) -> AlterHandler:
+    given: PropertyValues = {"ORDERED": ordered}
     if parser.accept("COMMENT"):
         parser.expect("=")
         given = {**given, "COMMENT": parser.string()}
-    return _changing(given)
+    return _update_action(given)
 
 
-def _refuse_unset(parser: Parser) -> Act:
+def _reject_unset(parser: Parser) -> AlterHandler:
     """Raise a syntax error as Snowflake does, although UNSET COMMENT is documented."""
     raise parser.unexpected()
 
@@ -82,7 +96,7 @@ def _refuse_unset(parser: Parser) -> Act:
 # --- Validation ---
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Initialize a new sequence. An existing one cannot change START or switch from NOORDER to ORDER."""
     properties = dict(draft.properties)
     old = context.catalog.get(draft.id)
@@ -105,8 +119,8 @@ _COLUMNS = (
     NAME,
     DATABASE_NAME,
     SCHEMA_NAME,
-    ShowColumn(number("next_value"), stored("NEXT_VALUE")),
-    ShowColumn(number("interval"), stored("INCREMENT")),
+    ShowColumn(number("next_value"), property_getter("NEXT_VALUE")),
+    ShowColumn(number("interval"), property_getter("INCREMENT")),
     CREATED_ON,
     OWNER,
     COMMENT,
@@ -120,32 +134,32 @@ TYPE = ObjectType(
     container="SCHEMA",
     signature=_parse_with,
     clauses=(
-        Part("START", partial(_parse_number, "START", "WITH"), unsaid={"START": 1}),
-        Part("INCREMENT", _parse_increment, unsaid={"INCREMENT": 1}),
+        CustomClause("START", partial(_parse_number, "START", "WITH"), defaults={"START": 1}),
+        CustomClause("INCREMENT", _parse_increment, defaults={"INCREMENT": 1}),
         Clause("ORDER", "ORDERED", value=True),
         Clause("NOORDER", "ORDERED", value=False),
     ),
-    properties=(Property("COMMENT", Text(), default="", unset=""),),
-    rights=Rights(
+    properties=(ObjectProperty("COMMENT", Text(), default="", unset=""),),
+    access=AccessRules(
         grantable=frozenset({"USAGE"}),
         describe="USAGE",
     ),
     actions=(
-        Action("INCREMENT", lambda parser: _changing(_parse_increment(parser))),
-        Action("SET INCREMENT", lambda parser: _changing(_parse_increment(parser))),
-        Action("SET ORDER", partial(_parse_order, ordered=True)),
-        Action("SET NOORDER", partial(_parse_order, ordered=False)),
-        Action("UNSET", _refuse_unset),
+        AlterAction("INCREMENT", lambda parser: _update_action(_parse_increment(parser))),
+        AlterAction("SET INCREMENT", lambda parser: _update_action(_parse_increment(parser))),
+        AlterAction("SET ORDER", partial(_parse_order, ordered=True)),
+        AlterAction("SET NOORDER", partial(_parse_order, ordered=False)),
+        AlterAction("UNSET", _reject_unset),
     ),
-    show=Show(_COLUMNS, named=True, cut=True),
-    describe=describe_as_shown(_COLUMNS),
+    show=ShowGrammar(_COLUMNS, names_missing_scope=True, truncates=True),
+    describe=describe_from_show(_COLUMNS),
     or_alter=True,
     cascades=True,
     taggable=False,
-    copying=Copying(
-        clone="USAGE",
+    cloning=CloneRules(
+        clone_privilege="USAGE",
     ),
-    lifecycle=Lifecycle(
-        settle=_settle,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
     ),
 )

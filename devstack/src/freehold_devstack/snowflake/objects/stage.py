@@ -4,11 +4,25 @@ import hashlib
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake import format_options, locations
-from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value, mapped
+from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value, as_mapping
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.create import TEMPORARY
-from freehold_devstack.snowflake.grammar import REFUSED, Action, Clause, Part, Property, uncovered
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.grammar import (
+    UNSET_FORBIDDEN,
+    AlterAction,
+    Clause,
+    CustomClause,
+    ObjectProperty,
+    unsupported_syntax,
+)
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.parser import Literal
 from freehold_devstack.snowflake.results import text
 from freehold_devstack.snowflake.show_columns import (
@@ -19,7 +33,7 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    stored,
+    property_getter,
 )
 from freehold_devstack.snowflake.stages import directory
 from freehold_devstack.snowflake.stages.description import describe
@@ -32,19 +46,19 @@ from freehold_devstack.snowflake.stages.properties import (
     FORMAT,
     INTEGRATION,
     INTERNAL_ENCRYPTIONS,
-    PRIVATE,
+    PRIVATELINK,
     STORAGE_INTEGRATION,
     URL,
     integration_name,
     is_external,
     storage_of,
 )
-from freehold_devstack.snowflake.stages.rules import settle
-from freehold_devstack.snowflake.values import Boolean, Group, Reference, Text, choice
+from freehold_devstack.snowflake.stages.rules import normalize_stage
+from freehold_devstack.snowflake.values import AssignmentGroup, Boolean, ObjectReference, Text, choice
 
-_ENCRYPTIONS = (
+_ENCRYPTION_TYPES = (
     *INTERNAL_ENCRYPTIONS,
-    *dict.fromkeys(name for storage in locations.STORAGES.values() for name in storage.encryption),
+    *dict.fromkeys(name for storage in locations.STORAGE_SERVICES.values() for name in storage.encryption),
 )
 
 
@@ -62,21 +76,21 @@ class _Secret:
 # --- SHOW ---
 
 
-def _yes(answer: object) -> str:
-    return "Y" if answer else "N"
+def _yes_no(value: object) -> str:
+    return "Y" if value else "N"
 
 
-def _has_key(stage: CatalogObject) -> bool:
-    return bool(mapped(stage.properties[ENCRYPTION]).keys() & {"MASTER_KEY", "KMS_KEY_ID"})
+def _has_encryption_key(stage: CatalogObject) -> bool:
+    return bool(as_mapping(stage.properties[ENCRYPTION]).keys() & {"MASTER_KEY", "KMS_KEY_ID"})
 
 
-def _type(_context: Context, stage: CatalogObject) -> Scalar:
-    words = ["EXTERNAL" if is_external(stage) else "INTERNAL"]
-    if mapped(stage.properties[ENCRYPTION]).get("TYPE") == "SNOWFLAKE_SSE":
-        words.append("NO CSE")
+def _stage_type(_context: Context, stage: CatalogObject) -> Scalar:
+    parts = ["EXTERNAL" if is_external(stage) else "INTERNAL"]
+    if as_mapping(stage.properties[ENCRYPTION]).get("TYPE") == "SNOWFLAKE_SSE":
+        parts.append("NO CSE")
     if stage.properties.get("TRANSIENT") == TEMPORARY:
-        words.append(TEMPORARY)
-    return " ".join(words)
+        parts.append(TEMPORARY)
+    return " ".join(parts)
 
 
 _COLUMNS = (
@@ -85,18 +99,18 @@ _COLUMNS = (
     DATABASE_NAME,
     SCHEMA_NAME,
     ShowColumn(text("url"), lambda _, obj: str(obj.properties[URL] or "")),
-    ShowColumn(text("has_credentials"), lambda _, obj: _yes(obj.properties[CREDENTIALS])),
-    ShowColumn(text("has_encryption_key"), lambda _, obj: _yes(_has_key(obj))),
+    ShowColumn(text("has_credentials"), lambda _, obj: _yes_no(obj.properties[CREDENTIALS])),
+    ShowColumn(text("has_encryption_key"), lambda _, obj: _yes_no(_has_encryption_key(obj))),
     OWNER,
     COMMENT,
     ShowColumn(text("region"), lambda *_: None),
-    ShowColumn(text("type"), _type),
+    ShowColumn(text("type"), _stage_type),
     ShowColumn(text("cloud"), lambda _, obj: storage_of(obj).cloud if is_external(obj) else None),
     ShowColumn(text("notification_channel"), lambda *_: None),
     ShowColumn(text("storage_integration"), integration_name),
-    ShowColumn(text("endpoint"), stored(ENDPOINT)),
+    ShowColumn(text("endpoint"), property_getter(ENDPOINT)),
     OWNER_ROLE_TYPE,
-    ShowColumn(text("directory_enabled"), lambda _, obj: _yes(mapped(obj.properties[DIRECTORY]).get("ENABLE"))),
+    ShowColumn(text("directory_enabled"), lambda _, obj: _yes_no(as_mapping(obj.properties[DIRECTORY]).get("ENABLE"))),
 )
 
 
@@ -110,46 +124,49 @@ TYPE = ObjectType(
     container="SCHEMA",
     title="Stage area",
     modifiers=tuple(Clause(word, "TRANSIENT", TEMPORARY) for word in ("TEMP", "TEMPORARY")),
-    clauses=(Part("COPY_OPTIONS", uncovered("COPY_OPTIONS")),),
+    clauses=(CustomClause("COPY_OPTIONS", unsupported_syntax("COPY_OPTIONS")),),
     properties=(
-        Property(URL, Text(), unset=REFUSED),
-        Property(ENDPOINT, _NOT_EMPTY, only="CREATE"),
-        Property(ACCESS_POINT, Text(check=lambda arn: arn.startswith("arn:")), unset=REFUSED),
-        Property(INTEGRATION, Reference(STORAGE_INTEGRATION), unset=REFUSED),
-        Property(
+        ObjectProperty(URL, Text(), unset=UNSET_FORBIDDEN),
+        ObjectProperty(ENDPOINT, _NOT_EMPTY, only="CREATE"),
+        ObjectProperty(ACCESS_POINT, Text(check=lambda arn: arn.startswith("arn:")), unset=UNSET_FORBIDDEN),
+        ObjectProperty(INTEGRATION, ObjectReference(STORAGE_INTEGRATION), unset=UNSET_FORBIDDEN),
+        ObjectProperty(
             CREDENTIALS,
-            Group(
+            AssignmentGroup(
                 {
                     "AWS_KEY_ID": _NOT_EMPTY,
                     "AWS_ROLE": _NOT_EMPTY,
                     **dict.fromkeys(("AWS_SECRET_KEY", "AWS_TOKEN", "AZURE_SAS_TOKEN"), _Secret()),
                 }
             ),
-            unset=REFUSED,
+            unset=UNSET_FORBIDDEN,
         ),
-        Property(
+        ObjectProperty(
             ENCRYPTION,
-            Group({"TYPE": choice(*_ENCRYPTIONS), "MASTER_KEY": _Secret(), "KMS_KEY_ID": _NOT_EMPTY}),
-            unset=REFUSED,
+            AssignmentGroup({"TYPE": choice(*_ENCRYPTION_TYPES), "MASTER_KEY": _Secret(), "KMS_KEY_ID": _NOT_EMPTY}),
+            unset=UNSET_FORBIDDEN,
         ),
-        Property(PRIVATE, Boolean(), unset=REFUSED),
-        Property(DIRECTORY, directory.OPTIONS, only="CREATE"),
-        Property(FORMAT, format_options.FileFormat(), unset=REFUSED),
-        Property("COMMENT", Text(), default="", unset=REFUSED),
+        ObjectProperty(PRIVATELINK, Boolean(), unset=UNSET_FORBIDDEN),
+        ObjectProperty(DIRECTORY, directory.OPTIONS, only="CREATE"),
+        ObjectProperty(FORMAT, format_options.FileFormatValue(), unset=UNSET_FORBIDDEN),
+        ObjectProperty("COMMENT", Text(), default="", unset=UNSET_FORBIDDEN),
     ),
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset({"USAGE", "READ", "WRITE"}),
         describe=None,
     ),
-    actions=(Action("SET DIRECTORY", directory.set_directory), Action("REFRESH", directory.refresh, privilege=None)),
-    or_alter=True,
-    copying=Copying(
-        clone="USAGE",
-        clonable=is_external,
+    actions=(
+        AlterAction("SET DIRECTORY", directory.set_directory),
+        AlterAction("REFRESH", directory.refresh, privilege=None),
     ),
-    show=Show(_COLUMNS, cut=True),
+    or_alter=True,
+    cloning=CloneRules(
+        clone_privilege="USAGE",
+        is_clonable=is_external,
+    ),
+    show=ShowGrammar(_COLUMNS, truncates=True),
     describe=describe,
-    lifecycle=Lifecycle(
-        settle=settle,
+    lifecycle=LifecycleHooks(
+        normalize=normalize_stage,
     ),
 )

@@ -6,12 +6,19 @@ from datetime import UTC, datetime
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, texts
+from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, as_strings
 from freehold_devstack.snowflake.context import MILLISECONDS_PER_DAY, Context
 from freehold_devstack.snowflake.datatypes import parse_data_type
-from freehold_devstack.snowflake.grammar import REFUSED, Given, Part, Property
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
-from freehold_devstack.snowflake.objects.view import query_of, sources_of
+from freehold_devstack.snowflake.grammar import UNSET_FORBIDDEN, CustomClause, ObjectProperty, PropertyValues
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
+from freehold_devstack.snowflake.objects.view import view_query, view_sources
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.results import text, timestamp
 from freehold_devstack.snowflake.show_columns import (
@@ -22,7 +29,7 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    describe_as_shown,
+    describe_from_show,
 )
 from freehold_devstack.snowflake.stages.properties import has_directory, is_external
 from freehold_devstack.snowflake.tokens import TokenKind, tokenize
@@ -40,36 +47,36 @@ _SOURCE_TYPES = {
 
 _APPEND_ONLY, _INSERT_ONLY, _INITIAL_ROWS = "APPEND_ONLY", "INSERT_ONLY", "SHOW_INITIAL_ROWS"
 _MODES = (_APPEND_ONLY, _INSERT_ONLY)
-_GONE = "No privilege or table dropped"
+_SOURCE_MISSING = "No privilege or table dropped"
 
 # --- Parsing ---
 
 
-def _parse_on(parser: Parser) -> Given:
+def _parse_on(parser: Parser) -> PropertyValues:
     """Parse the source and an optional AT or BEFORE clause."""
     kind = next((kind for kind in sorted(_SOURCE_TYPES, key=len, reverse=True) if parser.accept_phrase(kind)), None)
     if kind is None:
         raise parser.unexpected()
     source = parser.name(parts=3)
     point = None
-    for travel in ("AT", "BEFORE"):
-        if point is None and parser.accept(travel, "("):
-            point = _parse_point(parser, travel)
+    for keyword in ("AT", "BEFORE"):
+        if point is None and parser.accept(keyword, "("):
+            point = _parse_time_travel(parser, keyword)
     if parser.at("WITH") or parser.at("TAG") or parser.at("COPY"):
         raise parser.unexpected()
     return {"KIND": kind, "SOURCE": source, "POINT": point}
 
 
-def _parse_point(parser: Parser, travel: str) -> Given:
-    what = parser.choose("TIMESTAMP", "OFFSET", "STATEMENT", "STREAM")
+def _parse_time_travel(parser: Parser, keyword: str) -> PropertyValues:
+    point_type = parser.expect_one_of("TIMESTAMP", "OFFSET", "STATEMENT", "STREAM")
     parser.expect("=>")
-    if what == "STATEMENT":
-        raise errors.unsupported(f"{travel} (STATEMENT)")
-    value: Scalar = _parse_offset(parser) if what == "OFFSET" else parser.string()
-    if what == "TIMESTAMP":
+    if point_type == "STATEMENT":
+        raise errors.unsupported(f"{keyword} (STATEMENT)")
+    value: Scalar = _parse_offset(parser) if point_type == "OFFSET" else parser.string()
+    if point_type == "TIMESTAMP":
         value = _parse_timestamp(parser, str(value))
     parser.expect(")")
-    return {what: value}
+    return {point_type: value}
 
 
 def _parse_offset(parser: Parser) -> int:
@@ -83,62 +90,64 @@ def _parse_offset(parser: Parser) -> int:
     return int(literal.value)
 
 
-def _parse_timestamp(parser: Parser, written: str) -> int:
+def _parse_timestamp(parser: Parser, value: str) -> int:
     """Convert a timestamp literal to epoch milliseconds. The default zone is UTC."""
     if parser.accept("::") and not parse_data_type(parser).base.startswith("TIMESTAMP"):
         raise errors.unsupported("AT (TIMESTAMP) of another type")
     try:
-        moment = datetime.fromisoformat(written)
+        moment = datetime.fromisoformat(value)
     except ValueError:
-        raise errors.not_recognized("Timestamp", written) from None
+        raise errors.not_recognized("Timestamp", value) from None
     return round((moment if moment.tzinfo else moment.replace(tzinfo=UTC)).timestamp() * 1000)
 
 
 # --- Validation ---
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     if "SOURCE" not in given:
         return draft
-    source = _resolve(context, draft)
+    source = _resolve_source(context, draft)
     old = context.catalog.get(draft.id)
     if old is not None:
-        return _redefined(draft, old, source, given)
+        return _apply_create_or_alter(draft, old, source, given)
     _check_options(draft, source)
-    tracked = _tracked(context, source)
-    _require_rights(context, source, tracked)
-    tables = [each for each in tracked if each.kind != "VIEW"]
-    resolved: Given = {
+    tracked = _objects_to_track(context, source)
+    _require_privileges(context, source, tracked)
+    tables = [obj for obj in tracked if obj.kind != "VIEW"]
+    resolved: PropertyValues = {
         "SOURCE": source.id,
         "TABLES": tuple(table.id for table in tables),
         "POINT": None,
-        "OFFSET": _offset(context, draft, tables),
+        "OFFSET": _initial_offset(context, draft, tables),
     }
-    for each in () if source.kind == "STAGE" else tracked:
-        _track(context, each)
+    for obj in () if source.kind == "STAGE" else tracked:
+        _enable_change_tracking(context, obj)
     return replace(draft, properties={**draft.properties, **resolved})
 
 
-def _redefined(draft: CatalogObject, old: CatalogObject, source: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _apply_create_or_alter(
+    draft: CatalogObject, old: CatalogObject, source: CatalogObject, given: frozenset[str]
+) -> CatalogObject:
     """Apply CREATE OR ALTER, which can change only the comment."""
-    kept = {**draft.properties, "SOURCE": source.id}
+    properties = {**draft.properties, "SOURCE": source.id}
     if _INITIAL_ROWS not in given:
-        kept[_INITIAL_ROWS] = old.properties[_INITIAL_ROWS]
+        properties[_INITIAL_ROWS] = old.properties[_INITIAL_ROWS]
     for name in ("SOURCE", *_MODES, _INITIAL_ROWS, "POINT"):
-        if kept[name] != old.properties[name]:
+        if properties[name] != old.properties[name]:
             raise errors.unnumbered(f"{name} of stream '{draft.name}' can't be changed.")
-    return replace(draft, properties=kept)
+    return replace(draft, properties=properties)
 
 
-def _resolve(context: Context, stream: CatalogObject) -> CatalogObject:
+def _resolve_source(context: Context, stream: CatalogObject) -> CatalogObject:
     """Resolve the source and check that it has the stated kind."""
-    kind, name = str(stream.properties["KIND"]), texts(stream.properties["SOURCE"])
+    kind, name = str(stream.properties["KIND"]), as_strings(stream.properties["SOURCE"])
     if kind == "STAGE":
         return context.resolve(context.types[kind], name, "CREATE STREAM")
-    found = context.resolve_relation(name, "CREATE STREAM", kind)
-    if found.kind != kind:
-        raise errors.wrong_kind(found.kind.replace(" ", "_"), kind.replace(" ", "_"))
-    return found
+    source = context.resolve_relation(name, "CREATE STREAM", kind)
+    if source.kind != kind:
+        raise errors.wrong_kind(source.kind.replace(" ", "_"), kind.replace(" ", "_"))
+    return source
 
 
 def _check_options(stream: CatalogObject, source: CatalogObject) -> None:
@@ -146,20 +155,20 @@ def _check_options(stream: CatalogObject, source: CatalogObject) -> None:
     if source.kind == "STAGE":
         for name in (*_MODES, _INITIAL_ROWS):
             if stream.properties[name]:
-                raise errors.unnumbered(f"Streams on directories cannot have {name} set to true.", family="")
+                raise errors.unnumbered(f"Streams on directories cannot have {name} set to true.", prefix="")
         if stream.properties["POINT"] is not None:
             raise errors.unnumbered("Time travel not supported for stream creation on stages.")
         if not has_directory(source):
-            raise errors.unnumbered(f"DIRECTORY not enabled for the stage {source.name}", family="")
+            raise errors.unnumbered(f"DIRECTORY not enabled for the stage {source.name}", prefix="")
     elif stream.properties[_INSERT_ONLY]:
         raise errors.unnumbered(
             "Streams of type INSERT_ONLY can only be created on external tables or Iceberg tables with an external "
             "catalog integration.",
-            family="",
+            prefix="",
         )
 
 
-def _tracked(context: Context, source: CatalogObject) -> list[CatalogObject]:
+def _objects_to_track(context: Context, source: CatalogObject) -> list[CatalogObject]:
     """Return the source and its transitive sources without duplicates, each view before its tables.
 
     Raises:
@@ -167,24 +176,26 @@ def _tracked(context: Context, source: CatalogObject) -> list[CatalogObject]:
     """
     if source.kind != "VIEW":
         return [source]
-    if (what := query_of(source).untrackable) is not None:
-        raise errors.unnumbered(f"Change tracking is not supported on queries with '{what}'.")
-    below = [each for read in sources_of(context, source).values() for each in _tracked(context, read)]
-    return [*{each.id: each for each in (source, *below)}.values()]
+    if (blocker := view_query(source).change_tracking_blocker) is not None:
+        raise errors.unnumbered(f"Change tracking is not supported on queries with '{blocker}'.")
+    upstream = [
+        each for relation in view_sources(context, source).values() for each in _objects_to_track(context, relation)
+    ]
+    return [*{each.id: each for each in (source, *upstream)}.values()]
 
 
-def _require_rights(context: Context, source: CatalogObject, tracked: Sequence[CatalogObject]) -> None:
+def _require_privileges(context: Context, source: CatalogObject, tracked: Sequence[CatalogObject]) -> None:
     """Require read access to the source, and ownership of each object whose change tracking is still off."""
     if source.kind == "STAGE":
         context.require("USAGE" if is_external(source) else "READ", source, primary_only=True)
         return
     context.require("SELECT", source, primary_only=True)
-    for each in tracked:
-        if not each.properties["CHANGE_TRACKING"]:
-            context.require(OWNERSHIP, each, primary_only=True)
+    for obj in tracked:
+        if not obj.properties["CHANGE_TRACKING"]:
+            context.require(OWNERSHIP, obj, primary_only=True)
 
 
-def _track(context: Context, source: CatalogObject) -> None:
+def _enable_change_tracking(context: Context, source: CatalogObject) -> None:
     if not source.properties["CHANGE_TRACKING"]:
         context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": True}))
 
@@ -192,89 +203,89 @@ def _track(context: Context, source: CatalogObject) -> None:
 # --- Initial offset ---
 
 
-def _offset(context: Context, stream: CatalogObject, tables: Sequence[CatalogObject]) -> int:
+def _initial_offset(context: Context, stream: CatalogObject, tables: Sequence[CatalogObject]) -> int:
     """Return the time from which the stream reports changes, in epoch milliseconds."""
     point = stream.properties["POINT"]
     if not isinstance(point, Mapping):
         return context.now
-    (what, value), *_ = point.items()
-    if what == "STREAM":
-        moment = _offset_of(context, stream, str(value))
+    (point_type, value), *_ = point.items()
+    if point_type == "STREAM":
+        moment = _other_stream_offset(context, stream, str(value))
     else:
-        moment = context.now + int(str(value)) * 1000 if what == "OFFSET" else int(str(value))
+        moment = context.now + int(str(value)) * 1000 if point_type == "OFFSET" else int(str(value))
     for table in tables:
-        _check_moment(context, table, moment)
+        _check_time_travel(context, table, moment)
     return moment
 
 
-def _offset_of(context: Context, stream: CatalogObject, written: str) -> int:
+def _other_stream_offset(context: Context, stream: CatalogObject, stream_name: str) -> int:
     """Return the offset of another stream, which may be the one being replaced."""
-    parser = Parser(tokenize(written), source=written)
+    parser = Parser(tokenize(stream_name), source=stream_name)
     name = parser.name(parts=3)
-    parser.end()
+    parser.expect_end()
     container = context.container(context.types["STREAM"], name, "CREATE STREAM")
     members = context.catalog.members("STREAM", container.id, dropped=True)
-    found = next((each for each in members if each.name == name[-1] and each.id != stream.id), None)
+    other = next((each for each in members if each.name == name[-1] and each.id != stream.id), None)
     # A stream dropped at `now` was dropped by this CREATE OR REPLACE.
-    if found is None or found.dropped_on not in {None, context.now} or not context.sees(found):
-        raise errors.unnumbered(f"Stream '{written}' not found.", family="")
-    return int(str(found.properties["OFFSET"]))
+    if other is None or other.dropped_on not in {None, context.now} or not context.can_see(other):
+        raise errors.unnumbered(f"Stream '{stream_name}' not found.", prefix="")
+    return int(str(other.properties["OFFSET"]))
 
 
-def _check_moment(context: Context, table: CatalogObject, moment: int) -> None:
+def _check_time_travel(context: Context, table: CatalogObject, moment: int) -> None:
     earliest = max(table.created_on, context.now - context.retention(table) * MILLISECONDS_PER_DAY)
     if not earliest <= moment <= context.now:
         raise errors.unnumbered(
             f"Time travel data is not available for table {table.name}. The requested time is either beyond the "
             "allowed time travel period or before the object creation time.",
-            family="",
+            prefix="",
         )
     if moment < context.now and not table.properties["CHANGE_TRACKING"]:
-        raise errors.change_tracking_missing(context.print_path(table))
+        raise errors.change_tracking_missing(context.format_path(table))
 
 
 # --- SHOW ---
 
 
-def _tables(context: Context, stream: CatalogObject) -> list[CatalogObject]:
+def _base_objects(context: Context, stream: CatalogObject) -> list[CatalogObject]:
     """Return the stream's base tables, or its stage."""
-    return [context.catalog[int(each)] for each in texts(stream.properties["TABLES"])]
+    return [context.catalog[int(each)] for each in as_strings(stream.properties["TABLES"])]
 
 
-def _source(context: Context, stream: CatalogObject) -> CatalogObject | None:
+def _visible_source(context: Context, stream: CatalogObject) -> CatalogObject | None:
     """Return the source, or None if it is not visible or it or a base table was dropped."""
     source = context.catalog[int(str(stream.properties["SOURCE"]))]
-    there = all(map(context.catalog.is_live, (source, *_tables(context, stream))))
-    return source if there and context.sees(source) else None
+    all_live = all(map(context.catalog.is_live, (source, *_base_objects(context, stream))))
+    return source if all_live and context.can_see(source) else None
 
 
 def _table_name(context: Context, stream: CatalogObject) -> Scalar:
-    source = _source(context, stream)
-    return _GONE if source is None else context.print_path(source)
+    source = _visible_source(context, stream)
+    return _SOURCE_MISSING if source is None else context.format_path(source)
 
 
 def _base_tables(context: Context, stream: CatalogObject) -> Scalar:
-    if _source(context, stream) is None:
-        return _GONE
-    return ", ".join(context.print_path(table) for table in _tables(context, stream))
+    if _visible_source(context, stream) is None:
+        return _SOURCE_MISSING
+    return ", ".join(context.format_path(table) for table in _base_objects(context, stream))
 
 
 def _stale_after(context: Context, stream: CatalogObject) -> Scalar:
-    source = _source(context, stream)
+    source = _visible_source(context, stream)
     if source is None or source.kind == "STAGE":
         return None
-    days = min(_kept_days(context, table) for table in _tables(context, stream))
+    days = min(_change_retention_days(context, table) for table in _base_objects(context, stream))
     return int(str(stream.properties["OFFSET"])) + days * MILLISECONDS_PER_DAY
 
 
-def _kept_days(context: Context, table: CatalogObject) -> int:
+def _change_retention_days(context: Context, table: CatalogObject) -> int:
     """Return the number of days for which a table retains changes that streams have not consumed."""
     extension = int(str(context.parameter(table, "MAX_DATA_EXTENSION_TIME_IN_DAYS").value))
     return max(context.retention(table), extension)
 
 
 def _stale(context: Context, stream: CatalogObject) -> Scalar:
-    if _source(context, stream) is None:
+    if _visible_source(context, stream) is None:
         return "N/A"
     after = _stale_after(context, stream)
     return str(isinstance(after, int) and after <= context.now).lower()
@@ -284,12 +295,12 @@ def _mode(_context: Context, stream: CatalogObject) -> Scalar:
     return next((mode for mode in _MODES if stream.properties[mode]), "DEFAULT")
 
 
-def _cloned(context: Context, stream: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:
+def _after_clone(context: Context, stream: CatalogObject, copies: Mapping[int, int]) -> CatalogObject:
     """Point a cloned stream at the clone of its source, if the source was cloned with it."""
     source = int(str(stream.properties["SOURCE"]))
-    tables = tuple(copies.get(table.id, table.id) for table in _tables(context, stream))
-    moved: Given = {"SOURCE": copies.get(source, source), "TABLES": tables}
-    return replace(stream, properties={**stream.properties, **moved})
+    tables = tuple(copies.get(table.id, table.id) for table in _base_objects(context, stream))
+    remapped: PropertyValues = {"SOURCE": copies.get(source, source), "TABLES": tables}
+    return replace(stream, properties={**stream.properties, **remapped})
 
 
 _COLUMNS = (
@@ -309,7 +320,7 @@ _COLUMNS = (
     ShowColumn(text("invalid_reason"), lambda *_: "N/A"),
     OWNER_ROLE_TYPE,
 )
-_TERSE = (
+_TERSE_COLUMNS = (
     *_COLUMNS[:2],
     ShowColumn(text("kind"), lambda *_: "DELTA"),
     *_COLUMNS[2:4],
@@ -322,29 +333,29 @@ TYPE = ObjectType(
     kind="STREAM",
     plural="STREAMS",
     container="SCHEMA",
-    clauses=(Part("ON", _parse_on),),
+    clauses=(CustomClause("ON", _parse_on),),
     required=("SOURCE",),
     properties=(
-        Property(_APPEND_ONLY, Boolean(), default=False, unset=REFUSED, only="CREATE"),
-        Property(_INSERT_ONLY, Boolean(), default=False, unset=REFUSED, only="CREATE"),
-        Property(_INITIAL_ROWS, Boolean(), default=False, unset=REFUSED, only="CREATE"),
-        Property("COMMENT", Text(), default="", unset=""),
+        ObjectProperty(_APPEND_ONLY, Boolean(), default=False, unset=UNSET_FORBIDDEN, only="CREATE"),
+        ObjectProperty(_INSERT_ONLY, Boolean(), default=False, unset=UNSET_FORBIDDEN, only="CREATE"),
+        ObjectProperty(_INITIAL_ROWS, Boolean(), default=False, unset=UNSET_FORBIDDEN, only="CREATE"),
+        ObjectProperty("COMMENT", Text(), default="", unset=""),
     ),
-    rights=Rights(
+    access=AccessRules(
         grantable=frozenset({"SELECT"}),
         shown_to=frozenset({"SELECT"}),
         describe="SELECT",
     ),
-    show=Show(_COLUMNS, terse=_TERSE, starts_with=True, limit=True, named=True),
-    describe=describe_as_shown(_COLUMNS),
+    show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, starts_with=True, limit=True, names_missing_scope=True),
+    describe=describe_from_show(_COLUMNS),
     or_alter=True,
     renames=False,
-    copying=Copying(
-        clone=OWNERSHIP,
-        cloned=_cloned,
+    cloning=CloneRules(
+        clone_privilege=OWNERSHIP,
+        after_clone=_after_clone,
     ),
     copies_grants=True,
-    lifecycle=Lifecycle(
-        settle=_settle,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
     ),
 )

@@ -8,11 +8,18 @@ from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import data_type
-from freehold_devstack.snowflake.functions import Function, register
-from freehold_devstack.snowflake.grammar import Action, Part, Property, uncovered
-from freehold_devstack.snowflake.object_type import Copying, Lifecycle, ObjectType, Rights, Show, ShowColumn
+from freehold_devstack.snowflake.functions import ScalarFunction, register
+from freehold_devstack.snowflake.grammar import AlterAction, CustomClause, ObjectProperty, unsupported_syntax
+from freehold_devstack.snowflake.object_type import (
+    AccessRules,
+    CloneRules,
+    LifecycleHooks,
+    ObjectType,
+    ShowColumn,
+    ShowGrammar,
+)
 from freehold_devstack.snowflake.parameters import SESSION_PARAMETERS, STORED_SESSION_PARAMETERS
-from freehold_devstack.snowflake.results import Result, text, timestamp
+from freehold_devstack.snowflake.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
     CREATED_ON,
@@ -21,125 +28,125 @@ from freehold_devstack.snowflake.show_columns import (
     OWNER,
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
-    describe_as_shown,
-    stored,
+    describe_from_show,
+    property_getter,
 )
 from freehold_devstack.snowflake.tasks import graph
 from freehold_devstack.snowflake.tasks.clauses import (
     add_after,
-    changing,
-    parse_tail,
+    parse_remove_clause,
+    parse_set_clause,
+    parse_trailing_clauses,
     remove_after,
-    removing,
 )
 from freehold_devstack.snowflake.tasks.rules import (
+    ALLOW_OVERLAPPING,
     CHILD_OVERLAP,
-    COMPLETION,
+    COMPLETION_INTERVAL,
+    EXECUTE_AS_USER,
     NO_OVERLAP,
-    OVERLAPPING,
-    POLICY,
+    OVERLAP_POLICY,
     RETRIES,
     SIZE_PARAMETERS,
-    USER,
-    fresh,
-    settle,
+    initial_properties,
+    normalize_task,
 )
 from freehold_devstack.snowflake.tasks.states import enable_dependents, resume, suspend
-from freehold_devstack.snowflake.values import Boolean, Names, Reference, Text, choice
+from freehold_devstack.snowflake.values import Boolean, ObjectReference, QualifiedName, Text, choice
 
 # --- Lifecycle ---
 
 
-def _cloned(_context: Context, task: CatalogObject, _copies: Mapping[int, int]) -> CatalogObject:
-    return replace(task, properties={**task.properties, **fresh()})
+def _after_clone(_context: Context, task: CatalogObject, _copies: Mapping[int, int]) -> CatalogObject:
+    return replace(task, properties={**task.properties, **initial_properties()})
 
 
-def _owner_changing(context: Context, task: CatalogObject) -> CatalogObject:
+def _before_owner_change(context: Context, task: CatalogObject) -> CatalogObject:
     graph.check_suspended(context, task)
-    graph.unlink(context, task, forget=False)
-    return graph.suspended(context, context.catalog[task.id], "GRANT_OWNERSHIP", always=True)
+    graph.unlink(context, task, remove_links=False)
+    return graph.as_suspended(context, context.catalog[task.id], "GRANT_OWNERSHIP", always=True)
 
 
-def _replacing(context: Context, task: CatalogObject) -> None:
+def _before_replace(context: Context, task: CatalogObject) -> None:
     if not graph.is_standalone(context, task):
         graph.check_suspended(context, task)
 
 
-def _dropping(context: Context, task: CatalogObject) -> None:
-    _replacing(context, task)
-    graph.unlink(context, task, forget=True)
+def _before_drop(context: Context, task: CatalogObject) -> None:
+    _before_replace(context, task)
+    graph.unlink(context, task, remove_links=True)
 
 
 # --- SHOW and DESCRIBE ---
 
 
-def _reference(name: str, absent: Scalar = None) -> Callable[[Context, CatalogObject], Scalar]:
+def _reference_getter(name: str, default: Scalar = None) -> Callable[[Context, CatalogObject], Scalar]:
     """Return a getter for the name of the object whose ID a property holds."""
 
     def value(context: Context, task: CatalogObject) -> Scalar:
-        referred = task.properties[name]
-        return context.catalog[referred].name if isinstance(referred, int) else absent
+        object_id = task.properties[name]
+        return context.catalog[object_id].name if isinstance(object_id, int) else default
 
     return value
 
 
-def _of_root(value: Callable[[CatalogObject], Scalar], absent: Scalar) -> Callable[[Context, CatalogObject], Scalar]:
-    return lambda context, task: value(task) if graph.is_root(context, task) else absent
+def _root_only(value: Callable[[CatalogObject], Scalar], default: Scalar) -> Callable[[Context, CatalogObject], Scalar]:
+    return lambda context, task: value(task) if graph.is_root(context, task) else default
 
 
-def _integration(name: str) -> Callable[[Context, CatalogObject], Scalar]:
+def _integration_getter(name: str) -> Callable[[Context, CatalogObject], Scalar]:
     return lambda _, task: str(task.properties[name] or "null")
 
 
 def _scheduling_mode(_context: Context, task: CatalogObject) -> Scalar:
     if task.properties["WAREHOUSE"] is not None:
         return None
-    return "FIXED" if task.properties[COMPLETION] is None else "FLEXIBLE"
+    return "FIXED" if task.properties[COMPLETION_INTERVAL] is None else "FLEXIBLE"
 
 
-def _describe(context: Context, task: CatalogObject) -> Result:
-    if not context.lists(task):
+def _describe(context: Context, task: CatalogObject) -> ResultSet:
+    if not context.is_listed(task):
         raise context.insufficient("MONITOR", task)
-    return describe_as_shown(_COLUMNS)(context, task)
+    return describe_from_show(_COLUMNS)(context, task)
 
 
 _COLUMNS = (
     CREATED_ON,
     NAME,
-    ShowColumn(text("id"), stored("ID")),
+    ShowColumn(text("id"), property_getter("ID")),
     DATABASE_NAME,
     SCHEMA_NAME,
     OWNER,
     COMMENT,
-    ShowColumn(text("warehouse"), _reference("WAREHOUSE")),
-    ShowColumn(text("schedule"), stored("SCHEDULE")),
+    ShowColumn(text("warehouse"), _reference_getter("WAREHOUSE")),
+    ShowColumn(text("schedule"), property_getter("SCHEDULE")),
     ShowColumn(text("predecessors"), graph.show_predecessors),
-    ShowColumn(text("state"), stored("STATE")),
-    ShowColumn(text("definition"), stored("AS")),
-    ShowColumn(text("condition"), stored("WHEN")),
+    ShowColumn(text("state"), property_getter("STATE")),
+    ShowColumn(text("definition"), property_getter("AS")),
+    ShowColumn(text("condition"), property_getter("WHEN")),
     ShowColumn(
         text("allow_overlapping_execution"),
-        _of_root(lambda task: str(task.properties[POLICY] == CHILD_OVERLAP).lower(), "null"),
+        _root_only(lambda task: str(task.properties[OVERLAP_POLICY] == CHILD_OVERLAP).lower(), "null"),
     ),
-    ShowColumn(text("error_integration"), _integration("ERROR_INTEGRATION")),
-    ShowColumn(timestamp("last_committed_on"), stored("LAST_COMMITTED_ON")),
-    ShowColumn(timestamp("last_suspended_on"), stored("LAST_SUSPENDED_ON")),
+    ShowColumn(text("error_integration"), _integration_getter("ERROR_INTEGRATION")),
+    ShowColumn(timestamp("last_committed_on"), property_getter("LAST_COMMITTED_ON")),
+    ShowColumn(timestamp("last_suspended_on"), property_getter("LAST_SUSPENDED_ON")),
     OWNER_ROLE_TYPE,
-    ShowColumn(text("config"), stored("CONFIG")),
+    ShowColumn(text("config"), property_getter("CONFIG")),
     ShowColumn(text("budget"), lambda *_: None),
     ShowColumn(text("task_relations"), graph.show_relations),
-    ShowColumn(text("last_suspended_reason"), stored("LAST_SUSPENDED_REASON")),
-    ShowColumn(text("success_integration"), _integration("SUCCESS_INTEGRATION")),
+    ShowColumn(text("last_suspended_reason"), property_getter("LAST_SUSPENDED_REASON")),
+    ShowColumn(text("success_integration"), _integration_getter("SUCCESS_INTEGRATION")),
     ShowColumn(text("scheduling_mode"), _scheduling_mode),
-    ShowColumn(text("target_completion_interval"), stored(COMPLETION)),
-    ShowColumn(text("execute_as_user"), _reference(USER)),
-    ShowColumn(text("overlap_policy"), _of_root(lambda task: str(task.properties[POLICY]), None)),
+    ShowColumn(text("target_completion_interval"), property_getter(COMPLETION_INTERVAL)),
+    ShowColumn(text("execute_as_user"), _reference_getter(EXECUTE_AS_USER)),
+    ShowColumn(text("overlap_policy"), _root_only(lambda task: str(task.properties[OVERLAP_POLICY]), None)),
 )
-_TERSE = (
+_TERSE_COLUMNS = (
     *_COLUMNS[:2],
     ShowColumn(text("kind"), lambda *_: None),
     *_COLUMNS[3:5],
-    ShowColumn(text("schedule"), stored("SCHEDULE")),
+    ShowColumn(text("schedule"), property_getter("SCHEDULE")),
 )
 
 # --- Type declaration ---
@@ -149,24 +156,28 @@ TYPE = ObjectType(
     plural="TASKS",
     container="SCHEMA",
     clauses=(
-        Part("AFTER", partial(parse_tail, "AFTER"), unsaid={"AFTER": ()}),
-        Part(USER, partial(parse_tail, USER), unsaid={USER: None}),
-        Part("WHEN", partial(parse_tail, "WHEN"), unsaid={"WHEN": None}),
-        Part("AS", partial(parse_tail, "AS")),
-        Part("WITH CONTACT", uncovered("TASK CONTACT")),
+        CustomClause("AFTER", partial(parse_trailing_clauses, "AFTER"), defaults={"AFTER": ()}),
+        CustomClause(
+            EXECUTE_AS_USER, partial(parse_trailing_clauses, EXECUTE_AS_USER), defaults={EXECUTE_AS_USER: None}
+        ),
+        CustomClause("WHEN", partial(parse_trailing_clauses, "WHEN"), defaults={"WHEN": None}),
+        CustomClause("AS", partial(parse_trailing_clauses, "AS")),
+        CustomClause("WITH CONTACT", unsupported_syntax("TASK CONTACT")),
     ),
     required=("AS",),
     properties=(
-        Property("WAREHOUSE", Names()),
-        Property("SCHEDULE", Text()),
-        Property("CONFIG", Text()),
-        Property(OVERLAPPING, Boolean()),
-        Property(POLICY, choice(NO_OVERLAP, CHILD_OVERLAP, "ALLOW_ALL_OVERLAP"), NO_OVERLAP, unset=NO_OVERLAP),
-        Property("ERROR_INTEGRATION", Reference("INTEGRATION")),
-        Property("SUCCESS_INTEGRATION", Reference("INTEGRATION")),
-        Property("COMMENT", Text(), default="", unset=""),
-        Property("FINALIZE", Names()),
-        Property(COMPLETION, Text()),
+        ObjectProperty("WAREHOUSE", QualifiedName()),
+        ObjectProperty("SCHEDULE", Text()),
+        ObjectProperty("CONFIG", Text()),
+        ObjectProperty(ALLOW_OVERLAPPING, Boolean()),
+        ObjectProperty(
+            OVERLAP_POLICY, choice(NO_OVERLAP, CHILD_OVERLAP, "ALLOW_ALL_OVERLAP"), NO_OVERLAP, unset=NO_OVERLAP
+        ),
+        ObjectProperty("ERROR_INTEGRATION", ObjectReference("INTEGRATION")),
+        ObjectProperty("SUCCESS_INTEGRATION", ObjectReference("INTEGRATION")),
+        ObjectProperty("COMMENT", Text(), default="", unset=""),
+        ObjectProperty("FINALIZE", QualifiedName()),
+        ObjectProperty(COMPLETION_INTERVAL, Text()),
     ),
     parameters=(
         *SESSION_PARAMETERS,
@@ -178,48 +189,57 @@ TYPE = ObjectType(
         "USER_TASK_MINIMUM_TRIGGER_INTERVAL_IN_SECONDS",
         "USER_TASK_TIMEOUT_MS",
     ),
-    listed=frozenset({*SESSION_PARAMETERS, *STORED_SESSION_PARAMETERS}),
-    rights=Rights(
+    comma_separated=frozenset({*SESSION_PARAMETERS, *STORED_SESSION_PARAMETERS}),
+    access=AccessRules(
         grantable=frozenset({"MONITOR", "OPERATE", "APPLYBUDGET"}),
         describe=None,
         visible_with=("MONITOR EXECUTION",),
         shown_to=frozenset({"MONITOR", "OPERATE"}),
     ),
     actions=(
-        Action("RESUME", resume, "OPERATE"),
-        Action("SUSPEND", suspend, "OPERATE"),
-        Action("ADD AFTER", add_after),
-        Action("REMOVE AFTER", remove_after),
-        Action("MODIFY AS", partial(changing, "AS")),
-        Action("MODIFY WHEN", partial(changing, "WHEN")),
-        Action("REMOVE WHEN", partial(removing, "WHEN")),
-        Action(f"SET {USER}", partial(changing, USER)),
-        Action(f"UNSET {USER}", partial(removing, USER)),
-        Action("SET CONTACT", uncovered("TASK CONTACT")),
-        Action("UNSET CONTACT", uncovered("TASK CONTACT")),
-        Action("UNSET DCM PROJECT", uncovered("TASK DCM PROJECT")),
+        AlterAction("RESUME", resume, "OPERATE"),
+        AlterAction("SUSPEND", suspend, "OPERATE"),
+        AlterAction("ADD AFTER", add_after),
+        AlterAction("REMOVE AFTER", remove_after),
+        AlterAction("MODIFY AS", partial(parse_set_clause, "AS")),
+        AlterAction("MODIFY WHEN", partial(parse_set_clause, "WHEN")),
+        AlterAction("REMOVE WHEN", partial(parse_remove_clause, "WHEN")),
+        AlterAction(f"SET {EXECUTE_AS_USER}", partial(parse_set_clause, EXECUTE_AS_USER)),
+        AlterAction(f"UNSET {EXECUTE_AS_USER}", partial(parse_remove_clause, EXECUTE_AS_USER)),
+        AlterAction("SET CONTACT", unsupported_syntax("TASK CONTACT")),
+        AlterAction("UNSET CONTACT", unsupported_syntax("TASK CONTACT")),
+        AlterAction("UNSET DCM PROJECT", unsupported_syntax("TASK DCM PROJECT")),
     ),
-    show=Show(
+    show=ShowGrammar(
         _COLUMNS,
-        terse=_TERSE,
+        terse=_TERSE_COLUMNS,
         starts_with=True,
         limit=True,
-        named=True,
+        names_missing_scope=True,
         options=(("ROOT ONLY", lambda context, task: not graph.predecessors(context, task)),),
     ),
     describe=_describe,
     or_alter=True,
     renames=False,
-    copying=Copying(
-        clone=OWNERSHIP,
-        cloned=_cloned,
+    cloning=CloneRules(
+        clone_privilege=OWNERSHIP,
+        after_clone=_after_clone,
     ),
-    lifecycle=Lifecycle(
-        settle=settle,
-        dropping=_dropping,
-        replacing=_replacing,
-        owner_changing=_owner_changing,
+    lifecycle=LifecycleHooks(
+        normalize=normalize_task,
+        before_drop=_before_drop,
+        before_replace=_before_replace,
+        before_owner_change=_before_owner_change,
     ),
 )
 
-register(Function("SYSTEM$TASK_DEPENDENTS_ENABLE", data_type("VARCHAR"), enable_dependents, least=1, most=1, acts=True))
+register(
+    ScalarFunction(
+        "SYSTEM$TASK_DEPENDENTS_ENABLE",
+        data_type("VARCHAR"),
+        enable_dependents,
+        min_args=1,
+        max_args=1,
+        has_side_effects=True,
+    )
+)

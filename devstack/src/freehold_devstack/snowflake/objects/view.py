@@ -6,36 +6,44 @@ from typing import Any
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
-from freehold_devstack.snowflake.bodies import Output, Place, Query, parse_query
+from freehold_devstack.snowflake.bodies import BodyOrigin, OutputColumn, Query, parse_query
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import DataType
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.grammar import Act, Action, Clause, Given, Part, Property, Refused
-from freehold_devstack.snowflake.object_type import Lifecycle, ObjectType, Rights, Show, ShowColumn
-from freehold_devstack.snowflake.objects.table import PRIVILEGES, TEMPORARY_MODIFIERS
-from freehold_devstack.snowflake.parser import Name, Parser, print_name, qualified
+from freehold_devstack.snowflake.grammar import (
+    AlterAction,
+    AlterHandler,
+    Clause,
+    CustomClause,
+    ObjectProperty,
+    PropertyValues,
+    UnsetForbidden,
+)
+from freehold_devstack.snowflake.object_type import AccessRules, LifecycleHooks, ObjectType, ShowColumn, ShowGrammar
+from freehold_devstack.snowflake.objects.table import TABLE_PRIVILEGES, TEMPORARY_MODIFIERS
+from freehold_devstack.snowflake.parser import Name, Parser, format_name, qualify
 from freehold_devstack.snowflake.relations import data_metrics, other_policies, row_access, uncovered
 from freehold_devstack.snowflake.relations.column_changes import alter_columns
 from freehold_devstack.snowflake.relations.column_governance import (
     ColumnChange,
-    attach,
-    columns_of_policies,
+    attach_governance,
     parse_attachment,
     parse_column_governance,
+    policy_argument_columns,
 )
 from freehold_devstack.snowflake.relations.columns import (
     COLUMNS,
-    Column,
+    RelationColumn,
     check_unique,
     columns_of,
-    describe,
-    keep,
-    outputs,
+    describe_columns,
+    serialize_column,
+    to_output_columns,
     with_columns,
 )
-from freehold_devstack.snowflake.results import Result, text
-from freehold_devstack.snowflake.routines.calls import check_called
+from freehold_devstack.snowflake.results import ResultSet, text
+from freehold_devstack.snowflake.routines.calls import check_function_call
 from freehold_devstack.snowflake.show_columns import (
     COMMENT,
     CREATED_ON,
@@ -50,22 +58,22 @@ from freehold_devstack.snowflake.values import Boolean, Text
 _QUERY = "AS"
 """Property that holds the query and the original statement text."""
 
-_UNTOLD = DataType("VARIANT")
+_FALLBACK_TYPE = DataType("VARIANT")
 """Column type used when the type cannot be inferred from the query."""
 
 
 # --- Parsing ---
 
 
-def _parse_columns(parser: Parser) -> Given:
+def _parse_columns(parser: Parser) -> PropertyValues:
     """Parse the optional column list."""
-    columns = parser.bracketed_list_of(lambda: _parse_column(parser)) if parser.at("(") else []
+    columns = parser.parenthesized_list_of(lambda: _parse_column(parser)) if parser.at("(") else []
     check_unique(column.name for column in columns)
-    return {COLUMNS: tuple(map(keep, columns))}
+    return {COLUMNS: tuple(map(serialize_column, columns))}
 
 
-def _parse_column(parser: Parser) -> Column:
-    column = Column(parser.identifier(), _UNTOLD)
+def _parse_column(parser: Parser) -> RelationColumn:
+    column = RelationColumn(parser.identifier(), _FALLBACK_TYPE)
     while True:
         if column.comment is None and parser.accept("COMMENT"):
             column = replace(column, comment=parser.string())
@@ -75,7 +83,7 @@ def _parse_column(parser: Parser) -> Column:
             return column
 
 
-def _parse_query(parser: Parser) -> Given:
+def _parse_query(parser: Parser) -> PropertyValues:
     start = parser.token
     values: dict[str, Value] = {
         "query": parser.rest(),
@@ -84,21 +92,21 @@ def _parse_query(parser: Parser) -> Given:
         "position": start.position,
         "fold_quoted": parser.fold_quoted,
     }
-    _query(values)
+    _parse_stored_query(values)
     return {_QUERY: values}
 
 
-def _query(values: Mapping[str, Any]) -> Query:
-    place = Place(values["line"], values["position"])
-    return parse_query(values["query"], place, fold_quoted=values["fold_quoted"])
+def _parse_stored_query(values: Mapping[str, Any]) -> Query:
+    origin = BodyOrigin(values["line"], values["position"])
+    return parse_query(values["query"], origin, fold_quoted=values["fold_quoted"])
 
 
 # --- Query columns ---
 
 
-def query_of(view: CatalogObject) -> Query:
+def view_query(view: CatalogObject) -> Query:
     values: Any = view.properties[_QUERY]
-    return _query(values)
+    return _parse_stored_query(values)
 
 
 def _container(context: Context, view: CatalogObject) -> Name:
@@ -106,28 +114,28 @@ def _container(context: Context, view: CatalogObject) -> Name:
     return () if view.parent is None else context.catalog.path(context.catalog[view.parent])
 
 
-def _paths(view: CatalogObject, container: Name) -> Iterable[Name]:
-    return (qualified(name, container) for name in query_of(view).tables)
+def _source_paths(view: CatalogObject, container: Name) -> Iterable[Name]:
+    return (qualify(name, container) for name in view_query(view).tables)
 
 
-def _check_called(context: Context, view: CatalogObject) -> None:
+def _check_function_calls(context: Context, view: CatalogObject) -> None:
     """Check that the called functions exist and that the creating role may call them.
 
     Raises:
-        SqlError: See `check_called`.
+        SqlError: See `check_function_call`.
     """
-    for function in query_of(view).functions:
-        check_called(context, qualified(function, _container(context, view)))
+    for function in view_query(view).functions:
+        check_function_call(context, qualify(function, _container(context, view)))
 
 
-def _sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
+def _resolve_sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
     """Resolve the tables and views that a new view reads.
 
     Raises:
         SqlError: 002003 for a missing source, 003001 if the primary role lacks SELECT.
     """
     container, sources = _container(context, view), {}
-    for path in _paths(view, container):
+    for path in _source_paths(view, container):
         if view.properties["RECURSIVE"] and path == (*container, view.name):
             sources[path] = view
             continue
@@ -136,98 +144,104 @@ def _sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]
     return sources
 
 
-def _outputs(context: Context, view: CatalogObject, sources: Mapping[Name, CatalogObject]) -> tuple[Output, ...]:
-    relations = {path: outputs(columns_of(source)) for path, source in sources.items()}
-    return query_of(view).outputs(relations, _container(context, view))
+def _query_outputs(
+    context: Context, view: CatalogObject, sources: Mapping[Name, CatalogObject]
+) -> tuple[OutputColumn, ...]:
+    relations = {path: to_output_columns(columns_of(source)) for path, source in sources.items()}
+    return view_query(view).outputs(relations, _container(context, view))
 
 
-def _named(context: Context, view: CatalogObject, produced: Sequence[Output]) -> list[Column]:
+def _build_columns(context: Context, view: CatalogObject, produced: Sequence[OutputColumn]) -> list[RelationColumn]:
     """Return the view's columns, named by its column list or else by its query."""
     declared = columns_of(view)
     if not declared:
         if any(not output.name for output in produced) or view.properties["RECURSIVE"]:
             raise errors.unnumbered("Missing column specification")
-        return [Column(output.name, output.type or _UNTOLD) for output in produced]
+        return [RelationColumn(output.name, output.type or _FALLBACK_TYPE) for output in produced]
     if len(declared) != len(produced):
-        raise errors.view_columns(context.print_path(view), len(declared), len(produced))
-    return [replace(column, type=output.type or _UNTOLD) for column, output in zip(declared, produced, strict=True)]
+        raise errors.view_columns(context.format_path(view), len(declared), len(produced))
+    return [
+        replace(column, type=output.type or _FALLBACK_TYPE) for column, output in zip(declared, produced, strict=True)
+    ]
 
 
 # --- CREATE and ALTER ---
 
 
-def _settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     existing = context.catalog.get(draft.id)
     if _QUERY not in given:
-        return _altered(context, draft, given)
+        return _apply_alter(context, draft, given)
     if "OR ALTER" in given:
-        _check_redefinable(draft, given)
-    other_policies.check_there(context, draft)
-    columns = _named(context, draft, _outputs(context, draft, _sources(context, draft)))
-    _check_called(context, draft)
+        _check_create_or_alter(draft, given)
+    other_policies.check_policies_exist(context, draft)
+    columns = _build_columns(context, draft, _query_outputs(context, draft, _resolve_sources(context, draft)))
+    _check_function_calls(context, draft)
     check_unique(column.name for column in columns)
     if existing is not None:
-        return _redefined(existing, draft, columns, given)
-    return row_access.protected(context, with_columns(draft, attach(context, draft, columns, columns)))
+        return _apply_create_or_alter(existing, draft, columns, given)
+    return row_access.attach_declared_policy(
+        context, with_columns(draft, attach_governance(context, draft, columns, columns))
+    )
 
 
-def _check_redefinable(draft: CatalogObject, given: frozenset[str]) -> None:
+def _check_create_or_alter(draft: CatalogObject, given: frozenset[str]) -> None:
     """Reject policies and tags in CREATE OR ALTER VIEW, even if the view is new."""
     attached = any(column.masking_policy or column.tagging for column in columns_of(draft))
     if attached or row_access.ROW_ACCESS_POLICY in given:
         raise errors.unsupported("CREATE OR ALTER VIEW with a policy or a tag")
 
 
-def _redefined(
-    existing: CatalogObject, draft: CatalogObject, columns: Sequence[Column], given: frozenset[str]
+def _apply_create_or_alter(
+    existing: CatalogObject, draft: CatalogObject, columns: Sequence[RelationColumn], given: frozenset[str]
 ) -> CatalogObject:
     """Apply CREATE OR ALTER, preserving policies and tags."""
-    there = {column.name: column for column in columns_of(existing)}
+    existing_columns = {column.name: column for column in columns_of(existing)}
     names = [column.name for column in columns]
-    if [name for name in names if name in there] != [name for name in there if name in names]:
+    if [name for name in names if name in existing_columns] != [name for name in existing_columns if name in names]:
         raise errors.unnumbered("CREATE OR ALTER VIEW can't reorder columns.")
-    if gone := sorted(columns_of_policies(existing) - {*names}):
-        raise errors.unnumbered(f"Cannot drop column '{gone[0]}' which is associated with one or more policies.")
-    kept = [
+    if dropped := sorted(policy_argument_columns(existing) - {*names}):
+        raise errors.unnumbered(f"Cannot drop column '{dropped[0]}' which is associated with one or more policies.")
+    merged = [
         replace(column, masking_policy=old.masking_policy, projection_policy=old.projection_policy, tags=old.tags)
-        if (old := there.get(column.name)) is not None
+        if (old := existing_columns.get(column.name)) is not None
         else column
         for column in columns
     ]
     tracking = (draft if "CHANGE_TRACKING" in given else existing).properties["CHANGE_TRACKING"]
-    return with_columns(replace(draft, properties={**draft.properties, "CHANGE_TRACKING": tracking}), kept)
+    return with_columns(replace(draft, properties={**draft.properties, "CHANGE_TRACKING": tracking}), merged)
 
 
-def _altered(context: Context, view: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _apply_alter(context: Context, view: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Apply ALTER VIEW SET or UNSET of a single property. Change tracking propagates to the sources."""
     if len(given) > 1:
         raise errors.unnumbered("The properties of a view are set one by one.")
     if "CHANGE_TRACKING" in given:
-        _track(context, view, on=bool(view.properties["CHANGE_TRACKING"]))
+        _set_change_tracking(context, view, enabled=bool(view.properties["CHANGE_TRACKING"]))
     return view
 
 
-def _track(context: Context, view: CatalogObject, *, on: bool) -> None:
-    for source in _sources(context, view).values():
+def _set_change_tracking(context: Context, view: CatalogObject, *, enabled: bool) -> None:
+    for source in _resolve_sources(context, view).values():
         if source.id == view.id:
             continue
         context.require(OWNERSHIP, source)
         if source.kind == view.kind:
-            _track(context, source, on=on)
-        context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": on}))
+            _set_change_tracking(context, source, enabled=enabled)
+        context.catalog.update(source, replace(source, properties={**source.properties, "CHANGE_TRACKING": enabled}))
 
 
-def _secure(words: str, *, secure: bool) -> Action:
-    def parse(_parser: Parser) -> Act:
+def _secure_action(keywords: str, *, secure: bool) -> AlterAction:
+    def parse(_parser: Parser) -> AlterHandler:
         def act(context: Context, view: CatalogObject) -> None:
             context.catalog.update(view, replace(view, properties={**view.properties, "SECURE": secure}))
 
         return act
 
-    return Action(words, parse)
+    return AlterAction(keywords, parse)
 
 
-def _parse_column_changes(parser: Parser) -> Act:
+def _parse_column_changes(parser: Parser) -> AlterHandler:
     """Parse `[COLUMN] <name> { SET | UNSET } { MASKING POLICY | TAG } … [, …]` after ALTER or MODIFY."""
     return alter_columns(parser.list_of(lambda: _parse_column_change(parser)), owner_only=False)
 
@@ -244,40 +258,40 @@ def _parse_column_change(parser: Parser) -> tuple[str, ColumnChange]:
 # --- DESCRIBE and SHOW ---
 
 
-def _describe(context: Context, view: CatalogObject) -> Result:
+def _describe(context: Context, view: CatalogObject) -> ResultSet:
     """Compile and describe the view. Fails if its sources are no longer compatible."""
-    name = context.print_path(view)
+    name = context.format_path(view)
     try:
-        produced = _outputs(context, view, sources_of(context, view))
+        produced = _query_outputs(context, view, view_sources(context, view))
     except SqlError as error:
         raise errors.view_expansion(name, error) from None
     declared = columns_of(view)
     if len(declared) != len(produced):
         raise errors.view_columns(name, len(declared), len(produced))
-    return describe(context, declared)
+    return describe_columns(context, declared)
 
 
-def sources_of(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
+def view_sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
     """Return the tables and views that a view reads, regardless of the session's privileges."""
-    found = {}
-    for path in _paths(view, _container(context, view)):
-        step: CatalogObject | None = context.catalog.account
+    sources = {}
+    for path in _source_paths(view, _container(context, view)):
+        obj: CatalogObject | None = context.catalog.account
         for namespace, part in zip(("DATABASE", "SCHEMA", view.namespace), path, strict=True):
-            step = None if step is None else context.catalog.find(namespace, part, step.id)
-        if step is None:
-            raise context.missing("OBJECT", print_name(path))
-        found[path] = step
-    return found
+            obj = None if obj is None else context.catalog.find(namespace, part, obj.id)
+        if obj is None:
+            raise context.missing("OBJECT", format_name(path))
+        sources[path] = obj
+    return sources
 
 
-def _text(context: Context, view: CatalogObject) -> Scalar:
+def _statement_text(context: Context, view: CatalogObject) -> Scalar:
     """Return the original statement. Only the owner sees it for a secure view."""
     values: Any = view.properties[_QUERY]
-    hidden = view.properties["SECURE"] and not context.authority.owns(view)
+    hidden = view.properties["SECURE"] and not context.authorizer.owns(view)
     return "" if hidden else str(values["statement"])
 
 
-def _truth(name: str) -> ShowColumn:
+def _flag_column(name: str) -> ShowColumn:
     return ShowColumn(text(f"is_{name.lower()}"), lambda _, view: "true" if view.properties.get(name) else "false")
 
 
@@ -290,13 +304,13 @@ _COLUMNS = (
     SCHEMA_NAME,
     OWNER,
     COMMENT,
-    ShowColumn(text("text"), _text),
-    _truth("SECURE"),
-    _truth("MATERIALIZED"),
+    ShowColumn(text("text"), _statement_text),
+    _flag_column("SECURE"),
+    _flag_column("MATERIALIZED"),
     OWNER_ROLE_TYPE,
     ShowColumn(text("change_tracking"), lambda _, obj: "ON" if obj.properties["CHANGE_TRACKING"] else "OFF"),
 )
-_TERSE = (*_COLUMNS[:2], *_COLUMNS[3:6])
+_TERSE_COLUMNS = (*_COLUMNS[:2], *_COLUMNS[3:6])
 
 TYPE = ObjectType(
     kind="VIEW",
@@ -306,36 +320,36 @@ TYPE = ObjectType(
     modifiers=(Clause("SECURE", "SECURE", alterable=True), Clause("RECURSIVE", "RECURSIVE"), *TEMPORARY_MODIFIERS),
     signature=_parse_columns,
     clauses=(
-        Part(_QUERY, _parse_query),
+        CustomClause(_QUERY, _parse_query),
         *row_access.CLAUSES,
         *other_policies.VIEW_CLAUSES,
         *uncovered.VIEW_CLAUSES,
     ),
     required=(_QUERY,),
     properties=(
-        Property("COMMENT", Text(), default="", unset=""),
-        Property("CHANGE_TRACKING", Boolean(), default=False, unset=Refused()),
+        ObjectProperty("COMMENT", Text(), default="", unset=""),
+        ObjectProperty("CHANGE_TRACKING", Boolean(), default=False, unset=UnsetForbidden()),
     ),
-    rights=Rights(
-        grantable=PRIVILEGES | {"VIEW EXPANDED QUERY PROFILE"},
+    access=AccessRules(
+        grantable=TABLE_PRIVILEGES | {"VIEW EXPANDED QUERY PROFILE"},
         describe=None,
     ),
     actions=(
-        _secure("SET SECURE", secure=True),
-        _secure("UNSET SECURE", secure=False),
-        Action("ALTER", _parse_column_changes, None),
-        Action("MODIFY", _parse_column_changes, None),
+        _secure_action("SET SECURE", secure=True),
+        _secure_action("UNSET SECURE", secure=False),
+        AlterAction("ALTER", _parse_column_changes, None),
+        AlterAction("MODIFY", _parse_column_changes, None),
         *row_access.ACTIONS,
         *other_policies.VIEW_ACTIONS,
         *data_metrics.VIEW_ACTIONS,
         *uncovered.VIEW_ACTIONS,
     ),
-    show=Show(_COLUMNS, terse=_TERSE, starts_with=True, limit=True),
+    show=ShowGrammar(_COLUMNS, terse=_TERSE_COLUMNS, starts_with=True, limit=True),
     describe=_describe,
     relation=True,
     or_alter=True,
     copies_grants=True,
-    lifecycle=Lifecycle(
-        settle=_settle,
+    lifecycle=LifecycleHooks(
+        normalize=_normalize,
     ),
 )

@@ -7,12 +7,12 @@ from dataclasses import replace
 from typing import Any
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.bodies import Expression, Place, parse_expression
+from freehold_devstack.snowflake.bodies import BodyOrigin, Expression, parse_expression
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action, Given, Part
-from freehold_devstack.snowflake.parser import Parser, print_name
-from freehold_devstack.snowflake.relations.columns import columns_of, find_column, outputs
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler, CustomClause, PropertyValues
+from freehold_devstack.snowflake.parser import Parser, format_name
+from freehold_devstack.snowflake.relations.columns import columns_of, find_column, to_output_columns
 
 CLUSTER_BY = "CLUSTER BY"
 """Property that holds the key as SHOW prints it."""
@@ -22,29 +22,29 @@ _SUSPENDED = "RECLUSTER SUSPENDED"
 PROPERTIES = (CLUSTER_BY, _KEYS, _COLUMNS)
 """All properties that make up the clustering key."""
 
-_NONE: Given = dict.fromkeys(PROPERTIES)
-_UNCLUSTERABLE = frozenset({"ARRAY", "GEOGRAPHY", "GEOMETRY", "OBJECT", "VARIANT", "VECTOR"})
+_NO_KEY: PropertyValues = dict.fromkeys(PROPERTIES)
+_UNCLUSTERABLE_TYPES = frozenset({"ARRAY", "GEOGRAPHY", "GEOMETRY", "OBJECT", "VARIANT", "VECTOR"})
 
 
-def _parse(parser: Parser) -> Given:
+def _parse_cluster_by(parser: Parser) -> PropertyValues:
     """Parse `(expression [, …])`."""
-    keys = parser.bracketed_list_of(lambda: _parse_key(parser))
+    keys = parser.parenthesized_list_of(lambda: _parse_key(parser))
     columns = dict.fromkeys(name[-1] for key in keys for name in key.identifiers)
     texts = tuple(key.text for key in keys)
     return {CLUSTER_BY: f"LINEAR({', '.join(texts)})", _KEYS: texts, _COLUMNS: tuple(columns)}
 
 
 def _parse_key(parser: Parser) -> Expression:
-    place, text = Place(parser.token.line, parser.token.position), parser.expression()
-    key = parse_expression(text, place, fold_quoted=parser.fold_quoted)
+    origin, text = BodyOrigin(parser.token.line, parser.token.position), parser.expression()
+    key = parse_expression(text, origin, fold_quoted=parser.fold_quoted)
     if key.functions:
-        raise errors.unknown_function(print_name(key.functions[0]))
-    if not key.is_scalar or key.unstable or not key.identifiers:
+        raise errors.unknown_function(format_name(key.functions[0]))
+    if not key.is_scalar or key.nondeterministic_function or not key.identifiers:
         raise errors.unnumbered(f"Invalid expression [{text}] in CLUSTER BY.")
     return key
 
 
-CLAUSE = Part(CLUSTER_BY, _parse, _NONE)
+CLAUSE = CustomClause(CLUSTER_BY, _parse_cluster_by, _NO_KEY)
 """The CLUSTER BY clause of CREATE TABLE."""
 
 
@@ -66,8 +66,8 @@ def check_key(table: CatalogObject) -> None:
             raise errors.unnumbered(f"Virtual column {name} can't be in a clustering key.")
     keys: Any = table.properties.get(_KEYS)
     for key in keys or ():
-        data_type = parse_expression(key).type(outputs(columns))
-        if data_type is not None and data_type.base in _UNCLUSTERABLE:
+        data_type = parse_expression(key).type(to_output_columns(columns))
+        if data_type is not None and data_type.base in _UNCLUSTERABLE_TYPES:
             raise errors.unnumbered(f"Expression [{key}] of type {data_type} can't be in a clustering key.")
 
 
@@ -76,7 +76,7 @@ def automatic_clustering(_context: Context, table: CatalogObject) -> str:
     return "ON" if table.properties.get(CLUSTER_BY) and not table.properties.get(_SUSPENDED) else "OFF"
 
 
-def suspended(table: CatalogObject) -> CatalogObject:
+def with_recluster_suspended(table: CatalogObject) -> CatalogObject:
     """Return the table with reclustering suspended, which is the initial state of a clone."""
     if not table.properties.get(CLUSTER_BY):
         return table
@@ -91,8 +91,8 @@ def _require_key(table: CatalogObject) -> None:
         raise errors.unnumbered(f"Table '{table.name}' is not clustered")
 
 
-def _parse_change(parser: Parser) -> Act:
-    given = _parse(parser)
+def _parse_change(parser: Parser) -> AlterHandler:
+    given = _parse_cluster_by(parser)
 
     def act(context: Context, table: CatalogObject) -> None:
         new = replace(table, properties={**table.properties, **given})
@@ -102,29 +102,29 @@ def _parse_change(parser: Parser) -> Act:
     return act
 
 
-def _parse_drop(_parser: Parser) -> Act:
+def _parse_drop(_parser: Parser) -> AlterHandler:
     def act(context: Context, table: CatalogObject) -> None:
         _require_key(table)
-        context.catalog.update(table, replace(table, properties={**table.properties, **_NONE}))
+        context.catalog.update(table, replace(table, properties={**table.properties, **_NO_KEY}))
 
     return act
 
 
-def _tending(*, suspend: bool) -> Action:
-    def parse(_parser: Parser) -> Act:
+def _recluster_action(*, suspend: bool) -> AlterAction:
+    def parse(_parser: Parser) -> AlterHandler:
         def act(context: Context, table: CatalogObject) -> None:
             _require_key(table)
             context.catalog.update(table, replace(table, properties={**table.properties, _SUSPENDED: suspend}))
 
         return act
 
-    return Action(f"{'SUSPEND' if suspend else 'RESUME'} RECLUSTER", parse)
+    return AlterAction(f"{'SUSPEND' if suspend else 'RESUME'} RECLUSTER", parse)
 
 
 ACTIONS = (
-    Action(CLUSTER_BY, _parse_change),
-    Action("DROP CLUSTERING KEY", _parse_drop),
-    _tending(suspend=True),
-    _tending(suspend=False),
+    AlterAction(CLUSTER_BY, _parse_change),
+    AlterAction("DROP CLUSTERING KEY", _parse_drop),
+    _recluster_action(suspend=True),
+    _recluster_action(suspend=False),
 )
 """ALTER TABLE actions for clustering."""

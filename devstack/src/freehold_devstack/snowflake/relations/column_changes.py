@@ -10,18 +10,18 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.datatypes import DataType, check_change, parse_data_type
-from freehold_devstack.snowflake.grammar import Act, Action
+from freehold_devstack.snowflake.datatypes import DataType, check_type_change, parse_data_type
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler
 from freehold_devstack.snowflake.parser import Name, Parser
 from freehold_devstack.snowflake.relations.clustering import clustered_columns
 from freehold_devstack.snowflake.relations.column_governance import (
     ColumnChange,
-    columns_of_policies,
     parse_column_governance,
-    renamed_in_policies,
+    policy_argument_columns,
+    rename_policy_arguments,
 )
 from freehold_devstack.snowflake.relations.columns import (
-    Column,
+    RelationColumn,
     check_unique,
     columns_of,
     find_column,
@@ -34,79 +34,81 @@ from freehold_devstack.snowflake.relations.constraint_changes import (
     parse_constraint_change,
     parse_constraint_removal,
     parse_constraint_renaming,
-    parse_how,
+    parse_drop_behavior,
 )
 from freehold_devstack.snowflake.relations.constraints import (
     CHECK,
     PRIMARY_KEY,
-    constrained,
+    add_constraints,
     constraints_of,
-    references,
-    released,
+    drop_constraints,
+    referencing_keys,
     with_constraint,
     with_renamed_column,
 )
 from freehold_devstack.snowflake.relations.definitions import (
-    Definition,
+    ColumnDefinition,
     check_constant_defaults,
-    completed,
     parse_column,
-    usable_sequence,
+    resolve_columns,
+    resolve_sequence,
 )
 
-Rows = Callable[[Context, CatalogObject], int]
+RowCounter = Callable[[Context, CatalogObject], int]
 """Returns the number of rows in a table."""
 
-_SEMI_STRUCTURED = frozenset({"ARRAY", "OBJECT", "VARIANT"})
+_SEMI_STRUCTURED_TYPES = frozenset({"ARRAY", "OBJECT", "VARIANT"})
 
 
 # --- Adding columns ---
 
 
 @dataclass(frozen=True, slots=True)
-class _Addition:
-    definition: Definition
+class _ColumnAddition:
+    definition: ColumnDefinition
     if_not_exists: bool
 
 
-def _parse_add(parser: Parser, rows: Rows) -> Act:
+def _parse_add(parser: Parser, count_rows: RowCounter) -> AlterHandler:
     """Parse the rest of ADD: a constraint, or `[COLUMN] [IF NOT EXISTS] <column> [, …]`."""
     if (act := parse_constraint_addition(parser)) is not None:
         return act
     parser.accept("COLUMN")
-    return _add_columns(parser.list_of(lambda: _parse_addition(parser)), rows)
+    return _add_columns(parser.list_of(lambda: _parse_addition(parser)), count_rows)
 
 
-def _parse_addition(parser: Parser) -> _Addition:
+def _parse_addition(parser: Parser) -> _ColumnAddition:
     if_not_exists = parser.accept("IF", "NOT", "EXISTS")
     definition = parse_column(parser)
     if if_not_exists and (definition.column.has_default or definition.constraints):
         raise errors.unnumbered("IF NOT EXISTS can't be combined with a default, an identity or a constraint.")
     for constraint in definition.constraints:
         check_addable(constraint)
-    return _Addition(definition, if_not_exists)
+    return _ColumnAddition(definition, if_not_exists)
 
 
-def _add_columns(additions: Sequence[_Addition], rows: Rows) -> Act:
+def _add_columns(additions: Sequence[_ColumnAddition], count_rows: RowCounter) -> AlterHandler:
     def act(context: Context, table: CatalogObject) -> None:
-        there = {column.name for column in columns_of(table)}
-        coming = [
-            each.definition for each in additions if not (each.if_not_exists and each.definition.column.name in there)
+        existing = {column.name for column in columns_of(table)}
+        to_add = [
+            each.definition
+            for each in additions
+            if not (each.if_not_exists and each.definition.column.name in existing)
         ]
-        check_unique(definition.column.name for definition in coming)
-        for definition in coming:
-            if definition.column.name in there:
+        check_unique(definition.column.name for definition in to_add)
+        for definition in to_add:
+            if definition.column.name in existing:
                 raise errors.column_exists(definition.column.name)
-            _check_filled(definition, table, rows(context, table))
-        context.catalog.update(table, extended(context, table, coming))
+            _check_existing_rows(definition, table, count_rows(context, table))
+        context.catalog.update(table, append_columns(context, table, to_add))
 
     return act
 
 
-def _check_filled(definition: Definition, table: CatalogObject, rows: int) -> None:
+def _check_existing_rows(definition: ColumnDefinition, table: CatalogObject, row_count: int) -> None:
     """Reject a new column that would have no value in the existing rows."""
     column = definition.column
-    if not rows:
+    if not row_count:
         return
     if column.identity is not None:
         raise errors.unnumbered(f"Identity column '{column.name}' cannot be added to non-empty table '{table.name}'.")
@@ -118,7 +120,7 @@ def _check_filled(definition: Definition, table: CatalogObject, rows: int) -> No
         )
 
 
-def extended(context: Context, table: CatalogObject, definitions: Sequence[Definition]) -> CatalogObject:
+def append_columns(context: Context, table: CatalogObject, definitions: Sequence[ColumnDefinition]) -> CatalogObject:
     """Return the table with the columns appended.
 
     Raises:
@@ -127,37 +129,37 @@ def extended(context: Context, table: CatalogObject, definitions: Sequence[Defin
     new = [definition.column for definition in definitions]
     check_constant_defaults(new)
     old = columns_of(table)
-    added = [replace(column, added=column.default is not None) for column in completed(context, table, new, old)]
+    added = [replace(column, added=column.default is not None) for column in resolve_columns(context, table, new, old)]
     table = with_columns(table, (*old, *added))
-    return constrained(context, table, (each for definition in definitions for each in definition.constraints))
+    return add_constraints(context, table, (each for definition in definitions for each in definition.constraints))
 
 
 # --- Dropping columns ---
 
 
-def _parse_drop(parser: Parser) -> Act:
+def _parse_drop(parser: Parser) -> AlterHandler:
     """Parse the rest of DROP: a constraint, or `[COLUMN] [IF EXISTS] <name> [, …]`, then `[CASCADE | RESTRICT]`."""
     if (act := parse_constraint_removal(parser)) is not None:
         return act
     parser.accept("COLUMN")
     if_exists = parser.accept("IF", "EXISTS")
     names = parser.list_of(parser.identifier)
-    return _drop_columns(names, parse_how(parser), if_exists=if_exists)
+    return _drop_columns(names, parse_drop_behavior(parser), if_exists=if_exists)
 
 
-def _drop_columns(names: Sequence[str], how: str, *, if_exists: bool) -> Act:
+def _drop_columns(names: Sequence[str], behavior: str, *, if_exists: bool) -> AlterHandler:
     def act(context: Context, table: CatalogObject) -> None:
-        there = {column.name for column in columns_of(table)}
+        existing = {column.name for column in columns_of(table)}
         for name in names:
-            if name not in there and not if_exists:
+            if name not in existing and not if_exists:
                 raise errors.unnumbered(f"column '{name}' does not exist")
-        shorter = shortened(context, table, [name for name in names if name in there], how)
-        context.catalog.update(table, shorter)
+        updated = remove_columns(context, table, [name for name in names if name in existing], behavior)
+        context.catalog.update(table, updated)
 
     return act
 
 
-def shortened(context: Context, table: CatalogObject, names: Iterable[str], how: str = "") -> CatalogObject:
+def remove_columns(context: Context, table: CatalogObject, names: Iterable[str], behavior: str = "") -> CatalogObject:
     """Return the table without the columns and the constraints that use them.
 
     Args:
@@ -166,54 +168,61 @@ def shortened(context: Context, table: CatalogObject, names: Iterable[str], how:
     Raises:
         SqlError: 001432 if no column would remain, 011208 if a virtual column uses one, 999999 for other dependencies.
     """
-    going = dict.fromkeys(names)
-    kept = [column for column in columns_of(table) if column.name not in going]
+    dropped = dict.fromkeys(names)
+    kept = [column for column in columns_of(table) if column.name not in dropped]
     if not kept:
-        raise errors.last_columns()
-    for name in going:
+        raise errors.cannot_drop_all_columns()
+    for name in dropped:
         _check_unused(table, kept, name)
-    gone = [constraint for constraint in constraints_of(table) if not going.keys().isdisjoint(constraint.columns)]
-    if gone and (how == "RESTRICT" or (not how and any(each.type == CHECK and len(each.columns) > 1 for each in gone))):
-        raise errors.unnumbered(f"Cannot drop a column of constraint '{gone[0].name}' of table '{table.name}'.")
-    return with_columns(released(context, table, gone, restrict=False), kept)
+    dropped_constraints = [
+        constraint for constraint in constraints_of(table) if not dropped.keys().isdisjoint(constraint.columns)
+    ]
+    if dropped_constraints and (
+        behavior == "RESTRICT"
+        or (not behavior and any(each.type == CHECK and len(each.columns) > 1 for each in dropped_constraints))
+    ):
+        raise errors.unnumbered(
+            f"Cannot drop a column of constraint '{dropped_constraints[0].name}' of table '{table.name}'."
+        )
+    return with_columns(drop_constraints(context, table, dropped_constraints, restrict=False), kept)
 
 
-def _check_unused(table: CatalogObject, kept: Iterable[Column], name: str) -> None:
+def _check_unused(table: CatalogObject, kept: Iterable[RelationColumn], name: str) -> None:
     for column in kept:
         if name in column.uses:
             text = f"Cannot drop column '{name}' because virtual column {column.name} depends on it."
             raise errors.virtual_column(11208, text)
     if name in clustered_columns(table):
         raise errors.unnumbered(f"Cannot drop column '{name}' which belongs to a clustering key")
-    if name in columns_of_policies(table):
+    if name in policy_argument_columns(table):
         raise errors.unnumbered(f"Cannot drop column '{name}' which is associated with one or more policies.")
 
 
 # --- Changing columns ---
 
 
-def _parse_alter(parser: Parser, rows: Rows) -> Act:
+def _parse_alter(parser: Parser, count_rows: RowCounter) -> AlterHandler:
     """Parse the rest of ALTER or MODIFY: a constraint, or `[(] [COLUMN] <name> <change> [, …] [)]`."""
     if (act := parse_constraint_change(parser)) is not None:
         return act
-    grouped = parser.accept("(")
+    parenthesized = parser.accept("(")
     changes: list[tuple[str, ColumnChange]] = []
-    governing: set[bool] = set()
+    is_governance: set[bool] = set()
     while not changes or parser.accept(","):
         parser.accept("COLUMN")
         token, name = parser.token, parser.identifier()
         governance = parse_column_governance(parser, name)
-        governing.add(governance is not None)
-        if len(governing) > 1:
+        is_governance.add(governance is not None)
+        if len(is_governance) > 1:
             # Policy and tag changes cannot be mixed with other changes.
             raise parser.unexpected(token)
-        changes.append((name, governance or _parse_column_change(parser, rows)))
-    if grouped:
+        changes.append((name, governance or _parse_column_change(parser, count_rows)))
+    if parenthesized:
         parser.expect(")")
-    return alter_columns(changes, owner_only=governing == {False})
+    return alter_columns(changes, owner_only=is_governance == {False})
 
 
-def alter_columns(changes: Sequence[tuple[str, ColumnChange]], *, owner_only: bool) -> Act:
+def alter_columns(changes: Sequence[tuple[str, ColumnChange]], *, owner_only: bool) -> AlterHandler:
     """Return an action that applies the changes in order. Policy and tag changes check their own privileges."""
 
     def act(context: Context, relation: CatalogObject) -> None:
@@ -228,7 +237,7 @@ def alter_columns(changes: Sequence[tuple[str, ColumnChange]], *, owner_only: bo
     return act
 
 
-def _parse_column_change(parser: Parser, rows: Rows) -> ColumnChange:
+def _parse_column_change(parser: Parser, count_rows: RowCounter) -> ColumnChange:
     if parser.accept("DROP", "DEFAULT"):
         return _drop_default
     if parser.accept("SET", "DEFAULT"):
@@ -237,7 +246,7 @@ def _parse_column_change(parser: Parser, rows: Rows) -> ColumnChange:
             raise errors.unsupported("SET DEFAULT of what is no sequence")
         return _set_sequence(name[:-1])
     if parser.accept("SET", "NOT", "NULL") or parser.accept("NOT", "NULL"):
-        return _set_not_null(rows)
+        return _set_not_null(count_rows)
     if parser.accept("DROP", "NOT", "NULL"):
         return _drop_not_null
     if parser.accept("COMMENT"):
@@ -254,26 +263,26 @@ def set_comment(comment: str | None) -> ColumnChange:
     return lambda _context, _relation, column: replace(column, comment=comment)
 
 
-def _drop_default(_context: Context, _table: CatalogObject, column: Column) -> Column:
+def _drop_default(_context: Context, _table: CatalogObject, column: RelationColumn) -> RelationColumn:
     if column.added:
         raise errors.unnumbered(f"Cannot drop the default of column '{column.name}' that was added with it.")
     return replace(column, default=None, sequence=None, identity=None)
 
 
 def _set_sequence(name: Name) -> ColumnChange:
-    def change(context: Context, _table: CatalogObject, column: Column) -> Column:
+    def change(context: Context, _table: CatalogObject, column: RelationColumn) -> RelationColumn:
         if column.sequence is None:
             raise errors.unnumbered(f"Cannot set a default sequence for column '{column.name}' that has none.")
-        return replace(column, sequence=usable_sequence(context, name).id)
+        return replace(column, sequence=resolve_sequence(context, name).id)
 
     return change
 
 
-def _set_not_null(rows: Rows) -> ColumnChange:
-    def change(context: Context, table: CatalogObject, column: Column) -> Column:
+def _set_not_null(count_rows: RowCounter) -> ColumnChange:
+    def change(context: Context, table: CatalogObject, column: RelationColumn) -> RelationColumn:
         if column.expression is not None:
             raise errors.virtual_column(11207, f"Cannot set NOT NULL constraint on virtual column {column.name}.")
-        if column.type.base in _SEMI_STRUCTURED and rows(context, table):
+        if column.type.base in _SEMI_STRUCTURED_TYPES and count_rows(context, table):
             raise errors.unnumbered(
                 f"Column '{column.name}' of type {column.type} of a non-empty table must take NULL."
             )
@@ -282,21 +291,21 @@ def _set_not_null(rows: Rows) -> ColumnChange:
     return change
 
 
-def _drop_not_null(_context: Context, table: CatalogObject, column: Column) -> Column:
+def _drop_not_null(_context: Context, table: CatalogObject, column: RelationColumn) -> RelationColumn:
     if any(each.type == PRIMARY_KEY and column.name in each.columns for each in constraints_of(table)):
         raise errors.unnumbered(f"Column '{column.name}' of the primary key must not take NULL.")
     return replace(column, nullable=True)
 
 
 def _set_type(new: DataType) -> ColumnChange:
-    def change(_context: Context, _table: CatalogObject, column: Column) -> Column:
-        check_change(column.name, column.type, new)
+    def change(_context: Context, _table: CatalogObject, column: RelationColumn) -> RelationColumn:
+        check_type_change(column.name, column.type, new)
         return replace(column, type=new)
 
     return change
 
 
-def _parse_rename(parser: Parser) -> Act:
+def _parse_rename(parser: Parser) -> AlterHandler:
     """Parse the rest of RENAME COLUMN <old> TO <new>."""
     old = parser.identifier()
     parser.expect("TO")
@@ -316,26 +325,26 @@ def _parse_rename(parser: Parser) -> Act:
 
 
 def _rename(context: Context, table: CatalogObject, old: str, new: str) -> None:
-    def renamed(names: tuple[str, ...]) -> tuple[str, ...]:
+    def rename(names: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(new if name == old else name for name in names)
 
-    for reference in references(context, table):
-        followed = replace(reference.constraint, referenced=renamed(reference.constraint.referenced))
-        referring = context.catalog[reference.table.id]
-        context.catalog.update(referring, with_constraint(referring, reference.constraint, followed))
+    for reference in referencing_keys(context, table):
+        updated = replace(reference.constraint, referenced=rename(reference.constraint.referenced))
+        referencing_table = context.catalog[reference.table.id]
+        context.catalog.update(referencing_table, with_constraint(referencing_table, reference.constraint, updated))
     table = context.catalog[table.id]
     column = replace(find_column(columns_of(table), old), name=new)
-    changed = renamed_in_policies(with_column(table, column, old), renamed)
+    changed = rename_policy_arguments(with_column(table, column, old), rename)
     context.catalog.update(table, with_renamed_column(changed, old, new))
 
 
-def actions(rows: Rows) -> tuple[Action, ...]:
+def actions(count_rows: RowCounter) -> tuple[AlterAction, ...]:
     """Return the ALTER TABLE actions for columns and constraints."""
     return (
-        Action("ADD", lambda parser: _parse_add(parser, rows)),
-        Action("DROP", _parse_drop),
-        Action("ALTER", lambda parser: _parse_alter(parser, rows), None),
-        Action("MODIFY", lambda parser: _parse_alter(parser, rows), None),
-        Action("RENAME COLUMN", _parse_rename),
-        Action("RENAME CONSTRAINT", parse_constraint_renaming),
+        AlterAction("ADD", lambda parser: _parse_add(parser, count_rows)),
+        AlterAction("DROP", _parse_drop),
+        AlterAction("ALTER", lambda parser: _parse_alter(parser, count_rows), None),
+        AlterAction("MODIFY", lambda parser: _parse_alter(parser, count_rows), None),
+        AlterAction("RENAME COLUMN", _parse_rename),
+        AlterAction("RENAME CONSTRAINT", parse_constraint_renaming),
     )

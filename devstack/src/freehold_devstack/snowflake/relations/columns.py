@@ -6,12 +6,12 @@ from functools import lru_cache
 from typing import Any
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.bodies import Output, Relations
+from freehold_devstack.snowflake.bodies import OutputColumn, Relations
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import DataType, data_type
 from freehold_devstack.snowflake.parser import Name, Parser
-from freehold_devstack.snowflake.results import Result, text
+from freehold_devstack.snowflake.results import ResultSet, text
 from freehold_devstack.snowflake.tags import TagValues
 
 COLUMNS = "COLUMNS"
@@ -19,7 +19,7 @@ COLUMNS = "COLUMNS"
 
 
 @dataclass(frozen=True, slots=True)
-class Identity:
+class AutoincrementSettings:
     """AUTOINCREMENT settings of a column. `str()` gives the DESCRIBE format."""
 
     start: int = 1
@@ -32,7 +32,7 @@ class Identity:
 
 
 @dataclass(frozen=True, slots=True)
-class Masking:
+class MaskingAttachment:
     """The masking policy on a column.
 
     Attributes:
@@ -45,7 +45,7 @@ class Masking:
 
 
 @dataclass(frozen=True, slots=True)
-class Column:
+class RelationColumn:
     """A column of a table or view.
 
     Attributes:
@@ -65,13 +65,13 @@ class Column:
     nullable: bool = True
     default: str | None = None
     sequence: int | Name | None = None
-    identity: Identity | None = None
+    identity: AutoincrementSettings | None = None
     added: bool = False
     collation: str | None = None
     comment: str | None = None
     expression: str | None = None
     uses: tuple[str, ...] = ()
-    masking_policy: Masking | None = None
+    masking_policy: MaskingAttachment | None = None
     projection_policy: Name = ()
     tags: Mapping[str, str] = field(default_factory=dict)
     tagging: TagValues = ()
@@ -88,10 +88,10 @@ class Column:
 
 # --- Storage ---
 
-_NOTHING: tuple[Value, ...] = (None, False, (), {})
+_EMPTY_VALUES: tuple[Value, ...] = (None, False, (), {})
 
 
-def keep(column: Column) -> Mapping[str, Value]:
+def serialize_column(column: RelationColumn) -> Mapping[str, Value]:
     """Return the catalog form of a column. To save memory, empty fields are omitted and plain columns are shared."""
     identity, masking = column.identity, column.masking_policy
     values: dict[str, Value] = {
@@ -108,41 +108,41 @@ def keep(column: Column) -> Mapping[str, Value]:
         "tags": column.tags,
         "tagging": column.tagging,
     }
-    said = {name: value for name, value in values.items() if value not in _NOTHING}
-    if said.keys() <= {"comment"}:
-        return _keep_plain(column.name, str(column.type), column.nullable, column.comment)
-    return {"name": column.name, "type": str(column.type), "nullable": column.nullable, **said}
+    optional = {name: value for name, value in values.items() if value not in _EMPTY_VALUES}
+    if optional.keys() <= {"comment"}:
+        return _serialize_plain_column(column.name, str(column.type), column.nullable, column.comment)
+    return {"name": column.name, "type": str(column.type), "nullable": column.nullable, **optional}
 
 
 @lru_cache(maxsize=10_000)
-def _keep_plain(name: str, data_type: str, nullable: bool, comment: str | None) -> Mapping[str, Value]:
-    said: dict[str, Value] = {} if comment is None else {"comment": comment}
-    return {"name": name, "type": data_type, "nullable": nullable, **said}
+def _serialize_plain_column(name: str, data_type: str, nullable: bool, comment: str | None) -> Mapping[str, Value]:
+    optional: dict[str, Value] = {} if comment is None else {"comment": comment}
+    return {"name": name, "type": data_type, "nullable": nullable, **optional}
 
 
-def _recall(values: Mapping[str, Any]) -> Column:
+def _deserialize_column(values: Mapping[str, Any]) -> RelationColumn:
     identity, masking = values.get("identity"), values.get("masking_policy")
     typed = {
         "type": data_type(values["type"]),
-        "identity": identity and Identity(**identity),
-        "masking_policy": masking and Masking(masking["policy"], tuple(masking["using"])),
+        "identity": identity and AutoincrementSettings(**identity),
+        "masking_policy": masking and MaskingAttachment(masking["policy"], tuple(masking["using"])),
         "projection_policy": tuple(values.get("projection_policy", ())),
     }
-    return Column(**{**values, **typed})
+    return RelationColumn(**{**values, **typed})
 
 
-def columns_of(relation: CatalogObject) -> tuple[Column, ...]:
+def columns_of(relation: CatalogObject) -> tuple[RelationColumn, ...]:
     """Return the columns of a table or view, in order."""
     values: Any = relation.properties[COLUMNS]
-    return tuple(map(_recall, values))
+    return tuple(map(_deserialize_column, values))
 
 
-def with_columns(relation: CatalogObject, columns: Iterable[Column]) -> CatalogObject:
+def with_columns(relation: CatalogObject, columns: Iterable[RelationColumn]) -> CatalogObject:
     """Return the relation with its columns replaced."""
-    return replace(relation, properties={**relation.properties, COLUMNS: tuple(map(keep, columns))})
+    return replace(relation, properties={**relation.properties, COLUMNS: tuple(map(serialize_column, columns))})
 
 
-def with_column(relation: CatalogObject, changed: Column, name: str | None = None) -> CatalogObject:
+def with_column(relation: CatalogObject, changed: RelationColumn, name: str | None = None) -> CatalogObject:
     """Return the relation with one column replaced. If the column was renamed, `name` is its old name."""
     old = name or changed.name
     return with_columns(relation, (changed if each.name == old else each for each in columns_of(relation)))
@@ -151,7 +151,7 @@ def with_column(relation: CatalogObject, changed: Column, name: str | None = Non
 # --- Lookup ---
 
 
-def find_column(columns: Iterable[Column], name: str) -> Column:
+def find_column(columns: Iterable[RelationColumn], name: str) -> RelationColumn:
     """Return the column with this name.
 
     Raises:
@@ -169,7 +169,7 @@ def parse_column_names(parser: Parser) -> tuple[str, ...]:
     Raises:
         SqlError: 001003 for a syntax error, 002025 for a duplicate column.
     """
-    names = parser.bracketed_list_of(parser.identifier)
+    names = parser.parenthesized_list_of(parser.identifier)
     check_unique(names)
     return tuple(names)
 
@@ -180,9 +180,9 @@ def masked_columns(relation: CatalogObject) -> frozenset[str]:
     return frozenset(name for masking in maskings if masking is not None for name in masking.using)
 
 
-def outputs(columns: Iterable[Column]) -> tuple[Output, ...]:
+def to_output_columns(columns: Iterable[RelationColumn]) -> tuple[OutputColumn, ...]:
     """Return the names and types of the columns, for query analysis."""
-    return tuple(Output(column.name, column.type) for column in columns)
+    return tuple(OutputColumn(column.name, column.type) for column in columns)
 
 
 def read_columns(context: Context, tables: Iterable[Name]) -> Relations:
@@ -191,10 +191,10 @@ def read_columns(context: Context, tables: Iterable[Name]) -> Relations:
     Raises:
         SqlError: 002003 or 003001.
     """
-    found = [context.resolve_relation(table, "SELECT") for table in tables]
-    for relation in found:
+    relations = [context.resolve_relation(table, "SELECT") for table in tables]
+    for relation in relations:
         context.require("SELECT", relation, primary_only=True)
-    return {context.catalog.path(relation): outputs(columns_of(relation)) for relation in found}
+    return {context.catalog.path(relation): to_output_columns(columns_of(relation)) for relation in relations}
 
 
 def check_unique(names: Iterable[str]) -> None:
@@ -208,7 +208,7 @@ def check_unique(names: Iterable[str]) -> None:
 
 # --- DESCRIBE ---
 
-_DESCRIPTION = tuple(
+_DESCRIBE_COLUMNS = tuple(
     map(
         text,
         (
@@ -219,7 +219,7 @@ _DESCRIPTION = tuple(
 )  # fmt: skip
 
 
-def printed_default(context: Context, column: Column) -> str | None:
+def format_default(context: Context, column: RelationColumn) -> str | None:
     """Return the default as DESCRIBE prints it. A sequence appears as its FQN, always unquoted."""
     if column.identity is not None:
         return str(column.identity)
@@ -228,23 +228,23 @@ def printed_default(context: Context, column: Column) -> str | None:
     return column.default
 
 
-def policy_of(context: Context, column: Column) -> CatalogObject | None:
+def masking_policy_of(context: Context, column: RelationColumn) -> CatalogObject | None:
     """Return the masking policy on a column, or None."""
     masking = column.masking_policy
     return context.catalog[masking.policy] if masking is not None and isinstance(masking.policy, int) else None
 
 
-def _policy_name(context: Context, column: Column) -> str | None:
-    policy = policy_of(context, column)
-    return None if policy is None else context.print_path(policy)
+def _policy_name(context: Context, column: RelationColumn) -> str | None:
+    policy = masking_policy_of(context, column)
+    return None if policy is None else context.format_path(policy)
 
 
-def describe(
+def describe_columns(
     context: Context,
-    columns: Iterable[Column],
+    columns: Iterable[RelationColumn],
     primary: frozenset[str] = frozenset(),
     unique: frozenset[str] = frozenset(),
-) -> Result:
+) -> ResultSet:
     """Return the DESCRIBE result for the columns.
 
     Args:
@@ -253,10 +253,10 @@ def describe(
     rows: list[tuple[Scalar, ...]] = [
         (
             column.name, column.printed_type, "COLUMN" if column.expression is None else "VIRTUAL",
-            "Y" if column.nullable else "N", printed_default(context, column), "Y" if column.name in primary else "N",
+            "Y" if column.nullable else "N", format_default(context, column), "Y" if column.name in primary else "N",
             "Y" if column.name in unique else "N", None, column.expression, column.comment,
             _policy_name(context, column), None,
         )
         for column in columns
     ]  # fmt: skip
-    return Result(_DESCRIPTION, rows)
+    return ResultSet(_DESCRIBE_COLUMNS, rows)

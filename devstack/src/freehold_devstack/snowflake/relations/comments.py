@@ -9,10 +9,10 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.errors import SqlError
-from freehold_devstack.snowflake.object_type import Form, Statement
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
 from freehold_devstack.snowflake.parser import Name, Parser
 from freehold_devstack.snowflake.relations.column_changes import alter_columns, set_comment
-from freehold_devstack.snowflake.results import DONE, Result
+from freehold_devstack.snowflake.results import DONE, ResultSet
 
 
 @dataclass(frozen=True)
@@ -24,10 +24,10 @@ class CommentOnColumn:
     text: str
 
     @property
-    def form(self) -> Form:
-        return Form("COMMENT", "COLUMN", self.name)
+    def form(self) -> StatementForm:
+        return StatementForm("COMMENT", "COLUMN", self.name)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         try:
             relation = context.resolve_relation(self.name[:-1], "COMMENT", "TABLE")
         except SqlError as error:

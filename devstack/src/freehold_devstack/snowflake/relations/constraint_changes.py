@@ -10,7 +10,7 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act
+from freehold_devstack.snowflake.grammar import AlterHandler
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.relations.columns import parse_column_names
 from freehold_devstack.snowflake.relations.constraint_definitions import parse_constraint
@@ -20,25 +20,25 @@ from freehold_devstack.snowflake.relations.constraints import (
     PRIMARY_KEY,
     UNIQUE,
     Constraint,
-    constrained,
+    add_constraints,
     constraints_of,
+    drop_constraints,
     find_constraint,
     find_key,
-    released,
     with_constraint,
 )
 
-_Find = Callable[[CatalogObject], Constraint]
+_ConstraintFinder = Callable[[CatalogObject], Constraint]
 
 _RELY = {"RELY": True, "NORELY": False}
 
 
-def parse_how(parser: Parser) -> str:
+def parse_drop_behavior(parser: Parser) -> str:
     """Parse an optional CASCADE or RESTRICT. Return "" if absent."""
     return next((word for word in ("CASCADE", "RESTRICT") if parser.accept(word)), "")
 
 
-def parse_constraint_addition(parser: Parser) -> Act | None:
+def parse_constraint_addition(parser: Parser) -> AlterHandler | None:
     """Parse the rest of ADD. Return None if no constraint follows."""
     constraint = parse_constraint(parser)
     if constraint is None:
@@ -46,7 +46,7 @@ def parse_constraint_addition(parser: Parser) -> Act | None:
     check_addable(constraint)
 
     def act(context: Context, table: CatalogObject) -> None:
-        context.catalog.update(table, constrained(context, table, (constraint,)))
+        context.catalog.update(table, add_constraints(context, table, (constraint,)))
 
     return act
 
@@ -61,20 +61,20 @@ def check_addable(constraint: Constraint) -> None:
         raise errors.unnumbered("ENABLE VALIDATE is not supported for a CHECK constraint on an existing table.")
 
 
-def parse_constraint_removal(parser: Parser) -> Act | None:
+def parse_constraint_removal(parser: Parser) -> AlterHandler | None:
     """Parse the rest of DROP. Return None if no constraint follows."""
     find = _parse_reference(parser)
     if find is None:
         return None
-    how = parse_how(parser)
+    behavior = parse_drop_behavior(parser)
 
     def act(context: Context, table: CatalogObject) -> None:
-        context.catalog.update(table, released(context, table, (find(table),), restrict=how == "RESTRICT"))
+        context.catalog.update(table, drop_constraints(context, table, (find(table),), restrict=behavior == "RESTRICT"))
 
     return act
 
 
-def parse_constraint_change(parser: Parser) -> Act | None:
+def parse_constraint_change(parser: Parser) -> AlterHandler | None:
     """Parse a constraint and `[NOT ENFORCED] [NOVALIDATE] [RELY | NORELY]`. Return None if no constraint follows.
 
     Only RELY and NORELY have an effect. The other options restate the defaults.
@@ -85,10 +85,10 @@ def parse_constraint_change(parser: Parser) -> Act | None:
     for word in ("ENABLE", "ENFORCED", "VALIDATE"):
         if parser.at(word):
             raise errors.unsupported(f"ALTER CONSTRAINT {word}")
-    said = parser.accept("NOT", "ENFORCED")
-    said = parser.accept("NOVALIDATE") or said
+    has_option = parser.accept("NOT", "ENFORCED")
+    has_option = parser.accept("NOVALIDATE") or has_option
     rely = next((value for word, value in _RELY.items() if parser.accept(word)), None)
-    if rely is None and not said:
+    if rely is None and not has_option:
         raise parser.unexpected()
 
     def act(context: Context, table: CatalogObject) -> None:
@@ -104,7 +104,7 @@ def parse_constraint_change(parser: Parser) -> Act | None:
     return act
 
 
-def parse_constraint_renaming(parser: Parser) -> Act:
+def parse_constraint_renaming(parser: Parser) -> AlterHandler:
     """Parse the rest of RENAME CONSTRAINT <old> TO <new>."""
     old = parser.identifier()
     parser.expect("TO")
@@ -119,7 +119,7 @@ def parse_constraint_renaming(parser: Parser) -> Act:
     return act
 
 
-def _parse_reference(parser: Parser) -> _Find | None:
+def _parse_reference(parser: Parser) -> _ConstraintFinder | None:
     """Parse `{ CONSTRAINT <name> | PRIMARY KEY [(…)] | UNIQUE (…) | FOREIGN KEY (…) }`. Return None if absent."""
     if parser.accept("CONSTRAINT"):
         name = parser.identifier()
@@ -127,9 +127,9 @@ def _parse_reference(parser: Parser) -> _Find | None:
     for kind in (PRIMARY_KEY, UNIQUE, FOREIGN_KEY):
         if parser.accept_phrase(kind):
             columns = () if kind == PRIMARY_KEY and not parser.at("(") else parse_column_names(parser)
-            return _find_key(kind, columns)
+            return _key_finder(kind, columns)
     return None
 
 
-def _find_key(kind: str, columns: tuple[str, ...]) -> _Find:
+def _key_finder(kind: str, columns: tuple[str, ...]) -> _ConstraintFinder:
     return lambda table: find_key(table, kind, columns)

@@ -6,12 +6,12 @@ https://docs.snowflake.com/en/sql-reference/sql/create-table-constraint
 from dataclasses import replace
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.bodies import Place, parse_expression
+from freehold_devstack.snowflake.bodies import BodyOrigin, parse_expression
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.relations.columns import parse_column_names
 from freehold_devstack.snowflake.relations.constraints import CHECK, FOREIGN_KEY, PRIMARY_KEY, UNIQUE, Constraint
 
-_RULES = ("CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "NO ACTION")
+_REFERENTIAL_ACTIONS = ("CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "NO ACTION")
 
 
 def parse_constraint(parser: Parser, column: str | None = None) -> Constraint | None:
@@ -36,63 +36,63 @@ def parse_constraint(parser: Parser, column: str | None = None) -> Constraint | 
 def _parse_type(parser: Parser, column: str | None) -> Constraint | None:
     for key in (PRIMARY_KEY, UNIQUE):
         if parser.accept_phrase(key):
-            return Constraint(key, columns=_parse_own_columns(parser, column))
+            return Constraint(key, columns=_parse_key_columns(parser, column))
     if parser.accept(CHECK):
         return _parse_check(parser)
     if parser.at("REFERENCES") and column is None:
         raise parser.unexpected()
     if not (parser.accept_phrase(FOREIGN_KEY) or parser.at("REFERENCES")):
         return None
-    columns = _parse_own_columns(parser, column)
+    columns = _parse_key_columns(parser, column)
     parser.expect("REFERENCES")
     table = parser.name(parts=3)
     referenced = parse_column_names(parser) if parser.at("(") else ()
     return Constraint(FOREIGN_KEY, columns=columns, table=table, referenced=referenced)
 
 
-def _parse_own_columns(parser: Parser, column: str | None) -> tuple[str, ...]:
+def _parse_key_columns(parser: Parser, column: str | None) -> tuple[str, ...]:
     return parse_column_names(parser) if column is None else (column,)
 
 
 def _parse_check(parser: Parser) -> Constraint:
     start = parser.token
-    text = parser.bracketed()
-    expression = parse_expression(text, Place(start.line, start.position + 1), fold_quoted=parser.fold_quoted)
-    refused = expression.unstable or next(iter(expression.functions), None)
-    if refused is not None or not expression.is_scalar:
+    text = parser.parenthesized()
+    expression = parse_expression(text, BodyOrigin(start.line, start.position + 1), fold_quoted=parser.fold_quoted)
+    invalid_function = expression.nondeterministic_function or next(iter(expression.functions), None)
+    if invalid_function is not None or not expression.is_scalar:
         raise errors.unnumbered(f"Invalid expression [{text}] in CHECK constraint.")
     return Constraint(CHECK, columns=tuple(dict.fromkeys(name[-1] for name in expression.identifiers)), expression=text)
 
 
 def _parse_properties(parser: Parser, constraint: Constraint, *, inline: bool) -> Constraint:
-    taken: set[str] = set()
+    seen: set[str] = set()
     while True:
         token = parser.token
-        found = _parse_property(parser, constraint, inline=inline)
-        if found is None:
+        parsed = _parse_property(parser, constraint, inline=inline)
+        if parsed is None:
             return constraint
-        about, constraint = found
-        if about in taken:
+        property_name, constraint = parsed
+        if property_name in seen:
             raise parser.unexpected(token)
-        taken.add(about)
+        seen.add(property_name)
 
 
 def _parse_property(parser: Parser, constraint: Constraint, *, inline: bool) -> tuple[str, Constraint] | None:
     """Parse one property. Return its name and the updated constraint, or None if none follows."""
     if constraint.type == CHECK:
         return _parse_check_property(parser, constraint)
-    if constraint.type == FOREIGN_KEY and (found := _parse_reference_property(parser, constraint)):
-        return found
-    for about, words in _AS_BY_DEFAULT.items():
-        if parser.accept_phrase(words):
-            return about, constraint
-        if parser.accept(about):
-            raise _not_made(about)
-    for words, (attribute, value) in _FLAGS.items():
-        if parser.accept_phrase(words):
+    if constraint.type == FOREIGN_KEY and (parsed := _parse_reference_property(parser, constraint)):
+        return parsed
+    for property_name, phrase in _UNSUPPORTED_PROPERTIES.items():
+        if parser.accept_phrase(phrase):
+            return property_name, constraint
+        if parser.accept(property_name):
+            raise _unsupported_property_error(property_name)
+    for phrase, (attribute, value) in _FLAGS.items():
+        if parser.accept_phrase(phrase):
             return attribute, replace(constraint, **{attribute: value})  # type: ignore[arg-type]
     if parser.accept("INITIALLY"):
-        return "INITIALLY", replace(constraint, immediate=parser.choose("DEFERRED", "IMMEDIATE") == "IMMEDIATE")
+        return "INITIALLY", replace(constraint, immediate=parser.expect_one_of("DEFERRED", "IMMEDIATE") == "IMMEDIATE")
     if not inline and parser.accept("COMMENT"):
         return "COMMENT", replace(constraint, comment=parser.string())
     return None
@@ -105,29 +105,29 @@ _FLAGS = {
     "NOT DEFERRABLE": ("deferrable", False),
 }
 
-_AS_BY_DEFAULT = {"ENFORCED": "NOT ENFORCED", "ENABLE": "DISABLE", "VALIDATE": "NOVALIDATE"}
+_UNSUPPORTED_PROPERTIES = {"ENFORCED": "NOT ENFORCED", "ENABLE": "DISABLE", "VALIDATE": "NOVALIDATE"}
 """Maps each key property that Snowflake parses but does not implement to its opposite, the default."""
 
 
-def _not_made(word: str) -> errors.SqlError:
+def _unsupported_property_error(word: str) -> errors.SqlError:
     """Return an error for a constraint that Snowflake would skip, by default silently."""
     return errors.unnumbered(f"Unsupported constraint property '{word}': the constraint would not be created.")
 
 
 def _parse_check_property(parser: Parser, constraint: Constraint) -> tuple[str, Constraint] | None:
     if parser.accept("ENABLE"):
-        return "ENABLE", replace(constraint, novalidate=parser.choose("VALIDATE", "NOVALIDATE") == "NOVALIDATE")
+        return "ENABLE", replace(constraint, novalidate=parser.expect_one_of("VALIDATE", "NOVALIDATE") == "NOVALIDATE")
     if parser.accept("DISABLE"):
-        raise _not_made("DISABLE")
+        raise _unsupported_property_error("DISABLE")
     return None
 
 
 def _parse_reference_property(parser: Parser, constraint: Constraint) -> tuple[str, Constraint] | None:
     if parser.accept("MATCH"):
-        return "MATCH", replace(constraint, match=parser.choose("FULL", "SIMPLE", "PARTIAL"))
+        return "MATCH", replace(constraint, match=parser.expect_one_of("FULL", "SIMPLE", "PARTIAL"))
     for verb in ("UPDATE", "DELETE"):
         if parser.accept("ON", verb):
-            rule = next((rule for rule in _RULES if parser.accept_phrase(rule)), None)
+            rule = next((rule for rule in _REFERENTIAL_ACTIONS if parser.accept_phrase(rule)), None)
             if rule is None:
                 raise parser.unexpected()
             attribute = f"{verb.lower()}_rule"

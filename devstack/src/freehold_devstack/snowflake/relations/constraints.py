@@ -12,8 +12,14 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.bodies import parse_expression
 from freehold_devstack.snowflake.catalog import CatalogObject, Value
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.parser import Name, print_identifier
-from freehold_devstack.snowflake.relations.columns import Column, columns_of, find_column, outputs, with_columns
+from freehold_devstack.snowflake.parser import Name, format_identifier
+from freehold_devstack.snowflake.relations.columns import (
+    RelationColumn,
+    columns_of,
+    find_column,
+    to_output_columns,
+    with_columns,
+)
 from freehold_devstack.snowflake.tokens import TokenKind, tokenize
 
 CONSTRAINTS = "CONSTRAINTS"
@@ -62,12 +68,12 @@ class Constraint:
         """True if a foreign key can reference this constraint."""
         return self.type in {PRIMARY_KEY, UNIQUE}
 
-    def renamed(self, old: str, new: str) -> "Constraint":
+    def rename_column(self, old: str, new: str) -> "Constraint":
         """Return the constraint with a column renamed."""
         if old not in self.columns:
             return self
         columns = tuple(new if name == old else name for name in self.columns)
-        expression = None if self.expression is None else _renamed_in(self.expression, old, new)
+        expression = None if self.expression is None else _rename_in_expression(self.expression, old, new)
         return replace(self, columns=columns, expression=expression)
 
     @property
@@ -81,10 +87,10 @@ class Constraint:
 # --- Storage ---
 
 
-def keep(constraint: Constraint) -> dict[str, Value]:
+def serialize_constraint(constraint: Constraint) -> dict[str, Value]:
     """Return the catalog form of a constraint, omitting default values."""
-    said = {field.name: getattr(constraint, field.name) for field in fields(Constraint)}
-    return {name: value for name, value in said.items() if name == "type" or value != _DEFAULTS[name]}
+    values = {field.name: getattr(constraint, field.name) for field in fields(Constraint)}
+    return {name: value for name, value in values.items() if name == "type" or value != _DEFAULTS[name]}
 
 
 _DEFAULTS = {field.name: field.default for field in fields(Constraint)}
@@ -92,18 +98,18 @@ _DEFAULTS = {field.name: field.default for field in fields(Constraint)}
 
 def constraints_of(table: CatalogObject) -> tuple[Constraint, ...]:
     """Return the constraints of a table in creation order."""
-    kept: Any = table.properties.get(CONSTRAINTS) or ()
+    stored: Any = table.properties.get(CONSTRAINTS) or ()
     sequences = ("columns", "referenced")
     return tuple(
         Constraint(**{**values, **{name: tuple(values[name]) for name in sequences if name in values}})
-        for values in kept
+        for values in stored
     )
 
 
 def with_constraints(table: CatalogObject, constraints: Iterable[Constraint]) -> CatalogObject:
     """Return the table with its constraints replaced."""
-    kept = tuple(map(keep, constraints))
-    return replace(table, properties={**table.properties, CONSTRAINTS: kept or None})
+    stored = tuple(map(serialize_constraint, constraints))
+    return replace(table, properties={**table.properties, CONSTRAINTS: stored or None})
 
 
 def with_constraint(table: CatalogObject, old: Constraint, new: Constraint) -> CatalogObject:
@@ -113,14 +119,14 @@ def with_constraint(table: CatalogObject, old: Constraint, new: Constraint) -> C
 
 def with_renamed_column(table: CatalogObject, old: str, new: str) -> CatalogObject:
     """Return the table with a column renamed in its constraints."""
-    return with_constraints(table, (each.renamed(old, new) for each in constraints_of(table)))
+    return with_constraints(table, (each.rename_column(old, new) for each in constraints_of(table)))
 
 
-def _renamed_in(expression: str, old: str, new: str) -> str:
+def _rename_in_expression(expression: str, old: str, new: str) -> str:
     pieces, end = [], 0
     for token in tokenize(expression):
         if token.kind in {TokenKind.WORD, TokenKind.QUOTED} and token.value == old:
-            pieces += [expression[end : token.start], print_identifier(new)]
+            pieces += [expression[end : token.start], format_identifier(new)]
             end = token.start + len(token.text)
     return "".join((*pieces, expression[end:]))
 
@@ -128,7 +134,7 @@ def _renamed_in(expression: str, old: str, new: str) -> str:
 # --- Creation ---
 
 
-def constrained(context: Context, table: CatalogObject, constraints: Iterable[Constraint]) -> CatalogObject:
+def add_constraints(context: Context, table: CatalogObject, constraints: Iterable[Constraint]) -> CatalogObject:
     """Return the table with the constraints added. Primary key columns become NOT NULL.
 
     Raises:
@@ -136,21 +142,21 @@ def constrained(context: Context, table: CatalogObject, constraints: Iterable[Co
             999999 for a second primary key, a duplicate constraint or a foreign key that matches no key.
     """
     for constraint in constraints:
-        table = _constrain(context, table, constraint)
+        table = _add_constraint(context, table, constraint)
     return table
 
 
-def _constrain(context: Context, table: CatalogObject, constraint: Constraint) -> CatalogObject:
+def _add_constraint(context: Context, table: CatalogObject, constraint: Constraint) -> CatalogObject:
     others = constraints_of(table)
     columns = columns_of(table)
-    own = [find_column(columns, name) for name in constraint.columns]
-    _check_repeated(table, others, constraint)
+    source_columns = [find_column(columns, name) for name in constraint.columns]
+    _check_duplicate(table, others, constraint)
     if constraint.type == CHECK:
         _check_condition(constraint, columns)
     if constraint.type == FOREIGN_KEY:
-        constraint = _referring(context, table, constraint, own)
+        constraint = _resolve_foreign_key(context, table, constraint, source_columns)
     if constraint.type == PRIMARY_KEY:
-        required = {column.name for column in own}
+        required = {column.name for column in source_columns}
         table = with_columns(
             table, (replace(each, nullable=each.nullable and each.name not in required) for each in columns)
         )
@@ -162,7 +168,7 @@ def _generated_name(table: CatalogObject, index: int) -> str:
     return f"SYS_CONSTRAINT_{uuid.uuid5(uuid.NAMESPACE_OID, f'{table.id} {table.name} {index}')}"
 
 
-def _check_repeated(table: CatalogObject, others: Sequence[Constraint], constraint: Constraint) -> None:
+def _check_duplicate(table: CatalogObject, others: Sequence[Constraint], constraint: Constraint) -> None:
     if constraint.type == PRIMARY_KEY and any(other.type == PRIMARY_KEY for other in others):
         raise errors.unnumbered(f"primary key already exists for table '{table.name}'")
     if constraint.name and any(other.name == constraint.name for other in others):
@@ -171,8 +177,8 @@ def _check_repeated(table: CatalogObject, others: Sequence[Constraint], constrai
         raise errors.unnumbered(f"constraint with the same signature already exists on table '{table.name}'")
 
 
-def _check_condition(constraint: Constraint, columns: Sequence[Column]) -> None:
-    condition = parse_expression(constraint.expression or "").type(outputs(columns))
+def _check_condition(constraint: Constraint, columns: Sequence[RelationColumn]) -> None:
+    condition = parse_expression(constraint.expression or "").type(to_output_columns(columns))
     if condition is not None and condition.base != "BOOLEAN":
         raise errors.unnumbered(f"Invalid expression [{constraint.expression}] in CHECK constraint.")
     for column in columns:
@@ -180,21 +186,27 @@ def _check_condition(constraint: Constraint, columns: Sequence[Column]) -> None:
             raise errors.virtual_column(11207, f"Cannot set CHECK constraint on virtual column {column.name}.")
 
 
-def _referring(context: Context, table: CatalogObject, constraint: Constraint, own: Sequence[Column]) -> Constraint:
+def _resolve_foreign_key(
+    context: Context, table: CatalogObject, constraint: Constraint, source_columns: Sequence[RelationColumn]
+) -> Constraint:
     """Return the foreign key with its referenced table ID and columns resolved."""
-    target = _target(context, table, constraint.table if isinstance(constraint.table, tuple) else ())
+    target = _resolve_referenced_table(context, table, constraint.table if isinstance(constraint.table, tuple) else ())
     keys = [other for other in constraints_of(target) if other.is_key]
     referenced = constraint.referenced or next((key.columns for key in keys if key.type == PRIMARY_KEY), ())
     columns = [find_column(columns_of(target), name) for name in referenced]
-    if not any(key.columns == referenced for key in keys) or len(columns) != len(own):
+    if not any(key.columns == referenced for key in keys) or len(columns) != len(source_columns):
         raise errors.unnumbered(f"Foreign key does not match a primary or unique key of table '{target.name}'.")
-    for mine, theirs in zip(own, columns, strict=True):
-        if mine.type != theirs.type or (not constraint.referenced and mine.name != theirs.name):
-            raise errors.unnumbered(f"Column '{mine.name}' does not match column '{theirs.name}' that it refers to.")
+    for source_column, target_column in zip(source_columns, columns, strict=True):
+        if source_column.type != target_column.type or (
+            not constraint.referenced and source_column.name != target_column.name
+        ):
+            raise errors.unnumbered(
+                f"Column '{source_column.name}' does not match column '{target_column.name}' that it refers to."
+            )
     return replace(constraint, table=target.id, referenced=referenced)
 
 
-def _target(context: Context, table: CatalogObject, name: Name) -> CatalogObject:
+def _resolve_referenced_table(context: Context, table: CatalogObject, name: Name) -> CatalogObject:
     object_type = context.types["TABLE"]
     container = context.container(object_type, name, "CREATE")
     if container.id == table.parent and name[-1] == table.name:
@@ -243,44 +255,51 @@ class ForeignKey:
 
 def foreign_keys(context: Context, table: CatalogObject) -> list[ForeignKey]:
     """Return the foreign keys of a table, excluding those whose target was dropped."""
-    found = []
+    result = []
     for constraint in constraints_of(table):
         target = context.catalog.get(constraint.table) if isinstance(constraint.table, int) else None
         if target is None or not context.catalog.is_live(target):
             continue
         keys = [key for key in constraints_of(target) if key.is_key and key.columns == constraint.referenced]
-        found += [ForeignKey(constraint, table, target, key) for key in keys[:1]]
-    return found
+        result += [ForeignKey(constraint, table, target, key) for key in keys[:1]]
+    return result
 
 
-def references(context: Context, *targets: CatalogObject) -> list[ForeignKey]:
+def referencing_keys(context: Context, *targets: CatalogObject) -> list[ForeignKey]:
     """Return the foreign keys that reference any of the tables."""
-    wanted = {target.id for target in targets if any(constraint.is_key for constraint in constraints_of(target))}
-    if not wanted:
+    target_ids = {target.id for target in targets if any(constraint.is_key for constraint in constraints_of(target))}
+    if not target_ids:
         return []
     tables = (table for table in context.catalog.of_kind("TABLE") if table.properties.get(CONSTRAINTS))
-    return [found for table in tables for found in foreign_keys(context, table) if found.target.id in wanted]
+    return [
+        foreign_key
+        for table in tables
+        for foreign_key in foreign_keys(context, table)
+        if foreign_key.target.id in target_ids
+    ]
 
 
-def released(context: Context, table: CatalogObject, going: Iterable[Constraint], *, restrict: bool) -> CatalogObject:
+def drop_constraints(
+    context: Context, table: CatalogObject, constraints: Iterable[Constraint], *, restrict: bool
+) -> CatalogObject:
     """Return the table without the constraints. Foreign keys that reference them are dropped too.
 
     Raises:
         SqlError: 999999 if `restrict` is set and such foreign keys exist.
     """
-    gone = set(going)
-    for reference in references(context, table) if any(constraint.is_key for constraint in gone) else ():
-        if reference.key not in gone:
+    dropped = set(constraints)
+    for reference in referencing_keys(context, table) if any(constraint.is_key for constraint in dropped) else ():
+        if reference.key not in dropped:
             continue
         if restrict:
             raise errors.unnumbered("Cannot drop the constraint because of dependencies")
         if reference.table.id == table.id:
-            gone.add(reference.constraint)
+            dropped.add(reference.constraint)
             continue
-        referring = context.catalog[reference.table.id]
-        kept = (each for each in constraints_of(referring) if each != reference.constraint)
-        context.catalog.update(referring, with_constraints(referring, kept))
-    return with_constraints(table, (each for each in constraints_of(table) if each not in gone))
+        referencing_table = context.catalog[reference.table.id]
+        kept = (each for each in constraints_of(referencing_table) if each != reference.constraint)
+        context.catalog.update(referencing_table, with_constraints(referencing_table, kept))
+    return with_constraints(table, (each for each in constraints_of(table) if each not in dropped))
 
 
 def key_columns(table: CatalogObject, kind: str) -> frozenset[str]:

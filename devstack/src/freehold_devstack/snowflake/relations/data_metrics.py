@@ -13,73 +13,73 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Value
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.functions import TableFunction, register
-from freehold_devstack.snowflake.grammar import Act, Action
-from freehold_devstack.snowflake.parser import Name, Parser, name_in, print_name
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler
+from freehold_devstack.snowflake.parser import Name, Parser, format_name, name_from_string
 from freehold_devstack.snowflake.relations.columns import columns_of, find_column
-from freehold_devstack.snowflake.tasks.schedules import check_schedule, interval
+from freehold_devstack.snowflake.tasks.schedules import check_schedule, interval_seconds
 
 SCHEDULE = "DATA_METRIC_SCHEDULE"
 _METRIC = "DATA METRIC FUNCTION"
 """Also the view property that holds each association's status, keyed by a JSON list of function and columns."""
-_CORE = ("SNOWFLAKE", "CORE")
-_ARGUMENTS = {"ROW_COUNT": 0, "BLANK_COUNT": 1, "DUPLICATE_COUNT": 1, "NULL_COUNT": 1, "UNIQUE_COUNT": 1}
-_INTERVALS = frozenset(60 * minutes for minutes in (5, 15, 30, 60, 720, 1440))
+_CORE_SCHEMA = ("SNOWFLAKE", "CORE")
+_ARGUMENT_COUNTS = {"ROW_COUNT": 0, "BLANK_COUNT": 1, "DUPLICATE_COUNT": 1, "NULL_COUNT": 1, "UNIQUE_COUNT": 1}
+_INTERVALS_SECONDS = frozenset(60 * minutes for minutes in (5, 15, 30, 60, 720, 1440))
 
 
-def _keep(context: Context, view: CatalogObject, name: str, value: Value) -> None:
+def _store_property(context: Context, view: CatalogObject, name: str, value: Value) -> None:
     if context.identity.edition == "STANDARD":
         raise errors.unsupported(_METRIC)
     context.catalog.update(view, replace(view, properties={**view.properties, name: value}))
 
 
 def _metrics(view: CatalogObject) -> dict[str, str]:
-    kept: Any = view.properties.get(_METRIC, {})
-    return dict(kept)
+    stored: Any = view.properties.get(_METRIC, {})
+    return dict(stored)
 
 
-def _set_schedule(parser: Parser) -> Act:
+def _set_schedule(parser: Parser) -> AlterHandler:
     parser.expect("=")
     text = parser.string()
 
     def act(context: Context, view: CatalogObject) -> None:
         check_schedule(text)
-        if interval(text) not in {None, *_INTERVALS}:
+        if interval_seconds(text) not in {None, *_INTERVALS_SECONDS}:
             raise errors.unnumbered(f"Invalid data metric schedule '{text}'.")
-        _keep(context, view, SCHEDULE, text)
+        _store_property(context, view, SCHEDULE, text)
 
     return act
 
 
-def _change(verb: str, parser: Parser) -> Act:
+def _parse_metric_change(verb: str, parser: Parser) -> AlterHandler:
     """Parse `<function> ON ([<column> [, …]])`, followed by `{ SUSPEND | RESUME }` for MODIFY."""
     function = parser.name(parts=3)
     parser.expect("ON")
-    columns = [] if parser.accept("(", ")") else parser.bracketed_list_of(parser.identifier)
-    suspend = verb == "MODIFY" and parser.choose("SUSPEND", "RESUME") == "SUSPEND"
+    columns = [] if parser.accept("(", ")") else parser.parenthesized_list_of(parser.identifier)
+    suspend = verb == "MODIFY" and parser.expect_one_of("SUSPEND", "RESUME") == "SUSPEND"
 
     def act(context: Context, view: CatalogObject) -> None:
         _check_function(context, function, len(columns))
         metrics, key = _metrics(view), json.dumps([function[-1], *columns])
         if (verb == "ADD") == (key in metrics):
-            how = "already" if key in metrics else "not"
-            raise errors.unnumbered(f"Data metric function {function[-1]} is {how} associated with these columns.")
+            state = "already" if key in metrics else "not"
+            raise errors.unnumbered(f"Data metric function {function[-1]} is {state} associated with these columns.")
         if verb == "ADD":
-            _check_measurable(context, view, columns)
+            _check_addable(context, view, columns)
         if verb == "DROP":
             del metrics[key]
         else:
             metrics[key] = "SUSPENDED_BY_USER_ACTION" if suspend else "STARTED"
-        _keep(context, view, _METRIC, metrics)
+        _store_property(context, view, _METRIC, metrics)
 
     return act
 
 
 def _check_function(context: Context, function: Name, arguments: int) -> None:
-    if function[:-1] != _CORE or _ARGUMENTS.get(function[-1]) != arguments:
-        raise context.missing("FUNCTION", print_name(function))
+    if function[:-1] != _CORE_SCHEMA or _ARGUMENT_COUNTS.get(function[-1]) != arguments:
+        raise context.missing("FUNCTION", format_name(function))
 
 
-def _check_measurable(context: Context, view: CatalogObject, columns: list[str]) -> None:
+def _check_addable(context: Context, view: CatalogObject, columns: list[str]) -> None:
     context.require(f"EXECUTE {_METRIC}", context.catalog.account)
     if not view.properties.get(SCHEDULE):
         raise errors.unnumbered(f"{SCHEDULE} must be set before a data metric function is added.")
@@ -88,9 +88,9 @@ def _check_measurable(context: Context, view: CatalogObject, columns: list[str])
 
 
 VIEW_ACTIONS = (
-    Action(f"SET {SCHEDULE}", _set_schedule),
-    Action(f"UNSET {SCHEDULE}", lambda _parser: partial(_keep, name=SCHEDULE, value=None)),
-    *(Action(f"{verb} {_METRIC}", partial(_change, verb)) for verb in ("ADD", "DROP", "MODIFY")),
+    AlterAction(f"SET {SCHEDULE}", _set_schedule),
+    AlterAction(f"UNSET {SCHEDULE}", lambda _parser: partial(_store_property, name=SCHEDULE, value=None)),
+    *(AlterAction(f"{verb} {_METRIC}", partial(_parse_metric_change, verb)) for verb in ("ADD", "DROP", "MODIFY")),
 )
 """ALTER VIEW actions for data metric functions."""
 
@@ -101,16 +101,16 @@ def schedule_row(view: CatalogObject) -> tuple[str, ...]:
     return SCHEDULE, value, "", "TABLE" if value else "", "when data metric functions run", "STRING"
 
 
-def _references(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
+def _reference_rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
     domain = arguments["REF_ENTITY_DOMAIN"].upper()
     if domain not in {"TABLE", "VIEW"}:
         raise errors.unnumbered(f"Unsupported entity domain '{domain}'.")
-    relation = context.resolve_relation(name_in(arguments["REF_ENTITY_NAME"], parts=3), "SELECT", domain)
+    relation = context.resolve_relation(name_from_string(arguments["REF_ENTITY_NAME"], parts=3), "SELECT", domain)
     rows: list[tuple[str | None, ...]] = []
     for key, status in _metrics(relation).items():
         name, *columns = json.loads(key)
-        given = json.dumps([{"domain": "COLUMN", "name": column} for column in columns])
-        rows.append((*_CORE, name, relation.name, given, status))
+        ref_arguments = json.dumps([{"domain": "COLUMN", "name": column} for column in columns])
+        rows.append((*_CORE_SCHEMA, name, relation.name, ref_arguments, status))
     return rows
 
 
@@ -118,4 +118,4 @@ _COLUMNS = (
     "METRIC_DATABASE_NAME", "METRIC_SCHEMA_NAME", "METRIC_NAME", "REF_ENTITY_NAME", "REF_ARGUMENTS", "SCHEDULE_STATUS",
 )  # fmt: skip
 _BY_ENTITY = (("REF_ENTITY_NAME", "REF_ENTITY_DOMAIN"),)
-register(TableFunction("DATA_METRIC_FUNCTION_REFERENCES", _COLUMNS, _BY_ENTITY, _references, named=True))
+register(TableFunction("DATA_METRIC_FUNCTION_REFERENCES", _COLUMNS, _BY_ENTITY, _reference_rows, named=True))

@@ -11,27 +11,27 @@ from itertools import islice
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.datatypes import DataType
-from freehold_devstack.snowflake.listing import ROW_LIMIT, Scope, like, objects_in, root_of
-from freehold_devstack.snowflake.object_type import Form, Statement
-from freehold_devstack.snowflake.parser import Name, Parser, print_name
-from freehold_devstack.snowflake.relations.columns import Column, columns_of, printed_default
+from freehold_devstack.snowflake.listing import ROW_LIMIT, ShowScope, compile_like, objects_in, resolve_scope
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.parser import Name, Parser, format_name
+from freehold_devstack.snowflake.relations.columns import RelationColumn, columns_of, format_default
 from freehold_devstack.snowflake.relations.constraints import (
     PRIMARY_KEY,
     UNIQUE,
     ForeignKey,
     constraints_of,
     foreign_keys,
-    references,
+    referencing_keys,
 )
-from freehold_devstack.snowflake.results import Column as ResultColumn
-from freehold_devstack.snowflake.results import Result, number, text, timestamp
+from freehold_devstack.snowflake.results import ResultColumn as ResultColumn
+from freehold_devstack.snowflake.results import ResultSet, number, text, timestamp
 
 Row = tuple[Scalar, ...]
 
-_Rows = Callable[[Context, Sequence[CatalogObject]], Iterable[Row]]
+_RowBuilder = Callable[[Context, Sequence[CatalogObject]], Iterable[Row]]
 """Builds the result rows for the given tables and views."""
 
-_Parse = Callable[[Parser], Statement]
+_StatementParser = Callable[[Parser], Statement]
 
 _CONTAINERS = ("ACCOUNT", "DATABASE", "SCHEMA")
 
@@ -39,7 +39,7 @@ _CONTAINERS = ("ACCOUNT", "DATABASE", "SCHEMA")
 # --- Scope ---
 
 
-def _parse_scope(parser: Parser, *kinds: str) -> Scope | None:
+def _parse_scope(parser: Parser, *kinds: str) -> ShowScope | None:
     """Parse `[IN { ACCOUNT | DATABASE [<name>] | SCHEMA [<name>] | <kind> [<name>] | <name> }]`.
 
     Args:
@@ -48,14 +48,14 @@ def _parse_scope(parser: Parser, *kinds: str) -> Scope | None:
     if not parser.accept("IN"):
         return None
     if parser.accept("ACCOUNT"):
-        return Scope("ACCOUNT")
+        return ShowScope("ACCOUNT")
     for kind, parts in (("DATABASE", 1), ("SCHEMA", 2), *((kind, 3) for kind in kinds)):
         if parser.accept(kind):
-            return Scope(kind, None if parser.at_end() else parser.name(parts=parts))
-    return Scope("TABLE", parser.name(parts=3))
+            return ShowScope(kind, None if parser.at_end() else parser.name(parts=parts))
+    return ShowScope("TABLE", parser.name(parts=3))
 
 
-def _relations(context: Context, scope: Scope | None, *, named: bool) -> list[CatalogObject]:
+def _relations_in_scope(context: Context, scope: ShowScope | None, *, named: bool) -> list[CatalogObject]:
     """Return the visible tables and views in the scope, sorted by FQN."""
     if scope is not None and scope.kind not in _CONTAINERS and scope.name is not None:
         return [context.resolve_relation(scope.name, "SHOW", scope.kind)]
@@ -63,16 +63,16 @@ def _relations(context: Context, scope: Scope | None, *, named: bool) -> list[Ca
         # Without a name, use the current container. A bare TABLE or VIEW means the current schema.
         inner = "DATABASE" if scope is None else scope.kind
         kinds = _CONTAINERS[: _CONTAINERS.index(inner) + 1] if inner in _CONTAINERS else _CONTAINERS
-        root = root_of(context, kinds, None)
+        root = resolve_scope(context, kinds, None)
     else:
-        root = root_of(context, _CONTAINERS, scope, named=named)
-    kinds_of_relation = [object_type for object_type in context.types.values() if object_type.relation]
-    found = [obj for object_type in kinds_of_relation for obj in objects_in(context, object_type, root)]
-    return sorted((obj for obj in found if context.lists(obj)), key=context.catalog.path)
+        root = resolve_scope(context, _CONTAINERS, scope, named=named)
+    relation_types = [object_type for object_type in context.types.values() if object_type.relation]
+    relations = [obj for object_type in relation_types for obj in objects_in(context, object_type, root)]
+    return sorted((obj for obj in relations if context.is_listed(obj)), key=context.catalog.path)
 
 
 @dataclass(frozen=True)
-class ShowParts:
+class ShowRelationDetails:
     """SHOW { COLUMNS | PRIMARY KEYS | … } [LIKE …] [IN …].
 
     Attributes:
@@ -80,32 +80,32 @@ class ShowParts:
         named: Whether the error for a missing container includes its name.
     """
 
-    what: str
+    keywords: str
     columns: tuple[ResultColumn, ...]
-    rows: _Rows
-    scope: Scope | None
+    rows: _RowBuilder
+    scope: ShowScope | None
     named: bool = False
     pattern: str | None = None
 
     @property
-    def form(self) -> Form:
+    def form(self) -> StatementForm:
         like_detail = "" if self.pattern is None else f"LIKE {self.pattern}"
-        scope = "" if self.scope is None else f"IN {self.scope.kind} {print_name(self.scope.name or ())}".strip()
-        return Form("SHOW", self.what, (), " ".join(filter(None, (like_detail, scope))))
+        scope = "" if self.scope is None else f"IN {self.scope.kind} {format_name(self.scope.name or ())}".strip()
+        return StatementForm("SHOW", self.keywords, (), " ".join(filter(None, (like_detail, scope))))
 
-    def execute(self, context: Context) -> Result:
-        relations = _relations(context, self.scope, named=self.named)
+    def execute(self, context: Context) -> ResultSet:
+        relations = _relations_in_scope(context, self.scope, named=self.named)
         rows = self.rows(context, relations)
         if self.pattern is not None:
-            matcher = like(self.pattern)
-            rows = (row for row in rows if matcher.fullmatch(str(row[_COLUMN_NAME])))
-        return Result(self.columns, list(islice(rows, ROW_LIMIT)))
+            matcher = compile_like(self.pattern)
+            rows = (row for row in rows if matcher.fullmatch(str(row[_COLUMN_NAME_INDEX])))
+        return ResultSet(self.columns, list(islice(rows, ROW_LIMIT)))
 
 
 # --- SHOW COLUMNS ---
 
-_COLUMN_NAME = 2
-_COLUMN_COLUMNS = tuple(
+_COLUMN_NAME_INDEX = 2
+_SHOW_COLUMNS_HEADER = tuple(
     map(
         text,
         (
@@ -117,7 +117,7 @@ _COLUMN_COLUMNS = tuple(
 _MAX_BYTES = 16_777_216
 
 
-def _data_type(data_type: DataType, *, nullable: bool) -> str:
+def _data_type_json(data_type: DataType, *, nullable: bool) -> str:
     """Format a type as the JSON that SHOW COLUMNS prints."""
     details: dict[str, Scalar] = {}
     match data_type.base, data_type.arguments:
@@ -137,11 +137,11 @@ def _data_type(data_type: DataType, *, nullable: bool) -> str:
     return json.dumps({"type": name, **details, "nullable": nullable, **fixed}, separators=(",", ":"))
 
 
-def _column_row(context: Context, relation: CatalogObject, column: Column) -> Row:
+def _column_row(context: Context, relation: CatalogObject, column: RelationColumn) -> Row:
     database, schema, table = context.catalog.path(relation)
-    default = None if column.identity is not None else printed_default(context, column)
+    default = None if column.identity is not None else format_default(context, column)
     return (
-        table, schema, column.name, _data_type(column.type, nullable=column.nullable),
+        table, schema, column.name, _data_type_json(column.type, nullable=column.nullable),
         "true" if column.nullable else "NOT_NULL", default or "",
         "COLUMN" if column.expression is None else "VIRTUAL_COLUMN", column.expression or "", column.comment or "",
         database, "" if column.identity is None else str(column.identity), None,
@@ -156,7 +156,7 @@ def parse_show_columns(parser: Parser) -> Statement:
     """Parse the rest of SHOW COLUMNS."""
     pattern = parser.string() if parser.accept("LIKE") else None
     scope = _parse_scope(parser, "TABLE", "VIEW")
-    return ShowParts("COLUMNS", _COLUMN_COLUMNS, _column_rows, scope, named=True, pattern=pattern)
+    return ShowRelationDetails("COLUMNS", _SHOW_COLUMNS_HEADER, _column_rows, scope, named=True, pattern=pattern)
 
 
 # --- SHOW … KEYS ---
@@ -173,55 +173,59 @@ _REFERENCE_COLUMNS = (
 )  # fmt: skip
 
 
-def _truth(value: bool) -> str:
+def _format_bool(value: bool) -> str:
     return "true" if value else "false"
 
 
-def _key_rows(kind: str) -> _Rows:
+def _key_rows(kind: str) -> _RowBuilder:
     def rows(context: Context, tables: Sequence[CatalogObject]) -> Iterable[Row]:
         for table in tables:
             path: Name = context.catalog.path(table)
             for key in (each for each in constraints_of(table) if each.type == kind):
                 for sequence, column in enumerate(key.columns, 1):
-                    yield (table.created_on, *path, column, sequence, key.name, _truth(key.rely), key.comment)
+                    yield (table.created_on, *path, column, sequence, key.name, _format_bool(key.rely), key.comment)
 
     return rows
 
 
-def _reference_rows(context: Context, found: Iterable[ForeignKey]) -> Iterable[Row]:
-    for foreign_key in found:
-        own, target = context.catalog.path(foreign_key.table), context.catalog.path(foreign_key.target)
+def _reference_rows(context: Context, keys: Iterable[ForeignKey]) -> Iterable[Row]:
+    for foreign_key in keys:
+        source, target = context.catalog.path(foreign_key.table), context.catalog.path(foreign_key.target)
         constraint, key = foreign_key.constraint, foreign_key.key
         for sequence, (referenced, column) in enumerate(zip(constraint.referenced, constraint.columns, strict=True), 1):
             yield (
-                foreign_key.table.created_on, *target, referenced, *own, column, sequence, constraint.update_rule,
-                constraint.delete_rule, constraint.name, key.name, constraint.deferrability, _truth(constraint.rely),
+                foreign_key.table.created_on, *target, referenced, *source, column, sequence, constraint.update_rule,
+                constraint.delete_rule, constraint.name, key.name, constraint.deferrability, _format_bool(constraint.rely),
                 constraint.comment,
             )  # fmt: skip
 
 
-def _imported(context: Context, tables: Sequence[CatalogObject]) -> Iterable[Row]:
-    return _reference_rows(context, (found for table in tables for found in foreign_keys(context, table)))
+def _imported_key_rows(context: Context, tables: Sequence[CatalogObject]) -> Iterable[Row]:
+    return _reference_rows(context, (foreign_key for table in tables for foreign_key in foreign_keys(context, table)))
 
 
-def _exported(context: Context, tables: Sequence[CatalogObject]) -> Iterable[Row]:
+def _exported_key_rows(context: Context, tables: Sequence[CatalogObject]) -> Iterable[Row]:
     order = {table.id: index for index, table in enumerate(tables)}
-    return _reference_rows(context, sorted(references(context, *tables), key=lambda found: order[found.target.id]))
+    return _reference_rows(
+        context, sorted(referencing_keys(context, *tables), key=lambda foreign_key: order[foreign_key.target.id])
+    )
 
 
-def _show_keys(what: str, columns: tuple[ResultColumn, ...], rows: _Rows) -> Iterable[tuple[str, _Parse]]:
+def _show_keys(
+    keywords: str, columns: tuple[ResultColumn, ...], rows: _RowBuilder
+) -> Iterable[tuple[str, _StatementParser]]:
     def parse(parser: Parser) -> Statement:
-        return ShowParts(what, columns, rows, _parse_scope(parser, "TABLE"))
+        return ShowRelationDetails(keywords, columns, rows, _parse_scope(parser, "TABLE"))
 
     # TERSE is accepted and has no effect.
-    return ((what, parse), (f"TERSE {what}", parse))
+    return ((keywords, parse), (f"TERSE {keywords}", parse))
 
 
-SHOWS: tuple[tuple[str, _Parse], ...] = (
+SHOWS: tuple[tuple[str, _StatementParser], ...] = (
     ("COLUMNS", parse_show_columns),
     *_show_keys("PRIMARY KEYS", _KEY_COLUMNS, _key_rows(PRIMARY_KEY)),
     *_show_keys("UNIQUE KEYS", _KEY_COLUMNS, _key_rows(UNIQUE)),
-    *_show_keys("IMPORTED KEYS", _REFERENCE_COLUMNS, _imported),
-    *_show_keys("EXPORTED KEYS", _REFERENCE_COLUMNS, _exported),
+    *_show_keys("IMPORTED KEYS", _REFERENCE_COLUMNS, _imported_key_rows),
+    *_show_keys("EXPORTED KEYS", _REFERENCE_COLUMNS, _exported_key_rows),
 )
 """SHOW keywords and the parser for the rest of each statement."""

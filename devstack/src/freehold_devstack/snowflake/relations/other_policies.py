@@ -10,9 +10,9 @@ from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
-from freehold_devstack.snowflake.catalog import CatalogObject, Value, mapped, texts
+from freehold_devstack.snowflake.catalog import CatalogObject, Value, as_mapping, as_strings
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Action, Given, Part
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler, CustomClause, PropertyValues
 from freehold_devstack.snowflake.parser import Name, Parser
 from freehold_devstack.snowflake.relations.columns import columns_of, find_column, parse_column_names
 
@@ -31,62 +31,65 @@ class _PolicyType:
         verbs: ALTER verbs that attach and detach the policy.
     """
 
-    words: str
-    columns: str
-    required: bool
+    kind: str
+    columns_keyword: str
+    columns_required: bool
     verbs: tuple[str, str]
 
     def parse(self, parser: Parser) -> Value:
         """Parse `<policy> [<columns_keyword> (<column> [, …])]`."""
         name = parser.name(parts=3)
-        if self.required:
-            parser.expect(*self.columns.split())
-        given = self.required or parser.accept_phrase(self.columns)
-        return {"policy": name, "on": parse_column_names(parser) if given else ()}
+        if self.columns_required:
+            parser.expect(*self.columns_keyword.split())
+        has_columns = self.columns_required or parser.accept_phrase(self.columns_keyword)
+        return {"policy": name, "on": parse_column_names(parser) if has_columns else ()}
 
-    def _with(self, relation: CatalogObject, use: Value) -> CatalogObject:
-        return replace(relation, properties={**relation.properties, self.words: use})
+    def _with_policy(self, relation: CatalogObject, attachment: Value) -> CatalogObject:
+        return replace(relation, properties={**relation.properties, self.kind: attachment})
 
-    def clauses(self) -> tuple[Part, ...]:
-        def parse(parser: Parser) -> Given:
-            return {self.words: self.parse(parser)}
+    def clauses(self) -> tuple[CustomClause, ...]:
+        def parse(parser: Parser) -> PropertyValues:
+            return {self.kind: self.parse(parser)}
 
-        return (Part(self.words, parse), Part(f"WITH {self.words}", parse))
+        return (CustomClause(self.kind, parse), CustomClause(f"WITH {self.kind}", parse))
 
-    def actions(self) -> tuple[Action, ...]:
-        put, take = self.verbs
+    def actions(self) -> tuple[AlterAction, ...]:
+        attach_verb, detach_verb = self.verbs
 
-        def parse_put(parser: Parser) -> Act:
-            use = self.parse(parser)
-            force = put == "SET" and parser.accept("FORCE")
+        def parse_attach(parser: Parser) -> AlterHandler:
+            attachment = self.parse(parser)
+            force = attach_verb == "SET" and parser.accept("FORCE")
 
             def act(context: Context, table: CatalogObject) -> None:
                 context.require(OWNERSHIP, table)
-                if table.properties.get(self.words) and not force:
-                    raise errors.one_policy(table.name, self.words.replace(" ", "_"))
-                check_there(context, changed := self._with(table, use))
-                for name in texts(mapped(use)["on"]):
+                if table.properties.get(self.kind) and not force:
+                    raise errors.policy_already_attached(table.name, self.kind.replace(" ", "_"))
+                check_policies_exist(context, changed := self._with_policy(table, attachment))
+                for name in as_strings(as_mapping(attachment)["on"]):
                     find_column(columns_of(table), name)
                 context.catalog.update(table, changed)
 
             return act
 
-        def parse_take(_parser: Parser) -> Act:
+        def parse_detach(_parser: Parser) -> AlterHandler:
             def act(context: Context, table: CatalogObject) -> None:
                 context.require(OWNERSHIP, table)
-                if not table.properties.get(self.words):
-                    raise errors.unnumbered(f"There is no {self.words.lower()} on '{table.name}'.")
-                context.catalog.update(table, self._with(table, None))
+                if not table.properties.get(self.kind):
+                    raise errors.unnumbered(f"There is no {self.kind.lower()} on '{table.name}'.")
+                context.catalog.update(table, self._with_policy(table, None))
 
             return act
 
-        return (Action(f"{put} {self.words}", parse_put, None), Action(f"{take} {self.words}", parse_take, None))
+        return (
+            AlterAction(f"{attach_verb} {self.kind}", parse_attach, None),
+            AlterAction(f"{detach_verb} {self.kind}", parse_detach, None),
+        )
 
 
 _TYPES = (
-    _PolicyType("AGGREGATION POLICY", "ENTITY KEY", required=False, verbs=("SET", "UNSET")),
-    _PolicyType("JOIN POLICY", "ALLOWED JOIN KEYS", required=False, verbs=("SET", "UNSET")),
-    _PolicyType("STORAGE LIFECYCLE POLICY", "ON", required=True, verbs=("ADD", "DROP")),
+    _PolicyType("AGGREGATION POLICY", "ENTITY KEY", columns_required=False, verbs=("SET", "UNSET")),
+    _PolicyType("JOIN POLICY", "ALLOWED JOIN KEYS", columns_required=False, verbs=("SET", "UNSET")),
+    _PolicyType("STORAGE LIFECYCLE POLICY", "ON", columns_required=True, verbs=("ADD", "DROP")),
 )
 
 CLAUSES = tuple(part for each in _TYPES for part in each.clauses())
@@ -95,29 +98,31 @@ CLAUSES = tuple(part for each in _TYPES for part in each.clauses())
 ACTIONS = tuple(action for each in _TYPES for action in each.actions())
 """ALTER TABLE actions."""
 
-_OF_VIEWS = tuple(each for each in _TYPES if each.words != "STORAGE LIFECYCLE POLICY")
+_VIEW_TYPES = tuple(each for each in _TYPES if each.kind != "STORAGE LIFECYCLE POLICY")
 
-VIEW_CLAUSES = tuple(part for each in _OF_VIEWS for part in each.clauses())
+VIEW_CLAUSES = tuple(part for each in _VIEW_TYPES for part in each.clauses())
 """CREATE VIEW clauses."""
 
-VIEW_ACTIONS = tuple(action for each in _OF_VIEWS for action in each.actions())
+VIEW_ACTIONS = tuple(action for each in _VIEW_TYPES for action in each.actions())
 """ALTER VIEW actions."""
 
 
-def uses(relation: CatalogObject) -> Iterator[tuple[str, Name, tuple[str, ...]]]:
+def attached_policies(relation: CatalogObject) -> Iterator[tuple[str, Name, tuple[str, ...]]]:
     """Yield the kind, name and columns of each such policy that is set on the relation itself."""
-    for each in _TYPES:
-        if use := mapped(relation.properties.get(each.words)):
-            yield each.words, texts(use["policy"]), texts(use["on"])
+    for policy_type in _TYPES:
+        if attachment := as_mapping(relation.properties.get(policy_type.kind)):
+            yield policy_type.kind, as_strings(attachment["policy"]), as_strings(attachment["on"])
 
 
-def with_renamed_keys(relation: CatalogObject, renamed: Callable[[tuple[str, ...]], tuple[str, ...]]) -> CatalogObject:
+def with_renamed_keys(relation: CatalogObject, rename: Callable[[tuple[str, ...]], tuple[str, ...]]) -> CatalogObject:
     """Return the relation with the key columns of these policies renamed."""
-    kept: Given = {words: {"policy": name, "on": renamed(on)} for words, name, on in uses(relation)}
-    return replace(relation, properties={**relation.properties, **kept})
+    updated: PropertyValues = {
+        kind: {"policy": name, "on": rename(on)} for kind, name, on in attached_policies(relation)
+    }
+    return replace(relation, properties={**relation.properties, **updated})
 
 
-def check_there(context: Context, draft: CatalogObject) -> None:
+def check_policies_exist(context: Context, draft: CatalogObject) -> None:
     """Raise 002003 if one of the relation's policies is not in the seed."""
-    for words, name, _ in uses(draft):
-        context.require_provided(words, name)
+    for kind, name, _ in attached_policies(draft):
+        context.require_provided(kind, name)

@@ -11,18 +11,18 @@ from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import MILLISECONDS_PER_MINUTE, Context
-from freehold_devstack.snowflake.grammar import Act, Action
-from freehold_devstack.snowflake.object_type import Form, Statement
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
 from freehold_devstack.snowflake.parser import Name, Parser
-from freehold_devstack.snowflake.relations.columns import Column, columns_of, find_column
-from freehold_devstack.snowflake.results import Result, number, text
+from freehold_devstack.snowflake.relations.columns import RelationColumn, columns_of, find_column
+from freehold_devstack.snowflake.results import ResultSet, number, text
 
 SEARCH_OPTIMIZATION = "SEARCH OPTIMIZATION"
 """Table property that holds the optimized targets and the start time."""
 
 _METHODS = ("EQUALITY", "FULL_TEXT", "GEO", "SUBSTRING")
-_EVERYTHING = "*"
-_WHOLE_TABLE = f"EQUALITY({_EVERYTHING})"
+_ALL_COLUMNS = "*"
+_WHOLE_TABLE = f"EQUALITY({_ALL_COLUMNS})"
 _MINUTES_TO_BUILD = 10
 
 Targets = tuple[str, ...]
@@ -52,15 +52,17 @@ def _parse_targets(parser: Parser) -> Targets:
 
 
 def _parse_method(parser: Parser) -> Targets:
-    method = parser.choose(*_METHODS)
-    columns = [_EVERYTHING] if parser.accept("(", _EVERYTHING, ")") else parser.bracketed_list_of(parser.identifier)
+    method = parser.expect_one_of(*_METHODS)
+    columns = (
+        [_ALL_COLUMNS] if parser.accept("(", _ALL_COLUMNS, ")") else parser.parenthesized_list_of(parser.identifier)
+    )
     return tuple(f"{method}({column})" for column in columns)
 
 
-def _check_columns(table: CatalogObject, wanted: Targets) -> None:
-    for target in wanted:
+def _check_columns(table: CatalogObject, requested: Targets) -> None:
+    for target in requested:
         column = target.partition("(")[2][:-1]
-        if column != _EVERYTHING:
+        if column != _ALL_COLUMNS:
             find_column(columns_of(table), column)
 
 
@@ -71,78 +73,78 @@ def _with_targets(context: Context, table: CatalogObject, on: Targets) -> Catalo
     return replace(table, properties={**table.properties, SEARCH_OPTIMIZATION: values})
 
 
-def _require(context: Context, table: CatalogObject) -> None:
-    if not context.enabled(SEARCH_OPTIMIZATION):
+def _check_allowed(context: Context, table: CatalogObject) -> None:
+    if not context.has_feature(SEARCH_OPTIMIZATION):
         raise errors.unsupported(SEARCH_OPTIMIZATION)
     context.require(OWNERSHIP, table)
     if table.parent is not None:
         context.require(f"ADD {SEARCH_OPTIMIZATION}", context.catalog[table.parent])
 
 
-def _parse_add(parser: Parser) -> Act:
-    wanted = _parse_targets(parser)
+def _parse_add(parser: Parser) -> AlterHandler:
+    requested = _parse_targets(parser)
 
     def act(context: Context, table: CatalogObject) -> None:
-        _require(context, table)
-        _check_columns(table, wanted)
-        on = tuple(dict.fromkeys((*targets(table), *(wanted or (_WHOLE_TABLE,)))))
+        _check_allowed(context, table)
+        _check_columns(table, requested)
+        on = tuple(dict.fromkeys((*targets(table), *(requested or (_WHOLE_TABLE,)))))
         context.catalog.update(table, _with_targets(context, table, on))
 
     return act
 
 
-def _parse_drop(parser: Parser) -> Act:
-    wanted = _parse_targets(parser)
+def _parse_drop(parser: Parser) -> AlterHandler:
+    requested = _parse_targets(parser)
 
     def act(context: Context, table: CatalogObject) -> None:
-        _require(context, table)
+        _check_allowed(context, table)
         # Any target that DESCRIBE lists can be dropped, even if it was added as part of the whole table.
-        listed = (f"{method}({column.name})" for method, column in _described(table))
-        there = targets(table)
-        if _WHOLE_TABLE in there and any(each.startswith("EQUALITY(") and each != _WHOLE_TABLE for each in wanted):
-            there = tuple(dict.fromkeys(listed))
-        for target in wanted or there[:1] or (SEARCH_OPTIMIZATION,):
-            if target not in there:
+        listed = (f"{method}({column.name})" for method, column in _expand_targets(table))
+        current = targets(table)
+        if _WHOLE_TABLE in current and any(each.startswith("EQUALITY(") and each != _WHOLE_TABLE for each in requested):
+            current = tuple(dict.fromkeys(listed))
+        for target in requested or current[:1] or (SEARCH_OPTIMIZATION,):
+            if target not in current:
                 raise errors.unnumbered(f"Search optimization {target} is not on table '{table.name}'.")
-        on = tuple(target for target in there if wanted and target not in wanted)
+        on = tuple(target for target in current if requested and target not in requested)
         context.catalog.update(table, _with_targets(context, table, on))
 
     return act
 
 
 ACTIONS = (
-    Action(f"ADD {SEARCH_OPTIMIZATION}", _parse_add, None),
-    Action(f"DROP {SEARCH_OPTIMIZATION}", _parse_drop, None),
+    AlterAction(f"ADD {SEARCH_OPTIMIZATION}", _parse_add, None),
+    AlterAction(f"DROP {SEARCH_OPTIMIZATION}", _parse_drop, None),
 )
 """ALTER TABLE actions for search optimization."""
 
 
 # --- DESCRIBE ---
 
-_DESCRIPTION = (number("expression_id"), text("method"), text("target"), text("target_data_type"), text("active"))
+_DESCRIBE_COLUMNS = (number("expression_id"), text("method"), text("target"), text("target_data_type"), text("active"))
 
 
 @dataclass(frozen=True)
-class Describe:
+class DescribeSearchOptimization:
     """DESCRIBE SEARCH OPTIMIZATION ON <table>."""
 
     table: Name
 
     @property
-    def form(self) -> Form:
-        return Form("DESCRIBE", SEARCH_OPTIMIZATION, self.table)
+    def form(self) -> StatementForm:
+        return StatementForm("DESCRIBE", SEARCH_OPTIMIZATION, self.table)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         table = context.resolve(context.types["TABLE"], self.table, "DESCRIBE")
         active = "true" if progress(context, table) == 100 else "false"
         rows = [
-            (at, method, column.name, str(column.type), active)
-            for at, (method, column) in enumerate(_described(table), 1)
+            (expression_id, method, column.name, str(column.type), active)
+            for expression_id, (method, column) in enumerate(_expand_targets(table), 1)
         ]
-        return Result(_DESCRIPTION, rows)
+        return ResultSet(_DESCRIBE_COLUMNS, rows)
 
 
-def _described(table: CatalogObject) -> Iterator[tuple[str, Column]]:
+def _expand_targets(table: CatalogObject) -> Iterator[tuple[str, RelationColumn]]:
     """Yield (method, column) pairs, with a whole-table target expanded to its columns."""
     columns = columns_of(table)
     for target in targets(table):
@@ -152,7 +154,7 @@ def _described(table: CatalogObject) -> Iterator[tuple[str, Column]]:
 
 def _parse_describe(parser: Parser) -> Statement:
     parser.expect("ON")
-    return Describe(parser.name(parts=3))
+    return DescribeSearchOptimization(parser.name(parts=3))
 
 
 DESCRIBES: tuple[tuple[str, Callable[[Parser], Statement]], ...] = ((SEARCH_OPTIMIZATION, _parse_describe),)

@@ -1,6 +1,6 @@
 """Documented table and view syntax that is not emulated. It is rejected as unsupported, not as unknown."""
 
-from freehold_devstack.snowflake.grammar import Action, Part, uncovered
+from freehold_devstack.snowflake.grammar import AlterAction, CustomClause, unsupported_syntax
 from freehold_devstack.snowflake.parser import phrases
 
 _PROPERTIES = phrases("ERROR_LOGGING, ICEBERG_DEFAULT_DDL_COLLATION, ROW_TIMESTAMP")
@@ -14,8 +14,8 @@ _TABLE_ACTIONS = (
 )
 
 
-def _clauses(*words: str) -> tuple[Part, ...]:
-    return tuple(Part(each, uncovered(each)) for each in words)
+def _clauses(*keywords: str) -> tuple[CustomClause, ...]:
+    return tuple(CustomClause(each, unsupported_syntax(each)) for each in keywords)
 
 
 _CLAUSES = _clauses("COPY TAGS", "WITH CONTACT", "WITH DATA METRIC FUNCTION")
@@ -26,8 +26,10 @@ VIEW_CLAUSES = _CLAUSES
 TABLE_CLAUSES = (*_CLAUSES, *_clauses(*_PROPERTIES))
 """CREATE TABLE clauses."""
 
-TABLE_ACTIONS = tuple(Action(words, uncovered(f"ALTER TABLE {words}")) for words in _TABLE_ACTIONS)
+TABLE_ACTIONS = tuple(
+    AlterAction(keywords, unsupported_syntax(f"ALTER TABLE {keywords}")) for keywords in _TABLE_ACTIONS
+)
 """ALTER TABLE actions."""
 
-VIEW_ACTIONS = tuple(Action(words, uncovered(f"ALTER VIEW {words}")) for words in _ACTIONS)
+VIEW_ACTIONS = tuple(AlterAction(keywords, unsupported_syntax(f"ALTER VIEW {keywords}")) for keywords in _ACTIONS)
 """ALTER VIEW actions."""

@@ -2,10 +2,10 @@
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.parser import Name, print_name
+from freehold_devstack.snowflake.parser import Name, format_name
 
 
-def check_called(context: Context, function: Name) -> None:
+def check_function_call(context: Context, function: Name) -> None:
     """Check that a called function exists and that the primary role may call it.
 
     Overloads are resolved only at call time, so USAGE on any overload is enough.
@@ -17,9 +17,9 @@ def check_called(context: Context, function: Name) -> None:
     if function[-1].startswith("SYSTEM$"):
         raise errors.unknown_function(function[-1])
     container = context.container(context.types["FUNCTION"], function, "CREATE")
-    found = [each for each in context.catalog.members("FUNCTION", container.id) if each.name == function[-1]]
-    seen = [each for each in found if context.sees(each)]
-    if not seen:
-        raise errors.unknown_user_function(print_name(function))
-    if not any(context.authority.holds("USAGE", each, primary_only=True) for each in seen):
-        raise context.insufficient("USAGE", seen[0])
+    overloads = [each for each in context.catalog.members("FUNCTION", container.id) if each.name == function[-1]]
+    visible = [each for each in overloads if context.can_see(each)]
+    if not visible:
+        raise errors.unknown_user_function(format_name(function))
+    if not any(context.authorizer.has_privilege("USAGE", each, primary_only=True) for each in visible):
+        raise context.insufficient("USAGE", visible[0])

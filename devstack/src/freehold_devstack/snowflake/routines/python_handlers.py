@@ -6,7 +6,7 @@ A procedure's source is not checked until it is called.
 import ast
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.routines.signature import Argument, Returns
+from freehold_devstack.snowflake.routines.signature import ReturnType, SignatureArgument
 
 _AGGREGATE_METHODS = ("accumulate", "merge", "finish")
 
@@ -14,7 +14,13 @@ _Definition = ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef
 
 
 def check_handler(
-    function: str, handler: str, body: str | None, arguments: tuple[Argument, ...], returns: Returns, *, aggregate: bool
+    function: str,
+    handler: str,
+    body: str | None,
+    arguments: tuple[SignatureArgument, ...],
+    returns: ReturnType,
+    *,
+    aggregate: bool,
 ) -> None:
     """Reject a handler that does not match the signature.
 
@@ -26,28 +32,32 @@ def check_handler(
         SqlError: 100357.
     """
 
-    def refuse(problem: str) -> errors.SqlError:
+    def handler_error(problem: str) -> errors.SqlError:
         return errors.handler_unusable(f"{problem} in function {function} with handler {handler}")
 
     if body is None:
         if "." not in handler:
-            raise refuse("Could not find handler")
+            raise handler_error("Could not find handler")
         return
-    found, definition = _find(body, handler)
-    if not found:
-        raise refuse("Could not find handler")
+    exists, definition = _find_handler(body, handler)
+    if not exists:
+        raise handler_error("Could not find handler")
     if aggregate:
         for method in _AGGREGATE_METHODS:
             if isinstance(definition, ast.ClassDef) and not _has_method(definition, method):
-                raise refuse(f"Could not find {method} method")
-    elif isinstance(definition, ast.FunctionDef) and not returns.is_table and not _takes(definition, len(arguments)):
-        own = len(definition.args.posonlyargs) + len(definition.args.args)
-        raise refuse(
-            f"Python function is defined with {own} arguments, but UDF definition contains {len(arguments)} arguments"
+                raise handler_error(f"Could not find {method} method")
+    elif (
+        isinstance(definition, ast.FunctionDef)
+        and not returns.is_table
+        and not _accepts_positional(definition, len(arguments))
+    ):
+        parameter_count = len(definition.args.posonlyargs) + len(definition.args.args)
+        raise handler_error(
+            f"Python function is defined with {parameter_count} arguments, but UDF definition contains {len(arguments)} arguments"
         )
 
 
-def _find(body: str, handler: str) -> tuple[bool, _Definition | None]:
+def _find_handler(body: str, handler: str) -> tuple[bool, _Definition | None]:
     """Return whether the source binds the handler's name, and its top-level definition if there is one."""
     try:
         module = ast.parse(body)
@@ -64,10 +74,12 @@ def _find(body: str, handler: str) -> tuple[bool, _Definition | None]:
 
 
 def _has_method(definition: ast.ClassDef, method: str) -> bool:
-    return any(isinstance(step, ast.FunctionDef) and step.name == method for step in definition.body)
+    return any(isinstance(node, ast.FunctionDef) and node.name == method for node in definition.body)
 
 
-def _takes(definition: ast.FunctionDef, count: int) -> bool:
+def _accepts_positional(definition: ast.FunctionDef, count: int) -> bool:
     """Return True if the function accepts `count` positional arguments."""
-    most = len(definition.args.posonlyargs) + len(definition.args.args)
-    return most - len(definition.args.defaults) <= count and (count <= most or definition.args.vararg is not None)
+    max_count = len(definition.args.posonlyargs) + len(definition.args.args)
+    return max_count - len(definition.args.defaults) <= count and (
+        count <= max_count or definition.args.vararg is not None
+    )

@@ -29,7 +29,9 @@ _CHANNEL: Mapping[str, tuple[str, ...]] = {
 }
 """Versions by package, oldest first."""
 
-_REQUIREMENT = re.compile(r"(?P<name>[A-Za-z0-9._-]+?)(?:(?P<how>==|<=|>=|<|>)(?P<version>\d{1,9}(?:\.\d{1,9})*))?")
+_REQUIREMENT_PATTERN = re.compile(
+    r"(?P<name>[A-Za-z0-9._-]+?)(?:(?P<how>==|<=|>=|<|>)(?P<version>\d{1,9}(?:\.\d{1,9})*))?"
+)
 _COMPARISONS: Mapping[str, Callable[[tuple[int, ...], tuple[int, ...]], bool]] = {
     "==": operator.eq,
     "<=": operator.le,
@@ -39,35 +41,35 @@ _COMPARISONS: Mapping[str, Callable[[tuple[int, ...], tuple[int, ...]], bool]] =
 }
 
 
-def name_of(requirement: str) -> str:
+def package_name(requirement: str) -> str:
     """Return the package name in a requirement such as `numpy>=1.26`."""
-    match = _REQUIREMENT.fullmatch(requirement)
+    match = _REQUIREMENT_PATTERN.fullmatch(requirement)
     return match["name"].lower() if match else requirement
 
 
-def install(requirements: Iterable[str]) -> tuple[str, ...]:
+def resolve_packages(requirements: Iterable[str]) -> tuple[str, ...]:
     """Resolve requirements to `name==version` strings, sorted by name.
 
     Raises:
         SqlError: 391525 if the channel cannot satisfy a requirement.
     """
-    wanted = [*dict.fromkeys(requirements)]
-    found = {requirement: _newest(requirement) for requirement in wanted}
-    if missing := [requirement for requirement, version in found.items() if version is None]:
+    unique = [*dict.fromkeys(requirements)]
+    versions = {requirement: _newest_version(requirement) for requirement in unique}
+    if missing := [requirement for requirement, version in versions.items() if version is None]:
         raise errors.packages_not_found(missing)
-    installed = {name_of(requirement): version for requirement, version in found.items()}
+    installed = {package_name(requirement): version for requirement, version in versions.items()}
     return tuple(f"{name}=={version}" for name, version in sorted({_TELEMETRY: "0.5.0", **installed}.items()))
 
 
-def _newest(requirement: str) -> str | None:
+def _newest_version(requirement: str) -> str | None:
     """Return the newest version that satisfies the requirement, or None."""
-    match = _REQUIREMENT.fullmatch(requirement)
-    versions = _CHANNEL.get(name_of(requirement), ())
+    match = _REQUIREMENT_PATTERN.fullmatch(requirement)
+    versions = _CHANNEL.get(package_name(requirement), ())
     if match is None or not match["how"]:
         return versions[-1] if match and versions else None
-    compare, bound = _COMPARISONS[match["how"]], _numbers(match["version"])
-    return next((version for version in reversed(versions) if compare(_numbers(version), bound)), None)
+    compare, bound = _COMPARISONS[match["how"]], _parse_version(match["version"])
+    return next((version for version in reversed(versions) if compare(_parse_version(version), bound)), None)
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def _parse_version(version: str) -> tuple[int, ...]:
     return tuple(map(int, version.split(".")))

@@ -5,18 +5,18 @@ from collections.abc import Iterator, Mapping
 from datetime import UTC
 
 from freehold_devstack.snowflake import format_options
-from freehold_devstack.snowflake.catalog import CatalogObject, mapped
+from freehold_devstack.snowflake.catalog import CatalogObject, as_mapping
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.results import Result, text
-from freehold_devstack.snowflake.show_columns import printed_time
+from freehold_devstack.snowflake.results import ResultSet, text
+from freehold_devstack.snowflake.show_columns import format_time
 from freehold_devstack.snowflake.stages.properties import (
     ACCESS_POINT,
     CREDENTIALS,
     DIRECTORY,
     FORMAT,
     INTEGRATION,
-    PRIVATE,
-    REFRESHED,
+    LAST_REFRESHED_ON,
+    PRIVATELINK,
     URL,
     integration_name,
     is_external,
@@ -37,7 +37,7 @@ _Row = tuple[str, str, str, str]
 """Name, type, value and default of a property."""
 
 
-def describe(context: Context, stage: CatalogObject) -> Result:
+def describe(context: Context, stage: CatalogObject) -> ResultSet:
     columns = ("parent_property", "property", "property_type", "property_value", "property_default")
     groups: Mapping[str, Iterator[_Row]] = {
         "STAGE_FILE_FORMAT": _format_rows(stage),
@@ -46,19 +46,19 @@ def describe(context: Context, stage: CatalogObject) -> Result:
         "STAGE_INTEGRATION": _integration_rows(context, stage),
         "STAGE_CREDENTIALS": _credential_rows(stage),
         "DIRECTORY": _directory_rows(stage),
-        "PRIVATELINK": _private_rows(stage),
+        "PRIVATELINK": _privatelink_rows(stage),
     }
-    return Result(tuple(map(text, columns)), [(parent, *row) for parent, rows in groups.items() for row in rows])
+    return ResultSet(tuple(map(text, columns)), [(parent, *row) for parent, rows in groups.items() for row in rows])
 
 
 def _format_rows(stage: CatalogObject) -> Iterator[_Row]:
-    file_format = mapped(stage.properties[FORMAT]) or {format_options.TYPE: "CSV"}
+    file_format = as_mapping(stage.properties[FORMAT]) or {format_options.TYPE: "CSV"}
     name = file_format.get(format_options.FORMAT_NAME)
     if isinstance(name, list | tuple):
         quoted = ".".join('"{}"'.format(str(part).replace('"', '""')) for part in name)
-        yield format_options.FORMAT_NAME, "String", format_options.printed(quoted), ""
+        yield format_options.FORMAT_NAME, "String", format_options.format_option_value(quoted), ""
         return
-    yield from format_options.described(str(file_format[format_options.TYPE]), file_format)
+    yield from format_options.describe_rows(str(file_format[format_options.TYPE]), file_format)
 
 
 def _location_rows(stage: CatalogObject) -> Iterator[_Row]:
@@ -75,20 +75,20 @@ def _integration_rows(context: Context, stage: CatalogObject) -> Iterator[_Row]:
 
 def _credential_rows(stage: CatalogObject) -> Iterator[_Row]:
     if stage.properties[INTEGRATION] is None and (not is_external(stage) or storage_of(stage).cloud == "AWS"):
-        yield "AWS_KEY_ID", "String", str(mapped(stage.properties[CREDENTIALS]).get("AWS_KEY_ID", "")), ""
+        yield "AWS_KEY_ID", "String", str(as_mapping(stage.properties[CREDENTIALS]).get("AWS_KEY_ID", "")), ""
 
 
 def _directory_rows(stage: CatalogObject) -> Iterator[_Row]:
-    directory, refreshed = mapped(stage.properties[DIRECTORY]), stage.properties[REFRESHED]
+    directory, refreshed = as_mapping(stage.properties[DIRECTORY]), stage.properties[LAST_REFRESHED_ON]
     if directory.get("ENABLE"):
-        moment = printed_time(refreshed, UTC) if isinstance(refreshed, int) else ""
-        yield REFRESHED, "Timestamp", moment, ""
+        moment = format_time(refreshed, UTC) if isinstance(refreshed, int) else ""
+        yield LAST_REFRESHED_ON, "Timestamp", moment, ""
     for name in ("ENABLE", "AUTO_REFRESH"):
         yield name, "Boolean", str(bool(directory.get(name))).lower(), "false"
     if "AWS_SNS_TOPIC" in directory:
         yield "AWS_SNS_TOPIC", "String", str(directory["AWS_SNS_TOPIC"]), ""
 
 
-def _private_rows(stage: CatalogObject) -> Iterator[_Row]:
+def _privatelink_rows(stage: CatalogObject) -> Iterator[_Row]:
     if is_external(stage):
-        yield PRIVATE, "Boolean", str(bool(stage.properties[PRIVATE])).lower(), "false"
+        yield PRIVATELINK, "Boolean", str(bool(stage.properties[PRIVATELINK])).lower(), "false"

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.object_type import Form, Statement
-from freehold_devstack.snowflake.object_types import Types
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
+from freehold_devstack.snowflake.object_types import TypeRegistry
 from freehold_devstack.snowflake.parser import Name, Parser
-from freehold_devstack.snowflake.results import Result, number, text
+from freehold_devstack.snowflake.results import ResultSet, number, text
 from freehold_devstack.snowflake.stages.properties import is_external
 
 _COLUMNS = (text("name"), number("size"), text("md5"), text("last_modified"))
@@ -20,19 +20,19 @@ class ListFiles:
     stage: Name
 
     @property
-    def form(self) -> Form:
-        return Form("LIST", "STAGE", self.stage)
+    def form(self) -> StatementForm:
+        return StatementForm("LIST", "STAGE", self.stage)
 
-    def execute(self, context: Context) -> Result:
+    def execute(self, context: Context) -> ResultSet:
         stage = context.resolve(context.types["STAGE"], self.stage, "LIST")
         if is_external(stage):
             raise errors.unsupported("LIST of an external stage")
         context.require("READ", stage)
         # The emulator does not support uploads, so stages are always empty.
-        return Result(_COLUMNS, [])
+        return ResultSet(_COLUMNS, [])
 
 
-def parse_list(parser: Parser, _types: Types) -> Statement:
+def parse_list(parser: Parser, _types: TypeRegistry) -> Statement:
     parser.expect("@")
     if parser.at("~") or parser.at("%"):
         raise errors.unsupported("LIST of the stage of a user or table")

@@ -1,13 +1,18 @@
 """Stage property names and accessors."""
 
 from freehold_devstack.snowflake import locations
-from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, mapped
+from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, as_mapping
 from freehold_devstack.snowflake.context import Context
 
 URL, ENDPOINT, ACCESS_POINT = "URL", "ENDPOINT", "AWS_ACCESS_POINT_ARN"
 INTEGRATION, CREDENTIALS, ENCRYPTION = "STORAGE_INTEGRATION", "CREDENTIALS", "ENCRYPTION"
-PRIVATE, DIRECTORY, FORMAT, REFRESHED = "USE_PRIVATELINK_ENDPOINT", "DIRECTORY", "FILE_FORMAT", "LAST_REFRESHED_ON"
-EXTERNAL_ONLY = frozenset({URL, ENDPOINT, ACCESS_POINT, INTEGRATION, CREDENTIALS, PRIVATE})
+PRIVATELINK, DIRECTORY, FORMAT, LAST_REFRESHED_ON = (
+    "USE_PRIVATELINK_ENDPOINT",
+    "DIRECTORY",
+    "FILE_FORMAT",
+    "LAST_REFRESHED_ON",
+)
+EXTERNAL_ONLY = frozenset({URL, ENDPOINT, ACCESS_POINT, INTEGRATION, CREDENTIALS, PRIVATELINK})
 """Properties that only external stages have."""
 
 INTERNAL_ENCRYPTIONS = ("SNOWFLAKE_FULL", "SNOWFLAKE_SSE")
@@ -16,16 +21,16 @@ STORAGE_INTEGRATION = "STORAGE INTEGRATION"
 
 def has_directory(stage: CatalogObject) -> bool:
     """Return True if the stage's directory table is enabled."""
-    return bool(mapped(stage.properties[DIRECTORY]).get("ENABLE"))
+    return bool(as_mapping(stage.properties[DIRECTORY]).get("ENABLE"))
 
 
 def is_external(stage: CatalogObject) -> bool:
     return bool(stage.properties[URL])
 
 
-def storage_of(stage: CatalogObject) -> locations.Storage:
+def storage_of(stage: CatalogObject) -> locations.StorageService:
     """Return the storage provider of an external stage."""
-    return locations.storage_of(str(stage.properties[URL]))
+    return locations.storage_for_url(str(stage.properties[URL]))
 
 
 def integration_name(context: Context, stage: CatalogObject) -> Scalar:

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from freehold_devstack.snowflake import errors, format_options, locations
-from freehold_devstack.snowflake.catalog import CatalogObject, Value, mapped
+from freehold_devstack.snowflake.catalog import CatalogObject, Value, as_mapping
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.objects.storage_integration import covers
+from freehold_devstack.snowflake.objects.storage_integration import allows_location
 from freehold_devstack.snowflake.stages.directory import with_directory
 from freehold_devstack.snowflake.stages.properties import (
     ACCESS_POINT,
@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.stages.properties import (
     FORMAT,
     INTEGRATION,
     INTERNAL_ENCRYPTIONS,
-    PRIVATE,
+    PRIVATELINK,
     STORAGE_INTEGRATION,
     URL,
     is_external,
@@ -25,26 +25,26 @@ from freehold_devstack.snowflake.stages.properties import (
 )
 
 
-def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def normalize_stage(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Validate a new or changed stage and resolve its references."""
     old = context.catalog.get(draft.id)
     if URL in given and not is_external(draft):
         raise errors.url_prefix("")
     if old is not None:
-        _check_kept(old, draft)
-    draft = _with_format(context, draft, given)
+        _check_immutable_properties(old, draft)
+    draft = _resolve_file_format(context, draft, given)
     draft = with_directory(context, old, draft, given)
     if is_external(draft):
-        return _settle_external(context, draft, given)
+        return _normalize_external(context, draft, given)
     if given & EXTERNAL_ONLY:
         raise errors.stage_location_missing(draft.name) if old is None else errors.internal_stage()
-    encryption = mapped(draft.properties[ENCRYPTION])
+    encryption = as_mapping(draft.properties[ENCRYPTION])
     if encryption and (encryption.get("TYPE") not in INTERNAL_ENCRYPTIONS or len(encryption) > 1):
         raise errors.internal_stage()
     return draft
 
 
-def _check_kept(old: CatalogObject, draft: CatalogObject) -> None:
+def _check_immutable_properties(old: CatalogObject, draft: CatalogObject) -> None:
     """Reject changes that neither ALTER nor CREATE OR ALTER allows."""
     if not is_external(old):
         if is_external(draft) or old.properties[ENCRYPTION] != draft.properties[ENCRYPTION]:
@@ -55,63 +55,63 @@ def _check_kept(old: CatalogObject, draft: CatalogObject) -> None:
         raise errors.unnumbered("The storage provider of a stage can't be changed.")
 
 
-def _with_format(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _resolve_file_format(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Store a named file format by FQN, so that the stage picks up a recreated format."""
-    name = mapped(draft.properties[FORMAT]).get(format_options.FORMAT_NAME)
+    name = as_mapping(draft.properties[FORMAT]).get(format_options.FORMAT_NAME)
     if FORMAT not in given or not isinstance(name, tuple):
         return draft
     file_format = context.resolve_reference("FILE FORMAT", name, "CREATE")
     context.require("USAGE", file_format, primary_only=True)
-    named: Value = {format_options.FORMAT_NAME: context.catalog.path(file_format)}
-    return replace(draft, properties={**draft.properties, FORMAT: named})
+    reference: Value = {format_options.FORMAT_NAME: context.catalog.path(file_format)}
+    return replace(draft, properties={**draft.properties, FORMAT: reference})
 
 
-def _settle_external(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def _normalize_external(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     storage, properties = storage_of(draft), dict(draft.properties)
     if {INTEGRATION, CREDENTIALS} <= given:
         raise errors.unnumbered(f"{INTEGRATION} and {CREDENTIALS} can't be given together.")
     if INTEGRATION in given:
-        properties |= {INTEGRATION: _integration(context, str(properties[INTEGRATION])).id, CREDENTIALS: None}
+        properties |= {INTEGRATION: _resolve_integration(context, str(properties[INTEGRATION])).id, CREDENTIALS: None}
     if CREDENTIALS in given:
         properties[INTEGRATION] = None
-    _check_credentials(storage, mapped(properties[CREDENTIALS]))
-    properties[ENCRYPTION] = _encryption(storage, mapped(properties[ENCRYPTION]))
+    _check_credentials(storage, as_mapping(properties[CREDENTIALS]))
+    properties[ENCRYPTION] = _normalize_encryption(storage, as_mapping(properties[ENCRYPTION]))
     _check_location(context, storage, properties, given)
     return replace(draft, properties=properties)
 
 
-def _integration(context: Context, name: str) -> CatalogObject:
+def _resolve_integration(context: Context, name: str) -> CatalogObject:
     integration = context.resolve_reference(STORAGE_INTEGRATION, (name,), "CREATE")
     if not integration.properties["ENABLED"]:
         raise errors.unnumbered(f"Integration '{integration.name}' is not enabled.")
     return integration
 
 
-def _check_credentials(storage: locations.Storage, credentials: Mapping[str, Value]) -> None:
+def _check_credentials(storage: locations.StorageService, credentials: Mapping[str, Value]) -> None:
     if credentials and not any(
-        needed <= credentials.keys() <= needed | allowed for needed, allowed in storage.credentials
+        required <= credentials.keys() <= required | allowed for required, allowed in storage.credentials
     ):
         raise errors.unnumbered(f"Credentials {', '.join(sorted(credentials))} don't fit {storage.label} storage.")
 
 
-def _encryption(storage: locations.Storage, encryption: Mapping[str, Value]) -> Value:
+def _normalize_encryption(storage: locations.StorageService, encryption: Mapping[str, Value]) -> Value:
     if not encryption:
         return None
     implied = "AWS_CSE" if "AWS_CSE" in storage.encryption and "MASTER_KEY" in encryption else None
     complete = {**({"TYPE": implied} if implied else {}), **encryption}
-    needed_and_allowed = storage.encryption.get(str(complete.get("TYPE")))
-    if needed_and_allowed is None:
+    key_rules = storage.encryption.get(str(complete.get("TYPE")))
+    if key_rules is None:
         raise errors.unnumbered(f"Encryption {complete.get('TYPE')} doesn't fit {storage.label} storage.")
-    needed, allowed = needed_and_allowed
-    if not needed <= complete.keys() - {"TYPE"} <= needed | allowed:
+    required, allowed = key_rules
+    if not required <= complete.keys() - {"TYPE"} <= required | allowed:
         raise errors.unnumbered(
-            f"Encryption {complete['TYPE']} takes {', '.join(sorted(needed | allowed)) or 'nothing'}."
+            f"Encryption {complete['TYPE']} takes {', '.join(sorted(required | allowed)) or 'nothing'}."
         )
     return complete
 
 
 def _check_location(
-    context: Context, storage: locations.Storage, properties: Mapping[str, Value], given: frozenset[str]
+    context: Context, storage: locations.StorageService, properties: Mapping[str, Value], given: frozenset[str]
 ) -> None:
     url = str(properties[URL])
     if bool(properties[ENDPOINT]) != url.startswith("s3compat://"):
@@ -120,10 +120,10 @@ def _check_location(
         raise errors.unnumbered(f"{ACCESS_POINT} is for Amazon S3 alone.")
     integration = properties[INTEGRATION]
     if isinstance(integration, int):
-        known = context.catalog[integration]
-        if given & {URL, INTEGRATION} and not covers(known, url):
-            raise errors.location_refused(url, known.name)
-    if properties[PRIVATE]:
+        integration_obj = context.catalog[integration]
+        if given & {URL, INTEGRATION} and not allows_location(integration_obj, url):
+            raise errors.location_not_allowed(url, integration_obj.name)
+    if properties[PRIVATELINK]:
         if integration is not None:
             raise errors.unnumbered(
                 "Integration based stages are not allowed to be altered to use privatelink endpoint. "

@@ -5,11 +5,11 @@ from dataclasses import replace
 
 from freehold_devstack.snowflake.catalog import CatalogObject, Value
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act, Given
+from freehold_devstack.snowflake.grammar import AlterHandler, PropertyValues
 from freehold_devstack.snowflake.parser import Name, Parser
 from freehold_devstack.snowflake.scripting import parse_body, parse_condition
 from freehold_devstack.snowflake.tasks import graph
-from freehold_devstack.snowflake.tasks.rules import USER, settle
+from freehold_devstack.snowflake.tasks.rules import EXECUTE_AS_USER, normalize_task
 
 
 def _parse_tasks(parser: Parser) -> tuple[Name, ...]:
@@ -17,63 +17,63 @@ def _parse_tasks(parser: Parser) -> tuple[Name, ...]:
     return tuple(parser.names(parts=3))
 
 
-_TAIL: dict[str, Callable[[Parser], Value]] = {
+_TRAILING_CLAUSES: dict[str, Callable[[Parser], Value]] = {
     "AFTER": _parse_tasks,
-    USER: lambda parser: parser.identifier(),
+    EXECUTE_AS_USER: lambda parser: parser.identifier(),
     "WHEN": parse_condition,
     "AS": parse_body,
 }
 """Clauses that follow the properties, in their required order, with their parsers."""
 
 
-def parse_tail(words: str, parser: Parser) -> Given:
+def parse_trailing_clauses(keyword: str, parser: Parser) -> PropertyValues:
     """Parse the rest of one trailing clause and all later ones, through the body."""
-    following = [*_TAIL][[*_TAIL].index(words) + 1 :]
-    given = {words: _TAIL[words](parser)}
-    while words != "AS":
-        words = next((words for words in following if parser.accept_phrase(words)), "")
-        if not words:
+    following = [*_TRAILING_CLAUSES][[*_TRAILING_CLAUSES].index(keyword) + 1 :]
+    given = {keyword: _TRAILING_CLAUSES[keyword](parser)}
+    while keyword != "AS":
+        keyword = next((keyword for keyword in following if parser.accept_phrase(keyword)), "")
+        if not keyword:
             raise parser.unexpected()
-        given[words] = _TAIL[words](parser)
-        following = following[following.index(words) + 1 :]
+        given[keyword] = _TRAILING_CLAUSES[keyword](parser)
+        following = following[following.index(keyword) + 1 :]
     return given
 
 
-def changing(words: str, parser: Parser) -> Act:
+def parse_set_clause(keyword: str, parser: Parser) -> AlterHandler:
     """Parse an ALTER action that replaces one trailing clause."""
-    return _with({words: _TAIL[words](parser)})
+    return _update_action({keyword: _TRAILING_CLAUSES[keyword](parser)})
 
 
-def removing(words: str, _parser: Parser) -> Act:
-    return _with({words: None})
+def parse_remove_clause(keyword: str, _parser: Parser) -> AlterHandler:
+    return _update_action({keyword: None})
 
 
-def _with(given: Given) -> Act:
+def _update_action(given: PropertyValues) -> AlterHandler:
     def act(context: Context, task: CatalogObject) -> None:
         _store(context, task, given)
 
     return act
 
 
-def add_after(parser: Parser) -> Act:
+def add_after(parser: Parser) -> AlterHandler:
     names = _parse_tasks(parser)
 
     def act(context: Context, task: CatalogObject) -> None:
-        known = (each.name for each in graph.predecessors(context, task))
-        _store(context, task, {"AFTER": (*known, *names)})
+        existing = (each.name for each in graph.predecessors(context, task))
+        _store(context, task, {"AFTER": (*existing, *names)})
 
     return act
 
 
-def remove_after(parser: Parser) -> Act:
+def remove_after(parser: Parser) -> AlterHandler:
     names = _parse_tasks(parser)
 
     def act(context: Context, task: CatalogObject) -> None:
-        _store(context, task, {"AFTER": graph.without(context, task, names)})
+        _store(context, task, {"AFTER": graph.remaining_predecessors(context, task, names)})
 
     return act
 
 
-def _store(context: Context, task: CatalogObject, given: Given) -> None:
+def _store(context: Context, task: CatalogObject, given: PropertyValues) -> None:
     changed = replace(task, properties={**task.properties, **given})
-    context.catalog.update(task, settle(context, changed, frozenset(given)))
+    context.catalog.update(task, normalize_task(context, changed, frozenset(given)))

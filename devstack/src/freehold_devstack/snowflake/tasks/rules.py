@@ -7,29 +7,29 @@ from dataclasses import replace
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Value
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Given
+from freehold_devstack.snowflake.grammar import PropertyValues
 from freehold_devstack.snowflake.tasks import graph
 from freehold_devstack.snowflake.tasks.schedules import check_schedule, is_completion_interval
-from freehold_devstack.snowflake.values import SIZE_ORDER, SIZES
+from freehold_devstack.snowflake.values import SIZE_ORDER, WAREHOUSE_SIZES
 
-OVERLAPPING = "ALLOW_OVERLAPPING_EXECUTION"
-POLICY = "OVERLAP_POLICY"
+ALLOW_OVERLAPPING = "ALLOW_OVERLAPPING_EXECUTION"
+OVERLAP_POLICY = "OVERLAP_POLICY"
 NO_OVERLAP, CHILD_OVERLAP = "NO_OVERLAP", "ALLOW_CHILD_OVERLAP"
-COMPLETION = "TARGET_COMPLETION_INTERVAL"
+COMPLETION_INTERVAL = "TARGET_COMPLETION_INTERVAL"
 _INITIAL_SIZE = "USER_TASK_MANAGED_INITIAL_WAREHOUSE_SIZE"
 _MIN_SIZE, _MAX_SIZE = "SERVERLESS_TASK_MIN_STATEMENT_SIZE", "SERVERLESS_TASK_MAX_STATEMENT_SIZE"
 SIZE_PARAMETERS = (_INITIAL_SIZE, _MAX_SIZE, _MIN_SIZE)
-_LARGEST = "2X-Large"
+_MAX_INITIAL_SIZE = "2X-Large"
 RETRIES = "TASK_AUTO_RETRY_ATTEMPTS"
-USER = "EXECUTE AS USER"
+EXECUTE_AS_USER = "EXECUTE AS USER"
 
 
-def fresh() -> Given:
+def initial_properties() -> PropertyValues:
     """Return a new ID and the initial state, which a task never copies from another."""
-    return {"ID": str(uuid.uuid4()), **graph.FRESH}
+    return {"ID": str(uuid.uuid4()), **graph.INITIAL_STATE}
 
 
-def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def normalize_task(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Validate a new or changed task, resolve its references and link it into its graph."""
     old = context.catalog.get(draft.id)
     if old is not None:
@@ -37,12 +37,12 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
     _check_values(draft)
     properties = {
         **draft.properties,
-        "WAREHOUSE": _warehouse(context, draft.properties["WAREHOUSE"]),
-        USER: _user(context, draft.properties[USER]),
-        **_overlap(draft, given),
+        "WAREHOUSE": _resolve_warehouse(context, draft.properties["WAREHOUSE"]),
+        EXECUTE_AS_USER: _resolve_user(context, draft.properties[EXECUTE_AS_USER]),
+        **_resolve_overlap_policy(draft, given),
     }
     if old is None:
-        properties |= fresh()
+        properties |= initial_properties()
     task = replace(draft, properties=properties)
     _check_serverless(task, given)
     task = graph.link(context, task)
@@ -51,22 +51,22 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
         check_triggered(context, task)
     elif graph.is_root(context, task) and not graph.is_root(context, old):
         reason = "CHILD_BECAME_ROOT" if old.properties["FINALIZE"] is None else "FINALIZER_BECAME_ROOT"
-        task = graph.suspended(context, task, reason)
+        task = graph.as_suspended(context, task, reason)
     return task
 
 
 def _check_values(task: CatalogObject) -> None:
-    schedule, config, interval = (task.properties[name] for name in ("SCHEDULE", "CONFIG", COMPLETION))
+    schedule, config, interval = (task.properties[name] for name in ("SCHEDULE", "CONFIG", COMPLETION_INTERVAL))
     if schedule is not None:
         check_schedule(str(schedule))
     if config is not None and not _is_json_object(str(config)):
-        raise errors.unnumbered("Invalid config. Must be a string representation of a valid JSON Object.", family="")
+        raise errors.unnumbered("Invalid config. Must be a string representation of a valid JSON Object.", prefix="")
     if interval is not None and not is_completion_interval(str(interval)):
-        raise errors.invalid_parameter_value(str(interval), COMPLETION)
+        raise errors.invalid_parameter_value(str(interval), COMPLETION_INTERVAL)
     if task.parameters.get("AUTOCOMMIT") is False:
         raise errors.unnumbered(
             "The parameter AUTOCOMMIT = false is not supported with Tasks. Remove the parameter and try again.",
-            family="",
+            prefix="",
         )
 
 
@@ -77,19 +77,19 @@ def _is_json_object(config: str) -> bool:
         return False
 
 
-def _warehouse(context: Context, value: Value) -> Value:
+def _resolve_warehouse(context: Context, value: Value) -> Value:
     """Resolve a warehouse name to its ID and require USAGE."""
     if value is None or isinstance(value, int):
         return value
     name = tuple(map(str, value)) if isinstance(value, tuple) else (str(value),)
-    found = context.catalog.find("WAREHOUSE", name[0])
-    if len(name) > 1 or found is None or not context.sees(found):
+    warehouse = context.catalog.find("WAREHOUSE", name[0])
+    if len(name) > 1 or warehouse is None or not context.can_see(warehouse):
         raise errors.task_warehouse(".".join(name))
-    context.require("USAGE", found, primary_only=True)
-    return found.id
+    context.require("USAGE", warehouse, primary_only=True)
+    return warehouse.id
 
 
-def _user(context: Context, value: Value) -> Value:
+def _resolve_user(context: Context, value: Value) -> Value:
     """Resolve a user name to its ID. Any user but the session's own requires IMPERSONATE."""
     if not isinstance(value, str):
         return value
@@ -101,17 +101,18 @@ def _user(context: Context, value: Value) -> Value:
     return user.id
 
 
-def _overlap(task: CatalogObject, given: frozenset[str]) -> Given:
+def _resolve_overlap_policy(task: CatalogObject, given: frozenset[str]) -> PropertyValues:
     """Translate the older ALLOW_OVERLAPPING_EXECUTION to the equivalent OVERLAP_POLICY."""
-    switch, policy = task.properties[OVERLAPPING], task.properties[POLICY]
-    if OVERLAPPING not in given:
-        return {POLICY: policy}
-    meant = CHILD_OVERLAP if switch else NO_OVERLAP
-    if POLICY in given and policy != meant:
+    allow_overlap, policy = task.properties[ALLOW_OVERLAPPING], task.properties[OVERLAP_POLICY]
+    if ALLOW_OVERLAPPING not in given:
+        return {OVERLAP_POLICY: policy}
+    implied = CHILD_OVERLAP if allow_overlap else NO_OVERLAP
+    if OVERLAP_POLICY in given and policy != implied:
         raise errors.unnumbered(
-            f"Cannot specify {OVERLAPPING} and {POLICY} to different values in the same command.", family=""
+            f"Cannot specify {ALLOW_OVERLAPPING} and {OVERLAP_POLICY} to different values in the same command.",
+            prefix="",
         )
-    return {POLICY: meant, OVERLAPPING: None}
+    return {OVERLAP_POLICY: implied, ALLOW_OVERLAPPING: None}
 
 
 def _check_serverless(task: CatalogObject, given: frozenset[str]) -> None:
@@ -119,45 +120,46 @@ def _check_serverless(task: CatalogObject, given: frozenset[str]) -> None:
     if task.properties["WAREHOUSE"] is not None:
         for name in sizes:
             if name in given:
-                raise errors.unnumbered(f"Cannot set {name} on a non-serverless task.", family="")
-        if task.properties[COMPLETION] is not None:
-            raise errors.not_serverless(COMPLETION)
+                raise errors.unnumbered(f"Cannot set {name} on a non-serverless task.", prefix="")
+        if task.properties[COMPLETION_INTERVAL] is not None:
+            raise errors.not_serverless(COMPLETION_INTERVAL)
         for name in sizes:
-            raise errors.unnumbered(f"Cannot set {name} on a non-serverless task.", family="")
+            raise errors.unnumbered(f"Cannot set {name} on a non-serverless task.", prefix="")
     ranks = {
-        name: SIZE_ORDER.index(SIZES.get(str(task.parameters[name]), str(task.parameters[name]))) for name in sizes
+        name: SIZE_ORDER.index(WAREHOUSE_SIZES.get(str(task.parameters[name]), str(task.parameters[name])))
+        for name in sizes
     }
-    if ranks.get(_INITIAL_SIZE, 0) > SIZE_ORDER.index(_LARGEST):
+    if ranks.get(_INITIAL_SIZE, 0) > SIZE_ORDER.index(_MAX_INITIAL_SIZE):
         raise errors.invalid_parameter_value(str(task.parameters[_INITIAL_SIZE]), _INITIAL_SIZE)
-    for small, large, order in (
+    for small, large, template in (
         (_MIN_SIZE, _MAX_SIZE, "{0} cannot be greater than {1}."),
         (_MIN_SIZE, _INITIAL_SIZE, "{1} cannot be less than {0}."),
         (_INITIAL_SIZE, _MAX_SIZE, "{1} cannot be less than {0}."),
     ):
         if small in ranks and large in ranks and ranks[small] > ranks[large]:
-            shown = [f"{name} ({task.parameters[name]})" for name in (small, large)]
-            raise errors.unnumbered(order.format(*shown), family="")
+            labels = [f"{name} ({task.parameters[name]})" for name in (small, large)]
+            raise errors.unnumbered(template.format(*labels), prefix="")
 
 
 def _check_root_settings(context: Context, task: CatalogObject, given: frozenset[str]) -> None:
     """Reject root-only settings on a child or finalizer task."""
     if graph.is_root(context, task):
         return
-    name, path = task.name, context.print_path(task)
-    predecessors, policy = task.properties["AFTER"], task.properties[POLICY]
+    name, path = task.name, context.format_path(task)
+    predecessors, policy = task.properties["AFTER"], task.properties[OVERLAP_POLICY]
     if task.properties["SCHEDULE"] is not None:
-        both = "both a schedule and a predecessor" if predecessors else "a schedule and be a finalizer task"
-        raise errors.unnumbered(f"Task {name} cannot have {both}.", family="")
+        conflict = "both a schedule and a predecessor" if predecessors else "a schedule and be a finalizer task"
+        raise errors.unnumbered(f"Task {name} cannot have {conflict}.", prefix="")
     if task.properties["CONFIG"] is not None:
-        raise errors.unnumbered(f"Task {path} cannot both be a non-root task and have a config.", family="")
-    if POLICY in given or policy != NO_OVERLAP:
-        setting = "allow_overlapping_execution" if OVERLAPPING in given else "overlap policy"
-        raise errors.unnumbered(f"Cannot set {setting} on non-root task {path}.", family="")
+        raise errors.unnumbered(f"Task {path} cannot both be a non-root task and have a config.", prefix="")
+    if OVERLAP_POLICY in given or policy != NO_OVERLAP:
+        setting = "allow_overlapping_execution" if ALLOW_OVERLAPPING in given else "overlap policy"
+        raise errors.unnumbered(f"Cannot set {setting} on non-root task {path}.", prefix="")
     if RETRIES in task.parameters:
         raise errors.unnumbered(
             f"Cannot set parameter {RETRIES} on non-root task {name}. Non-root tasks use the parameter setting from "
             "their root task. Please set this on the root task for this task instead.",
-            family="",
+            prefix="",
         )
 
 
@@ -165,6 +167,6 @@ def check_triggered(context: Context, task: CatalogObject) -> None:
     """Require TARGET_COMPLETION_INTERVAL on a serverless task that is triggered by a stream."""
     properties = task.properties
     triggered = "SYSTEM$STREAM_HAS_DATA" in str(properties["WHEN"]).upper() and properties["SCHEDULE"] is None
-    serverless = properties["WAREHOUSE"] is None and properties[COMPLETION] is None
+    serverless = properties["WAREHOUSE"] is None and properties[COMPLETION_INTERVAL] is None
     if triggered and serverless and graph.is_root(context, task):
-        raise errors.unnumbered(f"{COMPLETION} is required for serverless triggered tasks.", family="")
+        raise errors.unnumbered(f"{COMPLETION_INTERVAL} is required for serverless triggered tasks.", prefix="")

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from freehold_devstack.snowflake import errors
-from freehold_devstack.snowflake.access import OWNERSHIP, Authority
+from freehold_devstack.snowflake.access import OWNERSHIP, Authorizer
 from freehold_devstack.snowflake.catalog import CatalogObject
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act
+from freehold_devstack.snowflake.grammar import AlterHandler
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.results import Cell
 from freehold_devstack.snowflake.tasks import graph
@@ -15,16 +15,16 @@ from freehold_devstack.snowflake.tasks.rules import check_triggered
 from freehold_devstack.snowflake.tokens import tokenize
 
 
-def suspend(_parser: Parser) -> Act:
+def suspend(_parser: Parser) -> AlterHandler:
     def act(context: Context, task: CatalogObject) -> None:
         if not graph.is_root(context, task):
             graph.check_suspended(context, task)
-        context.catalog.update(task, graph.suspended(context, task, "USER_SUSPENDED"))
+        context.catalog.update(task, graph.as_suspended(context, task, "USER_SUSPENDED"))
 
     return act
 
 
-def resume(_parser: Parser) -> Act:
+def resume(_parser: Parser) -> AlterHandler:
     def act(context: Context, task: CatalogObject) -> None:
         _start(context, task)
 
@@ -47,7 +47,7 @@ def enable_dependents(context: Context, arguments: Sequence[Cell]) -> Cell:
     """SYSTEM$TASK_DEPENDENTS_ENABLE: resume all dependents of a task, then the task itself."""
     parser = Parser(tokenize(str(arguments[0])), source=str(arguments[0]))
     name = parser.name(parts=3)
-    parser.end()
+    parser.expect_end()
     task = context.resolve(context.types["TASK"], name, "ALTER")
     for dependent in reversed([task, *graph.dependents(context, task)]):
         context.require(OWNERSHIP, dependent)
@@ -57,12 +57,12 @@ def enable_dependents(context: Context, arguments: Sequence[Cell]) -> Cell:
 
 def _check_owner(context: Context, task: CatalogObject) -> None:
     """Check that the owner has the privileges to run the task."""
-    owner = Authority(context.catalog, context.session.role if task.owner is None else task.owner)
+    owner = Authorizer(context.catalog, context.session.role if task.owner is None else task.owner)
     warehouse = task.properties["WAREHOUSE"]
     for privilege in ("EXECUTE TASK", *(["EXECUTE MANAGED TASK"] if warehouse is None else [])):
-        if not owner.holds_on_account(privilege):
+        if not owner.has_account_privilege(privilege):
             raise errors.task_privilege(privilege)
     if isinstance(warehouse, int):
-        found = context.catalog[warehouse]
-        if not (context.catalog.is_live(found) and owner.holds("USAGE", found)):
-            raise errors.task_warehouse(found.name)
+        warehouse_obj = context.catalog[warehouse]
+        if not (context.catalog.is_live(warehouse_obj) and owner.has_privilege("USAGE", warehouse_obj)):
+            raise errors.task_warehouse(warehouse_obj.name)

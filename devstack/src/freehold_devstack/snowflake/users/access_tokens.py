@@ -10,60 +10,60 @@ from functools import partial
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.auth.access_token import TOKENS, hash_secret
-from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value, mapped
+from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value, as_mapping
 from freehold_devstack.snowflake.context import MILLISECONDS_PER_DAY, MILLISECONDS_PER_MINUTE, Context
 from freehold_devstack.snowflake.ddl import parse_assignments, parse_unset, read_literals
-from freehold_devstack.snowflake.grammar import Act, Action, Property
-from freehold_devstack.snowflake.object_type import Form, Statement
+from freehold_devstack.snowflake.grammar import AlterAction, AlterHandler, ObjectProperty
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
 from freehold_devstack.snowflake.parser import Literal, Name, Parser
-from freehold_devstack.snowflake.results import Result, number, text, timestamp
-from freehold_devstack.snowflake.values import Boolean, Integer, Reference, Text
+from freehold_devstack.snowflake.results import ResultSet, number, text, timestamp
+from freehold_devstack.snowflake.values import Boolean, Integer, ObjectReference, Text
 
 PRIVILEGE = "MODIFY PROGRAMMATIC AUTHENTICATION METHODS"
 """Privilege required to manage another user's tokens."""
 
 _MAX_TOKENS = 15
-_KEPT_DAYS = 7
-_ROTATED_HOURS = 24
-_HOUR = 60 * MILLISECONDS_PER_MINUTE
+_EXPIRED_RETENTION_DAYS = 7
+_DEFAULT_ROTATION_HOURS = 24
+_MILLISECONDS_PER_HOUR = 60 * MILLISECONDS_PER_MINUTE
 
 _BYPASS = "MINS_TO_BYPASS_NETWORK_POLICY_REQUIREMENT"
 _SETTINGS = (
-    Property("ROLE_RESTRICTION", Reference("")),
-    Property("DAYS_TO_EXPIRY", Integer(1, 365), 15),
-    Property("DISABLED", Boolean(), False),
-    Property(_BYPASS, Integer(1, 1440)),
-    Property("COMMENT", Text()),
-    Property("EXPIRE_ROTATED_TOKEN_AFTER_HOURS", Integer(0), _ROTATED_HOURS),
+    ObjectProperty("ROLE_RESTRICTION", ObjectReference("")),
+    ObjectProperty("DAYS_TO_EXPIRY", Integer(1, 365), 15),
+    ObjectProperty("DISABLED", Boolean(), False),
+    ObjectProperty(_BYPASS, Integer(1, 1440)),
+    ObjectProperty("COMMENT", Text()),
+    ObjectProperty("EXPIRE_ROTATED_TOKEN_AFTER_HOURS", Integer(0), _DEFAULT_ROTATION_HOURS),
 )
-_BY_NAME: Mapping[str, Property] = {setting.name: setting for setting in _SETTINGS}
-_ADDED = ("ROLE_RESTRICTION", "DAYS_TO_EXPIRY", _BYPASS, "COMMENT")
-_MODIFIED = ("DISABLED", _BYPASS, "COMMENT")
-_ROTATED = ("EXPIRE_ROTATED_TOKEN_AFTER_HOURS",)
+_SETTINGS_BY_NAME: Mapping[str, ObjectProperty] = {setting.name: setting for setting in _SETTINGS}
+_ADD_SETTINGS = ("ROLE_RESTRICTION", "DAYS_TO_EXPIRY", _BYPASS, "COMMENT")
+_MODIFY_SETTINGS = ("DISABLED", _BYPASS, "COMMENT")
+_ROTATE_SETTINGS = ("EXPIRE_ROTATED_TOKEN_AFTER_HOURS",)
 
-Token = Mapping[str, Value]
+StoredToken = Mapping[str, Value]
 
 
-def _tokens(context: Context, user: CatalogObject) -> dict[str, Token]:
+def _tokens(context: Context, user: CatalogObject) -> dict[str, StoredToken]:
     """Return a user's tokens by name, excluding expired ones past their retention."""
-    long_ago = context.now - _KEPT_DAYS * MILLISECONDS_PER_DAY
+    cutoff = context.now - _EXPIRED_RETENTION_DAYS * MILLISECONDS_PER_DAY
     return {
-        name: mapped(token)
-        for name, token in mapped(user.properties.get(TOKENS)).items()
-        if _expiry(mapped(token)) > long_ago
+        name: as_mapping(token)
+        for name, token in as_mapping(user.properties.get(TOKENS)).items()
+        if _expiry(as_mapping(token)) > cutoff
     }
 
 
-def _expiry(token: Token) -> float:
+def _expiry(token: StoredToken) -> float:
     end = token.get("EXPIRES_AT")
     return end if isinstance(end, int) else float("inf")
 
 
-def _store(context: Context, user: CatalogObject, tokens: Mapping[str, Token]) -> None:
+def _store(context: Context, user: CatalogObject, tokens: Mapping[str, StoredToken]) -> None:
     context.catalog.update(user, replace(user, properties={**user.properties, TOKENS: dict(tokens)}))
 
 
-def _require(context: Context, user: CatalogObject) -> None:
+def _require_privilege(context: Context, user: CatalogObject) -> None:
     if not context.is_self(user):
         context.require(PRIVILEGE, user)
 
@@ -72,7 +72,7 @@ def _new_secret() -> str:
     return str(uuid.uuid4())
 
 
-def _author(context: Context) -> str | None:
+def _session_user_name(context: Context) -> str | None:
     return None if context.session.user is None else context.catalog[context.session.user].name
 
 
@@ -91,15 +91,15 @@ def _check_names(names: Mapping[str, object], allowed: tuple[str, ...]) -> None:
 # --- Adding tokens ---
 
 
-def _parse_add(parser: Parser) -> Act:
+def _parse_add(parser: Parser) -> AlterHandler:
     if_not_exists = parser.accept("IF", "NOT", "EXISTS")
     name = parser.identifier()
-    literals = _parse_settings(parser, _ADDED)
+    literals = _parse_settings(parser, _ADD_SETTINGS)
 
-    def act(context: Context, user: CatalogObject) -> Result | None:
-        _require(context, user)
-        given = {setting: _BY_NAME[setting].default for setting in _ADDED}
-        given |= read_literals(context, _BY_NAME, literals)
+    def act(context: Context, user: CatalogObject) -> ResultSet | None:
+        _require_privilege(context, user)
+        given = {setting: _SETTINGS_BY_NAME[setting].default for setting in _ADD_SETTINGS}
+        given |= read_literals(context, _SETTINGS_BY_NAME, literals)
         tokens = _tokens(context, user)
         if name in tokens:
             if if_not_exists:
@@ -108,18 +108,25 @@ def _parse_add(parser: Parser) -> Act:
         _check_new(context, user, tokens, given)
         secret = _new_secret()
         expires = context.now + int(str(given["DAYS_TO_EXPIRY"])) * MILLISECONDS_PER_DAY
-        facts = {"CREATED_ON": context.now, "CREATED_BY": _author(context), "EXPIRES_AT": expires, "DISABLED": False}
+        fields = {
+            "CREATED_ON": context.now,
+            "CREATED_BY": _session_user_name(context),
+            "EXPIRES_AT": expires,
+            "DISABLED": False,
+        }
         _store(
             context,
             user,
-            {**tokens, name: {"SECRET": hash_secret(secret), **given, **facts, **_bypass(context, given)}},
+            {**tokens, name: {"SECRET": hash_secret(secret), **given, **fields, **_bypass_deadline(context, given)}},
         )
-        return Result((text("token_name"), text("token_secret")), [(name, secret)])
+        return ResultSet((text("token_name"), text("token_secret")), [(name, secret)])
 
     return act
 
 
-def _check_new(context: Context, user: CatalogObject, tokens: Mapping[str, Token], given: Mapping[str, Value]) -> None:
+def _check_new(
+    context: Context, user: CatalogObject, tokens: Mapping[str, StoredToken], given: Mapping[str, Value]
+) -> None:
     if sum(_expiry(token) > context.now for token in tokens.values()) >= _MAX_TOKENS:
         raise errors.unnumbered(f"A user can have at most {_MAX_TOKENS} programmatic access tokens.")
     role = given["ROLE_RESTRICTION"]
@@ -134,7 +141,7 @@ def _check_new(context: Context, user: CatalogObject, tokens: Mapping[str, Token
         raise errors.unnumbered(f"{_BYPASS} can be set on tokens of persons only.")
 
 
-def _bypass(context: Context, given: Mapping[str, Value]) -> dict[str, Value]:
+def _bypass_deadline(context: Context, given: Mapping[str, Value]) -> dict[str, Value]:
     """Convert the network policy bypass from minutes to an end time. The original value is not stored."""
     minutes = given.get(_BYPASS)
     until = context.now + minutes * MILLISECONDS_PER_MINUTE if isinstance(minutes, int) else None
@@ -143,18 +150,18 @@ def _bypass(context: Context, given: Mapping[str, Value]) -> dict[str, Value]:
 
 # --- Changing tokens ---
 
-_Change = Callable[[Context, CatalogObject, dict[str, Token], str], Result | None]
+_TokenChange = Callable[[Context, CatalogObject, dict[str, StoredToken], str], ResultSet | None]
 """Changes one token. Receives all of the user's tokens by name, and the name of the target."""
 
 
-def _on_token(parse: Callable[[Parser], _Change], parser: Parser) -> Act:
+def _parse_token_action(parse: Callable[[Parser], _TokenChange], parser: Parser) -> AlterHandler:
     """Parse the rest of an action on an existing token."""
     if_exists = parser.accept("IF", "EXISTS")
     name = parser.identifier()
     change = parse(parser)
 
-    def act(context: Context, user: CatalogObject) -> Result | None:
-        _require(context, user)
+    def act(context: Context, user: CatalogObject) -> ResultSet | None:
+        _require_privilege(context, user)
         tokens = _tokens(context, user)
         if name in tokens:
             return change(context, user, tokens, name)
@@ -165,45 +172,45 @@ def _on_token(parse: Callable[[Parser], _Change], parser: Parser) -> Act:
     return act
 
 
-def _parse_modify(parser: Parser) -> _Change:
+def _parse_modify(parser: Parser) -> _TokenChange:
     if parser.accept("RENAME", "TO"):
         new_name = parser.identifier()
         return lambda context, user, tokens, name: _rename(context, user, tokens, name, new_name)
     literals: Mapping[str, Literal | None]
-    if parser.choose("SET", "UNSET") == "SET":
-        literals = _parse_settings(parser, _MODIFIED)
+    if parser.expect_one_of("SET", "UNSET") == "SET":
+        literals = _parse_settings(parser, _MODIFY_SETTINGS)
         if not literals:
             raise parser.unexpected()
     else:
         literals = parse_unset(parser)
-        _check_names(literals, _MODIFIED)
+        _check_names(literals, _MODIFY_SETTINGS)
 
-    def change(context: Context, user: CatalogObject, tokens: dict[str, Token], name: str) -> None:
-        given = {setting: _BY_NAME[setting].default for setting in literals}
-        set_now = {setting: literal for setting, literal in literals.items() if literal is not None}
-        given |= read_literals(context, _BY_NAME, set_now)
-        _store(context, user, {**tokens, name: {**tokens[name], **given, **_bypass(context, given)}})
+    def change(context: Context, user: CatalogObject, tokens: dict[str, StoredToken], name: str) -> None:
+        given = {setting: _SETTINGS_BY_NAME[setting].default for setting in literals}
+        assigned = {setting: literal for setting, literal in literals.items() if literal is not None}
+        given |= read_literals(context, _SETTINGS_BY_NAME, assigned)
+        _store(context, user, {**tokens, name: {**tokens[name], **given, **_bypass_deadline(context, given)}})
 
     return change
 
 
-def _rename(context: Context, user: CatalogObject, tokens: dict[str, Token], name: str, new_name: str) -> None:
+def _rename(context: Context, user: CatalogObject, tokens: dict[str, StoredToken], name: str, new_name: str) -> None:
     if new_name in tokens:
         raise errors.already_exists(new_name)
     _store(context, user, {new_name if each == name else each: token for each, token in tokens.items()})
 
 
-def _parse_rotate(parser: Parser) -> _Change:
-    literals = _parse_settings(parser, _ROTATED)
+def _parse_rotate(parser: Parser) -> _TokenChange:
+    literals = _parse_settings(parser, _ROTATE_SETTINGS)
 
-    def change(context: Context, user: CatalogObject, tokens: dict[str, Token], name: str) -> Result:
-        given = {setting: _BY_NAME[setting].default for setting in _ROTATED} | read_literals(
-            context, _BY_NAME, literals
+    def change(context: Context, user: CatalogObject, tokens: dict[str, StoredToken], name: str) -> ResultSet:
+        given = {setting: _SETTINGS_BY_NAME[setting].default for setting in _ROTATE_SETTINGS} | read_literals(
+            context, _SETTINGS_BY_NAME, literals
         )
         old = tokens[name]
-        end = min(context.now + int(str(given[_ROTATED[0]])) * _HOUR, _expiry(old))
+        end = min(context.now + int(str(given[_ROTATE_SETTINGS[0]])) * _MILLISECONDS_PER_HOUR, _expiry(old))
         rotated_name = f"{name}_ROTATED_{context.now}"
-        days = int(str(old.get("DAYS_TO_EXPIRY") or _BY_NAME["DAYS_TO_EXPIRY"].default))
+        days = int(str(old.get("DAYS_TO_EXPIRY") or _SETTINGS_BY_NAME["DAYS_TO_EXPIRY"].default))
         secret = _new_secret()
         new = {
             **old,
@@ -214,26 +221,26 @@ def _parse_rotate(parser: Parser) -> _Change:
         rotated = {**old, "EXPIRES_AT": int(end), "ROTATED_TO": name}
         _store(context, user, {**tokens, name: new, rotated_name: rotated})
         columns = (text("token_name"), text("token_secret"), text("rotated_token_name"))
-        return Result(columns, [(name, secret, rotated_name)])
+        return ResultSet(columns, [(name, secret, rotated_name)])
 
     return change
 
 
-def _parse_remove(_parser: Parser) -> _Change:
+def _parse_remove(_parser: Parser) -> _TokenChange:
     return lambda context, user, tokens, name: _store(
         context, user, {each: token for each, token in tokens.items() if each != name}
     )
 
 
-_PARSERS: Mapping[str, Callable[[Parser], Act]] = {
+_PARSERS: Mapping[str, Callable[[Parser], AlterHandler]] = {
     "ADD": _parse_add,
-    "MODIFY": partial(_on_token, _parse_modify),
-    "ROTATE": partial(_on_token, _parse_rotate),
-    "REMOVE": partial(_on_token, _parse_remove),
+    "MODIFY": partial(_parse_token_action, _parse_modify),
+    "ROTATE": partial(_parse_token_action, _parse_rotate),
+    "REMOVE": partial(_parse_token_action, _parse_remove),
 }
 
 ACTIONS = tuple(
-    Action(f"{verb} {words}", parse, None)
+    AlterAction(f"{verb} {words}", parse, None)
     for verb, parse in _PARSERS.items()
     for words in ("PROGRAMMATIC ACCESS TOKEN", "PAT")
 )
@@ -256,29 +263,29 @@ class ShowTokens:
     user: Name = ()
 
     @property
-    def form(self) -> Form:
-        return Form("SHOW", "USER PROGRAMMATIC ACCESS TOKENS", self.user)
+    def form(self) -> StatementForm:
+        return StatementForm("SHOW", "USER PROGRAMMATIC ACCESS TOKENS", self.user)
 
-    def execute(self, context: Context) -> Result:
-        user = named_or_self(context, self.user)
-        _require(context, user)
+    def execute(self, context: Context) -> ResultSet:
+        user = resolve_user_or_self(context, self.user)
+        _require_privilege(context, user)
         tokens = _tokens(context, user)
-        return Result(_COLUMNS, [self._row(context, user, name, tokens[name]) for name in sorted(tokens)])
+        return ResultSet(_COLUMNS, [self._row(context, user, name, tokens[name]) for name in sorted(tokens)])
 
-    def _row(self, context: Context, user: CatalogObject, name: str, token: Token) -> tuple[Scalar, ...]:
-        ended = _expiry(token) <= context.now
-        status = "EXPIRED" if ended else "DISABLED" if token.get("DISABLED") else "ACTIVE"
-        bypassed = token.get(_BYPASS)
-        left = bypassed - context.now if isinstance(bypassed, int) else 0
-        facts = {fact: value for fact, value in token.items() if value is None or isinstance(value, str | int)}
+    def _row(self, context: Context, user: CatalogObject, name: str, token: StoredToken) -> tuple[Scalar, ...]:
+        expired = _expiry(token) <= context.now
+        status = "EXPIRED" if expired else "DISABLED" if token.get("DISABLED") else "ACTIVE"
+        bypass_until = token.get(_BYPASS)
+        remaining_ms = bypass_until - context.now if isinstance(bypass_until, int) else 0
+        fields = {key: value for key, value in token.items() if value is None or isinstance(value, str | int)}
         return (
-            name, user.name, facts.get("ROLE_RESTRICTION"), facts.get("EXPIRES_AT"), status, facts.get("COMMENT"),
-            facts.get("CREATED_ON"), facts.get("CREATED_BY"),
-            left // MILLISECONDS_PER_MINUTE if left > 0 else None, facts.get("ROTATED_TO"),
+            name, user.name, fields.get("ROLE_RESTRICTION"), fields.get("EXPIRES_AT"), status, fields.get("COMMENT"),
+            fields.get("CREATED_ON"), fields.get("CREATED_BY"),
+            remaining_ms // MILLISECONDS_PER_MINUTE if remaining_ms > 0 else None, fields.get("ROTATED_TO"),
         )  # fmt: skip
 
 
-def named_or_self(context: Context, name: Name) -> CatalogObject:
+def resolve_user_or_self(context: Context, name: Name) -> CatalogObject:
     """Return the named user, or the session's user if `name` is empty.
 
     Raises:

@@ -9,23 +9,23 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 
 from freehold_devstack.snowflake import errors, jws
 from freehold_devstack.snowflake.access import OWNERSHIP
-from freehold_devstack.snowflake.auth.key_pair import KEYS, der_of
-from freehold_devstack.snowflake.auth.password import hash_password, is_password
+from freehold_devstack.snowflake.auth.key_pair import KEY_PROPERTIES, decode_key
+from freehold_devstack.snowflake.auth.password import hash_password, verify_password
 from freehold_devstack.snowflake.catalog import CatalogObject, Value
 from freehold_devstack.snowflake.context import MILLISECONDS_PER_DAY, MILLISECONDS_PER_MINUTE, Context
-from freehold_devstack.snowflake.network_access import PARAMETER as NETWORK_POLICY
+from freehold_devstack.snowflake.network_access import NETWORK_POLICY_PARAMETER as NETWORK_POLICY
 from freehold_devstack.snowflake.network_access import check_activation
 
-TYPES = ("PERSON", "SERVICE", "SERVICE_AGENT", "LEGACY_SERVICE")
+USER_TYPES = ("PERSON", "SERVICE", "SERVICE_AGENT", "LEGACY_SERVICE")
 
-_OF_PERSONS = frozenset({"FIRST_NAME", "MIDDLE_NAME", "LAST_NAME", "MINS_TO_BYPASS_MFA", "DISABLE_MFA"})
-_OF_MACHINES = _OF_PERSONS | {"PASSWORD", "MUST_CHANGE_PASSWORD"}
+_PERSON_PROPERTIES = frozenset({"FIRST_NAME", "MIDDLE_NAME", "LAST_NAME", "MINS_TO_BYPASS_MFA", "DISABLE_MFA"})
+_PERSON_AND_PASSWORD_PROPERTIES = _PERSON_PROPERTIES | {"PASSWORD", "MUST_CHANGE_PASSWORD"}
 
-FOREIGN: Mapping[str, frozenset[str]] = {
+DISALLOWED_PROPERTIES: Mapping[str, frozenset[str]] = {
     "PERSON": frozenset(),
-    "SERVICE": _OF_MACHINES,
-    "SERVICE_AGENT": _OF_MACHINES,
-    "LEGACY_SERVICE": _OF_PERSONS,
+    "SERVICE": _PERSON_AND_PASSWORD_PROPERTIES,
+    "SERVICE_AGENT": _PERSON_AND_PASSWORD_PROPERTIES,
+    "LEGACY_SERVICE": _PERSON_PROPERTIES,
 }
 """Properties that each user type cannot have. Values set under an earlier type are hidden."""
 
@@ -40,22 +40,22 @@ COUNTDOWNS: Mapping[str, tuple[str, int]] = {
 _MIN_KEY_BITS = 2048
 
 # Default password policy: https://docs.snowflake.com/en/user-guide/password-authentication
-_MIN_PASSWORD, _MAX_PASSWORD = 14, 256
+_MIN_PASSWORD_LENGTH, _MAX_PASSWORD_LENGTH = 14, 256
 _PASSWORD_RULES = {"DIGITS": r"\d", "UPPER_CASE": "[A-Z]", "LOWER_CASE": "[a-z]"}
 
 
-def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def normalize_user(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Validate a user and convert its password, keys and countdowns to their stored form."""
     _check_type(draft, given)
     old = context.catalog.get(draft.id)
     properties = {**draft.properties, "LOGIN_NAME": _login_name(context, draft, old)}
     if old is None and "DISPLAY_NAME" not in given:
         properties["DISPLAY_NAME"] = draft.name
-    properties |= _password(context, draft, old) if "PASSWORD" in given else {}
-    for name in KEYS:
-        properties |= _key(context, draft, name) if name in given else {}
+    properties |= _password_properties(context, draft, old) if "PASSWORD" in given else {}
+    for name in KEY_PROPERTIES:
+        properties |= _key_properties(context, draft, name) if name in given else {}
     for name in COUNTDOWNS:
-        properties |= _countdown(context, name, draft.properties.get(name)) if name in given else {}
+        properties |= _countdown_properties(context, name, draft.properties.get(name)) if name in given else {}
         properties.pop(name, None)
     if "WORKLOAD_IDENTITY" in given:
         properties["WORKLOAD_IDENTITY_SET_ON"] = context.now
@@ -68,11 +68,11 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
 
 def _check_type(user: CatalogObject, given: frozenset[str]) -> None:
     kind = str(user.properties["TYPE"])
-    for name in sorted(given & FOREIGN[kind]):
+    for name in sorted(given & DISALLOWED_PROPERTIES[kind]):
         if user.properties[name] is not None:
             raise errors.not_for_user_type(name, kind)
     if user.properties["WORKLOAD_IDENTITY"] is not None and kind == "PERSON":
-        raise errors.unnumbered("Cannot set WORKLOAD_IDENTITY on users with TYPE=PERSON.", family=errors.EXECUTION)
+        raise errors.unnumbered("Cannot set WORKLOAD_IDENTITY on users with TYPE=PERSON.", prefix=errors.EXECUTION)
 
 
 def _login_name(context: Context, user: CatalogObject, old: CatalogObject | None) -> str:
@@ -94,35 +94,35 @@ def _check_network_policy(context: Context, user: CatalogObject) -> None:
 # --- Credentials ---
 
 
-def _password(context: Context, user: CatalogObject, old: CatalogObject | None) -> dict[str, Value]:
+def _password_properties(context: Context, user: CatalogObject, old: CatalogObject | None) -> dict[str, Value]:
     """Return the properties that store a password. An initial password may be weak, as it is often temporary."""
     password = user.properties["PASSWORD"]
     if password is None:
         return {}
     if old is not None:
         _check_password(str(password), old.properties["PASSWORD"])
-    if len(str(password)) > _MAX_PASSWORD:
+    if len(str(password)) > _MAX_PASSWORD_LENGTH:
         raise errors.password_rejected("LENGTH")
     return {"PASSWORD": hash_password(str(password)), "PASSWORD_LAST_SET_TIME": context.now}
 
 
 def _check_password(password: str, old: Value) -> None:
-    if old is not None and is_password(str(old), password):
+    if old is not None and verify_password(str(old), password):
         raise errors.password_rejected("PRIOR_USE")
-    if len(password) < _MIN_PASSWORD:
+    if len(password) < _MIN_PASSWORD_LENGTH:
         raise errors.password_rejected("LENGTH")
     for reason, pattern in _PASSWORD_RULES.items():
         if not re.search(pattern, password):
             raise errors.password_rejected(reason)
 
 
-def _key(context: Context, user: CatalogObject, name: str) -> dict[str, Value]:
+def _key_properties(context: Context, user: CatalogObject, name: str) -> dict[str, Value]:
     """Validate a public key and return the property that records when it was set."""
     body = user.properties[name]
     if not body:
         return {}
     try:
-        key = jws.read_der(der_of(str(body)))
+        key = jws.read_der(decode_key(str(body)))
     except (jws.UnsupportedKeyError, UnsupportedAlgorithm):
         raise errors.key_unsupported() from None
     except ValueError:
@@ -132,8 +132,8 @@ def _key(context: Context, user: CatalogObject, name: str) -> dict[str, Value]:
     return {f"{name}_LAST_SET_TIME": context.now}
 
 
-def _countdown(context: Context, name: str, value: Value) -> dict[str, Value]:
+def _countdown_properties(context: Context, name: str, value: Value) -> dict[str, Value]:
     """Return the property with a countdown's end time. A negative value is kept only for DAYS_TO_EXPIRY."""
     end, unit = COUNTDOWNS[name]
-    runs = isinstance(value, int) and (value > 0 or (value < 0 and name == "DAYS_TO_EXPIRY"))
-    return {end: context.now + int(str(value)) * unit if runs else None}
+    has_end = isinstance(value, int) and (value > 0 or (value < 0 and name == "DAYS_TO_EXPIRY"))
+    return {end: context.now + int(str(value)) * unit if has_end else None}

@@ -6,19 +6,19 @@ from dataclasses import dataclass
 
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import Scalar, Value
-from freehold_devstack.snowflake.parser import Literal, name_in
+from freehold_devstack.snowflake.parser import Literal, name_from_string
 from freehold_devstack.snowflake.tokens import TokenKind
 from freehold_devstack.snowflake.values import (
-    Group,
-    InvalidFormError,
+    AssignmentGroup,
     InvalidValueError,
     ListOf,
+    LiteralTypeError,
     Text,
     choice,
-    whole_number,
+    read_integer,
 )
 
-_LARGEST = 2**31 - 1
+_INT32_MAX = 2**31 - 1
 
 
 def _is_word(literal: Literal, *words: str) -> bool:
@@ -26,7 +26,7 @@ def _is_word(literal: Literal, *words: str) -> bool:
 
 
 @dataclass(frozen=True)
-class Words:
+class TextOrWord:
     """A string, a double-quoted identifier or a bare word. The keyword NULL means no value."""
 
     max_length: int | None = None
@@ -36,13 +36,13 @@ class Words:
         if _is_word(literal, "NULL"):
             return None
         if literal.kind not in {TokenKind.STRING, TokenKind.QUOTED, TokenKind.WORD} or len(literal.name) > 1:
-            raise InvalidFormError
+            raise LiteralTypeError
         if _is_word(literal, "TRUE", "FALSE"):
-            raise InvalidFormError
-        words = literal.text if literal.kind is TokenKind.WORD else literal.value
-        if self.max_length is not None and len(words) > self.max_length:
+            raise LiteralTypeError
+        value = literal.text if literal.kind is TokenKind.WORD else literal.value
+        if self.max_length is not None and len(value) > self.max_length:
             raise InvalidValueError
-        return words
+        return value
 
 
 @dataclass(frozen=True)
@@ -55,16 +55,16 @@ class Countdown:
     def read(self, literal: Literal) -> Scalar:
         if _is_word(literal, "NULL"):
             return None
-        number = whole_number(literal)
-        if not -_LARGEST - 1 <= number <= _LARGEST:
-            raise InvalidFormError
+        number = read_integer(literal)
+        if not -_INT32_MAX - 1 <= number <= _INT32_MAX:
+            raise LiteralTypeError
         if number > self.high:
             raise InvalidValueError
         return number
 
 
 @dataclass(frozen=True)
-class Namespace:
+class NamespaceValue:
     """A database or schema name, which need not exist. A database name on its own is uppercased."""
 
     sql_name: str = "STRING"
@@ -72,15 +72,15 @@ class Namespace:
     def read(self, literal: Literal) -> Scalar:
         if _is_word(literal, "NULL"):
             return None
-        name = name_in(literal.value, parts=2) if literal.kind is TokenKind.STRING else literal.name
+        name = name_from_string(literal.value, parts=2) if literal.kind is TokenKind.STRING else literal.name
         if not 1 <= len(name) <= 2:
-            raise InvalidFormError
+            raise LiteralTypeError
         return name[0].upper() if len(name) == 1 else ".".join(name)
 
 
-_AWS_IDENTITY = re.compile(r"arn:aws[a-z-]*:(iam::\d{12}:(user|role)/\S+|sts::\d{12}:assumed-role/[^/\s]+/\S+)")
+_AWS_ARN_PATTERN = re.compile(r"arn:aws[a-z-]*:(iam::\d{12}:(user|role)/\S+|sts::\d{12}:assumed-role/[^/\s]+/\S+)")
 
-_WORKLOADS: Mapping[str, tuple[frozenset[str], frozenset[str]]] = {
+_FIELDS_BY_PROVIDER: Mapping[str, tuple[frozenset[str], frozenset[str]]] = {
     "AWS": (frozenset({"ARN"}), frozenset({"ISSUER"})),
     "AZURE": (frozenset({"ISSUER", "SUBJECT"}), frozenset()),
     "GCP": (frozenset({"SUBJECT"}), frozenset()),
@@ -88,10 +88,10 @@ _WORKLOADS: Mapping[str, tuple[frozenset[str], frozenset[str]]] = {
 }
 """Required and optional fields for each workload identity provider."""
 
-_IDENTITY = Group(
+_IDENTITY = AssignmentGroup(
     {
-        "TYPE": choice(*_WORKLOADS),
-        "ARN": Text(check=lambda arn: bool(_AWS_IDENTITY.fullmatch(arn))),
+        "TYPE": choice(*_FIELDS_BY_PROVIDER),
+        "ARN": Text(check=lambda arn: bool(_AWS_ARN_PATTERN.fullmatch(arn))),
         "ISSUER": Text(check=lambda issuer: issuer.startswith("https://")),
         "SUBJECT": Text(check=bool),
         "OIDC_AUDIENCE_LIST": ListOf(Text()),
@@ -101,7 +101,7 @@ _IDENTITY = Group(
 
 
 @dataclass(frozen=True)
-class WorkloadIdentity:
+class WorkloadIdentityValue:
     """The WORKLOAD_IDENTITY value: `(TYPE = … …)`."""
 
     sql_name: str = "STRING"
@@ -114,8 +114,8 @@ class WorkloadIdentity:
         """
         identity = _IDENTITY.read(literal)
         if not isinstance(identity, Mapping):
-            raise InvalidFormError
-        required, allowed = _WORKLOADS[str(identity["TYPE"])]
+            raise LiteralTypeError
+        required, allowed = _FIELDS_BY_PROVIDER[str(identity["TYPE"])]
         for name in identity.keys() - {"TYPE", *required, *allowed}:
             raise errors.invalid_property(name, f"WORKLOAD_IDENTITY TYPE = {identity['TYPE']}")
         if missing := sorted(required - identity.keys()):

@@ -7,12 +7,12 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from freehold_devstack.snowflake.catalog import Value, texts
+from freehold_devstack.snowflake.catalog import Value, as_strings
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.object_type import Form, Statement
+from freehold_devstack.snowflake.object_type import Statement, StatementForm
 from freehold_devstack.snowflake.parser import Name, Parser
-from freehold_devstack.snowflake.results import Result, text, timestamp
-from freehold_devstack.snowflake.users.access_tokens import named_or_self, parse_for_user
+from freehold_devstack.snowflake.results import ResultSet, text, timestamp
+from freehold_devstack.snowflake.users.access_tokens import parse_for_user, resolve_user_or_self
 
 _COLUMNS = (
     text("name"), text("type"), text("comment"), timestamp("last_used"), timestamp("created_on"),
@@ -20,7 +20,7 @@ _COLUMNS = (
 )  # fmt: skip
 
 
-def _details(identity: Mapping[str, Value]) -> dict[str, object]:
+def _additional_info(identity: Mapping[str, Value]) -> dict[str, object]:
     """Return the provider-specific fields for the `additional_info` column."""
     if identity["TYPE"] == "AWS":
         _, partition, _, _, account, resource = str(identity["ARN"]).split(":", 5)
@@ -36,7 +36,7 @@ def _details(identity: Mapping[str, Value]) -> dict[str, object]:
         }
     details: dict[str, object] = {name.lower(): identity[name] for name in ("ISSUER", "SUBJECT") if name in identity}
     if identity["TYPE"] == "OIDC":
-        details["audienceList"] = texts(identity.get("OIDC_AUDIENCE_LIST"))
+        details["audienceList"] = as_strings(identity.get("OIDC_AUDIENCE_LIST"))
     return details
 
 
@@ -47,20 +47,20 @@ class ShowWorkloads:
     user: Name = ()
 
     @property
-    def form(self) -> Form:
-        return Form("SHOW", "USER WORKLOAD IDENTITY AUTHENTICATION METHODS", self.user)
+    def form(self) -> StatementForm:
+        return StatementForm("SHOW", "USER WORKLOAD IDENTITY AUTHENTICATION METHODS", self.user)
 
-    def execute(self, context: Context) -> Result:
-        user = named_or_self(context, self.user)
+    def execute(self, context: Context) -> ResultSet:
+        user = resolve_user_or_self(context, self.user)
         if not context.is_self(user):
             context.require("MONITOR", user)
         identity = user.properties.get("WORKLOAD_IDENTITY")
         if not isinstance(identity, Mapping):
-            return Result(_COLUMNS, [])
+            return ResultSet(_COLUMNS, [])
         set_on = user.properties.get("WORKLOAD_IDENTITY_SET_ON")
-        info = json.dumps(_details(identity), separators=(",", ":"))
+        info = json.dumps(_additional_info(identity), separators=(",", ":"))
         created_on = set_on if isinstance(set_on, int) else user.created_on
-        return Result(_COLUMNS, [("DEFAULT", str(identity["TYPE"]), None, None, created_on, info)])
+        return ResultSet(_COLUMNS, [("DEFAULT", str(identity["TYPE"]), None, None, created_on, info)])
 
 
 def parse_show_workloads(parser: Parser) -> Statement:

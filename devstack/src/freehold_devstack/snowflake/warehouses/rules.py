@@ -8,34 +8,34 @@ from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value
 from freehold_devstack.snowflake.context import Context
 from freehold_devstack.snowflake.values import SIZE_ORDER
 from freehold_devstack.snowflake.warehouses.kinds import (
-    ABSENT,
-    ACCELERATED_FACTOR,
     ACCELERATION,
     ADAPTIVE,
-    ADAPTIVE_LEVEL,
-    ADAPTIVE_MULTIPLIER,
+    AUTO_ACCELERATION_SCALE_FACTOR,
     CONSTRAINT_SIZES,
-    FOREIGN,
+    DEFAULT_PERFORMANCE_LEVEL,
+    DEFAULT_THROUGHPUT_MULTIPLIER,
     GENERATIONS,
     INTERACTIVE,
     INTERACTIVE_DEFAULTS,
     INTERACTIVE_MAX_CLUSTERS,
-    INTERACTIVE_MAX_TIMEOUT,
-    INTERACTIVE_MIN_AUTO_SUSPEND,
-    LEVEL,
+    INTERACTIVE_MAX_TIMEOUT_SECONDS,
+    INTERACTIVE_MIN_AUTO_SUSPEND_SECONDS,
     MAX_CLUSTERS,
-    MULTIPLIER,
-    REGAINED,
+    PERFORMANCE_LEVEL,
     SNOWPARK,
     STANDARD,
+    STANDARD_DEFAULTS,
     TABLES,
+    THROUGHPUT_MULTIPLIER,
     TIMEOUT,
+    UNSUPPORTED_SETTINGS,
+    UNSUPPORTED_VALUES,
 )
 from freehold_devstack.snowflake.warehouses.states import state_of, with_state
 from freehold_devstack.snowflake.warehouses.tables import check_tables
 
 
-def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
+def normalize_warehouse(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Apply the defaults of the warehouse's type and reject invalid combinations."""
     properties = dict(draft.properties)
     kind = str(properties["WAREHOUSE_TYPE"])
@@ -43,18 +43,18 @@ def settle(context: Context, draft: CatalogObject, given: frozenset[str]) -> Cat
     if old is not None:
         _check_conversion(old, kind)
         properties["STATE"] = state_of(context, old)
-    if kind == ADAPTIVE and not context.enabled(ADAPTIVE):
+    if kind == ADAPTIVE and not context.has_feature(ADAPTIVE):
         raise errors.unsupported("ADAPTIVE WAREHOUSE")
     if "WAIT_FOR_COMPLETION" in given and "WAREHOUSE_SIZE" not in given:
         raise errors.unnumbered("WAIT_FOR_COMPLETION can only be given together with WAREHOUSE_SIZE.")
     if str(properties["RESOURCE_CONSTRAINT"]) in GENERATIONS:
         raise errors.generation_as_constraint(str(properties["RESOURCE_CONSTRAINT"]))
-    for name in sorted(given & FOREIGN[kind]):
+    for name in sorted(given & UNSUPPORTED_SETTINGS[kind]):
         raise errors.invalid_combination(("WAREHOUSE_TYPE", kind), (name, {**properties, **draft.parameters}.get(name)))
     check_tables(context, properties.get(TABLES, ()), "CREATE")
-    properties = _completed(context, kind, properties, old, given)
+    properties = _apply_defaults(context, kind, properties, old, given)
     _check_combinations(kind, properties)
-    return replace(draft, properties=with_state(context, properties), parameters=_capped(kind, draft.parameters))
+    return replace(draft, properties=with_state(context, properties), parameters=_cap_timeout(kind, draft.parameters))
 
 
 def _check_conversion(old: CatalogObject, kind: str) -> None:
@@ -65,62 +65,69 @@ def _check_conversion(old: CatalogObject, kind: str) -> None:
         raise errors.invalid_property_value(kind, "WAREHOUSE_TYPE")
 
 
-def _completed(
+def _apply_defaults(
     context: Context, kind: str, properties: dict[str, Value], old: CatalogObject | None, given: frozenset[str]
 ) -> dict[str, Value]:
     """Return the properties with the type's defaults filled in."""
     before = dict(properties)
-    properties |= {name: None if kind == ADAPTIVE else ABSENT[name] for name in FOREIGN[kind] & ABSENT.keys()}
+    properties |= {
+        name: None if kind == ADAPTIVE else UNSUPPORTED_VALUES[name]
+        for name in UNSUPPORTED_SETTINGS[kind] & UNSUPPORTED_VALUES.keys()
+    }
     if kind == ADAPTIVE:
-        return properties | _adaptive(properties, before if old is not None else {})
+        return properties | _adaptive_properties(properties, before if old is not None else {})
     if old is not None and old.properties["WAREHOUSE_TYPE"] == ADAPTIVE:
-        properties |= {name: value for name, value in REGAINED.items() if name not in given}
+        properties |= {name: value for name, value in STANDARD_DEFAULTS.items() if name not in given}
     if kind == INTERACTIVE:
         if old is None:
             properties |= {name: value for name, value in INTERACTIVE_DEFAULTS.items() if name not in given}
-        idle = properties["AUTO_SUSPEND"] or None  # 0 and NULL both mean never
+        auto_suspend = properties["AUTO_SUSPEND"] or None  # 0 and NULL both mean never
         # Lower values are silently raised to the minimum.
-        properties["AUTO_SUSPEND"] = max(idle, INTERACTIVE_MIN_AUTO_SUSPEND) if isinstance(idle, int) else None
+        properties["AUTO_SUSPEND"] = (
+            max(auto_suspend, INTERACTIVE_MIN_AUTO_SUSPEND_SECONDS) if isinstance(auto_suspend, int) else None
+        )
     if kind == SNOWPARK and properties["RESOURCE_CONSTRAINT"] is None:
         properties["RESOURCE_CONSTRAINT"] = "MEMORY_16X"
     if properties["WAREHOUSE_SIZE"] is None:
         properties["WAREHOUSE_SIZE"] = "Medium" if kind == SNOWPARK else "X-Small"
     if kind == STANDARD and properties["GENERATION"] is None:
         properties["GENERATION"] = "1"
-    if old is None and kind == STANDARD and context.enabled(ACCELERATION):
-        properties |= _accelerated(properties, given)
+    if old is None and kind == STANDARD and context.has_feature(ACCELERATION):
+        properties |= _acceleration_defaults(properties, given)
     return properties
 
 
-def _adaptive(properties: Mapping[str, Value], before: Mapping[str, Value]) -> dict[str, Value]:
+def _adaptive_properties(properties: Mapping[str, Value], before: Mapping[str, Value]) -> dict[str, Value]:
     """Return an adaptive warehouse's level and multiplier, by default derived from its earlier size and clusters."""
     size, clusters = before.get("WAREHOUSE_SIZE"), before.get("MAX_CLUSTER_COUNT")
-    level = properties[LEVEL] or size or ADAPTIVE_LEVEL
-    derived = max(clusters, ADAPTIVE_MULTIPLIER) if isinstance(clusters, int) else ADAPTIVE_MULTIPLIER
-    multiplier = derived if properties[MULTIPLIER] is None else properties[MULTIPLIER]
+    level = properties[PERFORMANCE_LEVEL] or size or DEFAULT_PERFORMANCE_LEVEL
+    derived = (
+        max(clusters, DEFAULT_THROUGHPUT_MULTIPLIER) if isinstance(clusters, int) else DEFAULT_THROUGHPUT_MULTIPLIER
+    )
+    multiplier = derived if properties[THROUGHPUT_MULTIPLIER] is None else properties[THROUGHPUT_MULTIPLIER]
     if multiplier == 1:
-        raise errors.invalid_property_value("1", MULTIPLIER)
-    return {LEVEL: level, MULTIPLIER: multiplier}
+        raise errors.invalid_property_value("1", THROUGHPUT_MULTIPLIER)
+    return {PERFORMANCE_LEVEL: level, THROUGHPUT_MULTIPLIER: multiplier}
 
 
-def _accelerated(properties: Mapping[str, Value], given: frozenset[str]) -> dict[str, Value]:
+def _acceleration_defaults(properties: Mapping[str, Value], given: frozenset[str]) -> dict[str, Value]:
     """Enable query acceleration by default for new multi-cluster or generation 2 warehouses, as Snowflake does."""
-    several = properties["MAX_CLUSTER_COUNT"] != 1 or properties["GENERATION"] == "2"
-    if not several or "ENABLE_QUERY_ACCELERATION" in given:
+    eligible = properties["MAX_CLUSTER_COUNT"] != 1 or properties["GENERATION"] == "2"
+    if not eligible or "ENABLE_QUERY_ACCELERATION" in given:
         return {}
     factor = "QUERY_ACCELERATION_MAX_SCALE_FACTOR"
     return {
         "ENABLE_QUERY_ACCELERATION": True,
-        factor: properties[factor] if factor in given else ACCELERATED_FACTOR,
+        factor: properties[factor] if factor in given else AUTO_ACCELERATION_SCALE_FACTOR,
     }
 
 
-def _capped(kind: str, parameters: Mapping[str, Scalar]) -> Mapping[str, Scalar]:
+def _cap_timeout(kind: str, parameters: Mapping[str, Scalar]) -> Mapping[str, Scalar]:
     """Return the parameters with the statement timeout capped for an interactive warehouse."""
     limit = parameters.get(TIMEOUT)
     if kind != INTERACTIVE or not isinstance(limit, int):
         return parameters
-    return {**parameters, TIMEOUT: min(limit or INTERACTIVE_MAX_TIMEOUT, INTERACTIVE_MAX_TIMEOUT)}
+    return {**parameters, TIMEOUT: min(limit or INTERACTIVE_MAX_TIMEOUT_SECONDS, INTERACTIVE_MAX_TIMEOUT_SECONDS)}
 
 
 def _check_combinations(kind: str, properties: Mapping[str, Value]) -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from freehold_devstack.snowflake import errors
 from freehold_devstack.snowflake.catalog import CatalogObject, Scalar, Value
 from freehold_devstack.snowflake.context import Context
-from freehold_devstack.snowflake.grammar import Act
+from freehold_devstack.snowflake.grammar import AlterHandler
 from freehold_devstack.snowflake.parser import Parser
 from freehold_devstack.snowflake.warehouses.kinds import ADAPTIVE, ADAPTIVE_STATES, require_type
 
@@ -29,10 +29,10 @@ def with_state(context: Context, properties: dict[str, Value]) -> dict[str, Valu
 
 def state_of(context: Context, warehouse: CatalogObject) -> str:
     """Return the current state. Emulated warehouses are always idle, so AUTO_SUSPEND counts from the last resume."""
-    state, idle = str(warehouse.properties["STATE"]), warehouse.properties["AUTO_SUSPEND"]
+    state, auto_suspend = str(warehouse.properties["STATE"]), warehouse.properties["AUTO_SUSPEND"]
     started = warehouse.properties["RESUMED_ON"]
-    if state == "STARTED" and isinstance(idle, int) and isinstance(started, int) and idle:
-        return "SUSPENDED" if context.now > started + idle * 1000 else state
+    if state == "STARTED" and isinstance(auto_suspend, int) and isinstance(started, int) and auto_suspend:
+        return "SUSPENDED" if context.now > started + auto_suspend * 1000 else state
     return state
 
 
@@ -43,16 +43,16 @@ def _set_state(context: Context, warehouse: CatalogObject, state: str) -> None:
     context.catalog.update(warehouse, replace(warehouse, properties={**warehouse.properties, **changed}))
 
 
-def _refuse_adaptive(warehouse: CatalogObject) -> None:
+def _reject_adaptive(warehouse: CatalogObject) -> None:
     if warehouse.properties["WAREHOUSE_TYPE"] == ADAPTIVE:
         raise errors.unnumbered("Adaptive warehouses are enabled and disabled instead of resumed and suspended.")
 
 
-def suspend(_parser: Parser) -> Act:
+def suspend(_parser: Parser) -> AlterHandler:
     """Parse SUSPEND. The action raises 090064 if the warehouse is already suspended."""
 
     def act(context: Context, warehouse: CatalogObject) -> None:
-        _refuse_adaptive(warehouse)
+        _reject_adaptive(warehouse)
         if state_of(context, warehouse) == "SUSPENDED":
             raise errors.warehouse_state(warehouse.name, "suspended")
         _set_state(context, warehouse, "SUSPENDED")
@@ -60,12 +60,12 @@ def suspend(_parser: Parser) -> Act:
     return act
 
 
-def resume(parser: Parser) -> Act:
+def resume(parser: Parser) -> AlterHandler:
     """Parse RESUME [IF SUSPENDED]. Without IF SUSPENDED, the action raises 090063 for a started warehouse."""
     if_suspended = parser.accept("IF", "SUSPENDED")
 
     def act(context: Context, warehouse: CatalogObject) -> None:
-        _refuse_adaptive(warehouse)
+        _reject_adaptive(warehouse)
         if state_of(context, warehouse) == "SUSPENDED":
             _set_state(context, warehouse, "STARTED")
         elif not if_suspended:
@@ -74,12 +74,12 @@ def resume(parser: Parser) -> Act:
     return act
 
 
-def abort_all_queries(_parser: Parser) -> Act:
+def abort_all_queries(_parser: Parser) -> AlterHandler:
     """Parse ABORT ALL QUERIES, which aborts the queries running in the warehouse."""
     return lambda context, warehouse: context.aborted.add(warehouse.id)
 
 
-def switch(state: str, _parser: Parser) -> Act:
+def set_adaptive_state(state: str, _parser: Parser) -> AlterHandler:
     """Parse ENABLE or DISABLE, which puts an adaptive warehouse in `state`."""
 
     def act(context: Context, warehouse: CatalogObject) -> None:

@@ -9,27 +9,27 @@ from datetime import datetime
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature
 
-from freehold.cli.doctor.findings import Finding, Findings, Status
-from freehold.cli.doctor.installation import REAPPLY, WEBHOOK, Installation
+from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
+from freehold.cli.doctor.installation import REAPPLY_REMEDY, WEBHOOK, Installation
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
-from freehold.kinds.resource import GroupResource
+from freehold.kinds.resource import ResourceType
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import SECRETS
 from freehold.kube.objects import VALIDATING_WEBHOOK_CONFIGURATIONS as CONFIGURATIONS
-from freehold.resolve import live
+from freehold.resolve import live_getter
 
-_OVERDUE = 0.1
+_RENEWAL_OVERDUE_FRACTION = 0.1
 """Renewal is overdue below this fraction of remaining lifetime. cert-manager renews at one third."""
 
-_POLICIES = tuple(
-    GroupResource(CONFIGURATIONS.group, "v1", plural, kind, namespaced=False)
+_POLICY_TYPES = tuple(
+    ResourceType(CONFIGURATIONS.group, "v1", plural, kind, namespaced=False)
     for plural, kind in (
         ("validatingadmissionpolicies", "ValidatingAdmissionPolicy"),
         ("validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding"),
     )
 )
 
-_PROBE = {
+_PROBE_RESOURCE = {
     "apiVersion": PROVIDER_CONFIG.path.api_version,
     "kind": PROVIDER_CONFIG.kind,
     "metadata": {"generateName": "freehold-doctor-"},
@@ -46,27 +46,29 @@ _PROBE = {
 """
 
 
-async def certificates(installation: Installation) -> Findings:
+async def check_certificates(installation: Installation) -> Findings:
     """Check that the webhook has a valid certificate from a CA that the API server trusts."""
     if WEBHOOK not in installation.deployments:
         return
-    namespace, name = installation.namespace, _secret(installation)
+    namespace, name = installation.namespace, _certificate_secret_name(installation)
     remedy = (
         f"with cert-manager, see kubectl -n {namespace} describe certificates; self-managed, see "
-        f"{installation.logs(WEBHOOK)}; with your own, renew Secret {name} and certificates.caBundle"
+        f"{installation.logs_command(WEBHOOK)}; with your own, renew Secret {name} and certificates.caBundle"
     )
-    secret = await live(installation.kube)(SECRETS, namespace, name)
-    chain = _parsed((secret.raw.get("data") or {}).get("tls.crt", "") if secret else "")
+    secret = await live_getter(installation.kube)(SECRETS, namespace, name)
+    chain = _parse_certificates((secret.raw.get("data") or {}).get("tls.crt", "") if secret else "")
     if not chain:
-        yield Finding(Status.ERROR, f"Secret {namespace}/{name} holds no certificate", remedy)
+        yield Finding(FindingStatus.ERROR, f"Secret {namespace}/{name} holds no certificate", remedy)
         return
-    for status, message in judge(chain, await _bundle(installation) or (), installation.kube.server_time):
-        yield Finding(status, message, "" if status is Status.OK else remedy)
+    for status, message in evaluate_certificate(
+        chain, await _read_ca_bundle(installation) or (), installation.kube.server_time
+    ):
+        yield Finding(status, message, "" if status is FindingStatus.OK else remedy)
 
 
-def judge(
+def evaluate_certificate(
     chain: Sequence[x509.Certificate], bundle: Sequence[x509.Certificate], now: datetime
-) -> Iterator[tuple[Status, str]]:
+) -> Iterator[tuple[FindingStatus, str]]:
     """Check the validity period and the issuer of a certificate.
 
     Args:
@@ -74,50 +76,52 @@ def judge(
         bundle: CAs that the API server trusts. An empty bundle is reported by `check_webhook`.
         now: Current time of the API server.
     """
-    yield _validity("the serving certificate", chain[0], now)
-    if trusted := [root for root in bundle if any(_issued(each, root) for each in chain)]:
-        yield _validity("its authority", max(trusted, key=lambda root: root.not_valid_after_utc), now)
+    yield _check_validity("the serving certificate", chain[0], now)
+    if trusted := [root for root in bundle if any(_is_issued_by(each, root) for each in chain)]:
+        yield _check_validity("its authority", max(trusted, key=lambda root: root.not_valid_after_utc), now)
     elif bundle:
-        yield Status.ERROR, "no authority in the webhook's caBundle has issued it"
+        yield FindingStatus.ERROR, "no authority in the webhook's caBundle has issued it"
 
 
-async def webhook(installation: Installation) -> Findings:
+async def check_webhook(installation: Installation) -> Findings:
     """Check that the webhook is registered, trusted and reachable from the API server."""
     name = f"{CONFIGURATIONS.kind} {installation.name}"
     if WEBHOOK not in installation.deployments:
         message = "there is no webhook: a second owner is reported by a condition, not refused by kubectl apply"
-        yield Finding(Status.WARNING, message, "set webhook.enabled=true")
-    elif (bundle := await _bundle(installation)) is None:
-        yield Finding(Status.ERROR, f"{name} is missing", REAPPLY)
+        yield Finding(FindingStatus.WARNING, message, "set webhook.enabled=true")
+    elif (bundle := await _read_ca_bundle(installation)) is None:
+        yield Finding(FindingStatus.ERROR, f"{name} is missing", REAPPLY_REMEDY)
     elif not bundle:
         remedy = "check that cert-manager's cainjector runs; with your own certificate, set certificates.caBundle"
-        yield Finding(Status.ERROR, f"no CA is injected into {name}", remedy)
-    elif await _answers(installation):
-        yield Finding(Status.OK, "the CA is injected, and the webhook answered a dry run")
+        yield Finding(FindingStatus.ERROR, f"no CA is injected into {name}", remedy)
+    elif await _webhook_responds(installation):
+        yield Finding(FindingStatus.OK, "the CA is injected, and the webhook answered a dry run")
     else:
         remedy = (
-            f"see {installation.logs(WEBHOOK)}, and check that no firewall or NetworkPolicy keeps the API server from "
+            f"see {installation.logs_command(WEBHOOK)}, and check that no firewall or NetworkPolicy keeps the API server from "
             "port 9443 of its pods"
         )
-        yield Finding(Status.ERROR, "the API server gets no answer from the webhook", remedy)
+        yield Finding(FindingStatus.ERROR, "the API server gets no answer from the webhook", remedy)
 
 
-async def policies(installation: Installation) -> Findings:
+async def check_policies(installation: Installation) -> Findings:
     """Check that the admission policies exist that prevent others from writing claims, verified accounts and Leases."""
-    get = live(installation.kube)
+    get = live_getter(installation.kube)
     names = [f"{installation.name}-{each}" for each in ("claims", "accounts", "leases")]
-    if missing := [f"{path.kind} {name}" for name in names for path in _POLICIES if not await get(path, "", name)]:
-        harm = "ownership could be forged, or the controllers stopped"
-        yield Finding(Status.ERROR, f"missing, so that {harm}: {', '.join(missing)}", REAPPLY)
+    if missing := [f"{path.kind} {name}" for name in names for path in _POLICY_TYPES if not await get(path, "", name)]:
+        risk = "ownership could be forged, or the controllers stopped"
+        yield Finding(FindingStatus.ERROR, f"missing, so that {risk}: {', '.join(missing)}", REAPPLY_REMEDY)
     else:
-        yield Finding(Status.OK, "admission policies guard claims, verified accounts and the controllers' Leases")
+        yield Finding(
+            FindingStatus.OK, "admission policies guard claims, verified accounts and the controllers' Leases"
+        )
 
 
-async def _answers(installation: Installation) -> bool:
+async def _webhook_responds(installation: Installation) -> bool:
     # Strict admission excludes the release namespace, so prefer another one.
-    namespace = min(installation.option("watch-namespaces") or ["default"], key=installation.namespace.__eq__)
+    namespace = min(installation.flag_values("watch-namespaces") or ["default"], key=installation.namespace.__eq__)
     try:
-        await installation.kube.create(PROVIDER_CONFIG.path, _PROBE, namespace, dry_run=True)
+        await installation.kube.create(PROVIDER_CONFIG.path, _PROBE_RESOURCE, namespace, dry_run=True)
     except ApiError as error:
         if 'webhook "admission.freehold.dev"' not in error.message:
             raise
@@ -125,28 +129,28 @@ async def _answers(installation: Installation) -> bool:
     return False
 
 
-def _secret(installation: Installation) -> str:
-    if own := installation.option("self-managed-secret"):
-        return own[0].partition("/")[2]
-    volumes = {each["name"]: each for each in installation.pod(WEBHOOK)["volumes"]}
+def _certificate_secret_name(installation: Installation) -> str:
+    if self_managed := installation.flag_values("self-managed-secret"):
+        return self_managed[0].partition("/")[2]
+    volumes = {each["name"]: each for each in installation.pod_spec(WEBHOOK)["volumes"]}
     return str(volumes["certificates"]["secret"]["secretName"])
 
 
-async def _bundle(installation: Installation) -> Sequence[x509.Certificate] | None:
+async def _read_ca_bundle(installation: Installation) -> Sequence[x509.Certificate] | None:
     """Return the caBundle of the webhook configuration, or None if no webhook is registered."""
-    found = await live(installation.kube)(CONFIGURATIONS, "", installation.name)
-    webhooks = found.raw.get("webhooks") if found else None
-    return _parsed(webhooks[0]["clientConfig"].get("caBundle", "")) if webhooks else None
+    configuration = await live_getter(installation.kube)(CONFIGURATIONS, "", installation.name)
+    webhooks = configuration.raw.get("webhooks") if configuration else None
+    return _parse_certificates(webhooks[0]["clientConfig"].get("caBundle", "")) if webhooks else None
 
 
-def _parsed(encoded: str) -> Sequence[x509.Certificate]:
+def _parse_certificates(encoded: str) -> Sequence[x509.Certificate]:
     try:
         return x509.load_pem_x509_certificates(base64.b64decode(encoded))
     except ValueError:
         return ()
 
 
-def _issued(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
+def _is_issued_by(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
     try:
         certificate.verify_directly_issued_by(issuer)
     except (ValueError, TypeError, InvalidSignature):
@@ -154,12 +158,12 @@ def _issued(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
     return True
 
 
-def _validity(what: str, certificate: x509.Certificate, now: datetime) -> tuple[Status, str]:
+def _check_validity(label: str, certificate: x509.Certificate, now: datetime) -> tuple[FindingStatus, str]:
     begin, end = certificate.not_valid_before_utc, certificate.not_valid_after_utc
     if now > end:
-        return Status.ERROR, f"{what} expired on {end:%Y-%m-%d %H:%M} UTC"
+        return FindingStatus.ERROR, f"{label} expired on {end:%Y-%m-%d %H:%M} UTC"
     if now < begin:
-        return Status.ERROR, f"{what} is not valid before {begin:%Y-%m-%d %H:%M} UTC"
-    if end - now < (end - begin) * _OVERDUE:
-        return Status.WARNING, f"{what} expires on {end:%Y-%m-%d %H:%M} UTC and has not been renewed"
-    return Status.OK, f"{what} is valid until {end:%Y-%m-%d}"
+        return FindingStatus.ERROR, f"{label} is not valid before {begin:%Y-%m-%d %H:%M} UTC"
+    if end - now < (end - begin) * _RENEWAL_OVERDUE_FRACTION:
+        return FindingStatus.WARNING, f"{label} expires on {end:%Y-%m-%d %H:%M} UTC and has not been renewed"
+    return FindingStatus.OK, f"{label} is valid until {end:%Y-%m-%d}"

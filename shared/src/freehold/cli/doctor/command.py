@@ -14,19 +14,24 @@ from rich.table import Table
 from rich.text import Text
 
 from freehold.cli import console
-from freehold.cli.cluster import Context, ask
+from freehold.cli.cluster import ContextOption, run_in_cluster
 from freehold.cli.doctor import admission, chart, members, resources
-from freehold.cli.doctor.findings import Finding, Findings, Status
-from freehold.cli.doctor.installation import Installation, installations
-from freehold.kube.client import Kube
+from freehold.cli.doctor.findings import Finding, Findings, FindingStatus
+from freehold.cli.doctor.installation import Installation, find_installations
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden
-from freehold.resolve import describe
+from freehold.resolve import format_validation_error
 
 Check = Callable[[Installation], Findings]
-Report = Mapping[str, Sequence[Finding]]
+DoctorReport = Mapping[str, Sequence[Finding]]
 """Findings by check name."""
 
-_STYLES = {Status.OK: "green", Status.WARNING: "yellow", Status.ERROR: "bold red", Status.UNKNOWN: "magenta"}
+_STYLES = {
+    FindingStatus.OK: "green",
+    FindingStatus.WARNING: "yellow",
+    FindingStatus.ERROR: "bold red",
+    FindingStatus.UNKNOWN: "magenta",
+}
 
 
 def doctor(
@@ -36,75 +41,85 @@ def doctor(
     provider: Annotated[
         str | None, typer.Option(metavar="NAMESPACE/NAME", help="Check the privileges of this ProviderConfig alone.")
     ] = None,
-    output: console.Output = console.Format.TABLE,
-    context: Context = None,
+    output: console.OutputOption = console.OutputFormat.TABLE,
+    context: ContextOption = None,
 ) -> None:
     """Check a live installation, and say what to do about whatever is wrong.
 
     Nothing is changed. Exits with 1 when a check finds an error, and with 2 when no installation can be reached.
     """
     checks: Mapping[str, Check] = {
-        "deployments": chart.deployments,
-        "crds": chart.definitions,
-        "rbac": chart.permissions,
-        "certificates": admission.certificates,
-        "webhook": admission.webhook,
-        "policies": admission.policies,
-        "leases": members.leases,
-        "clock": members.clocks,
-        "providers": resources.providers,
-        "privileges": partial(_privileges, only=provider),
-        "resources": resources.resources,
-        "claims": resources.claims,
+        "deployments": chart.check_deployments,
+        "crds": chart.check_crds,
+        "rbac": chart.check_rbac,
+        "certificates": admission.check_certificates,
+        "webhook": admission.check_webhook,
+        "policies": admission.check_policies,
+        "leases": members.check_leases,
+        "clock": members.check_clocks,
+        "providers": resources.check_providers,
+        "privileges": partial(_check_privileges_if_available, provider=provider),
+        "resources": resources.check_resources,
+        "claims": resources.check_claims,
     }
 
-    async def question(kube: Kube) -> tuple[Installation, Report]:
-        found = _the_one(await installations(kube, namespace))
-        return found, {name: await _run(name, check, found) for name, check in checks.items()}
+    async def run_checks(kube: KubeClient) -> tuple[Installation, DoctorReport]:
+        target = _single_installation(await find_installations(kube, namespace))
+        return target, {name: await _run_check(name, check, target) for name, check in checks.items()}
 
-    installation, report = ask(question, context)
+    installation, report = run_in_cluster(run_checks, context)
     counts = Counter(each.status for findings in report.values() for each in findings)
-    if output is console.Format.JSON:
-        console.json({"healthy": not counts[Status.ERROR], **_document(installation, report)})
+    if output is console.OutputFormat.JSON:
+        console.print_json({"healthy": not counts[FindingStatus.ERROR], **_report_to_json(installation, report)})
     else:
-        _show(installation, report, counts)
-    raise typer.Exit(console.FAILED if counts[Status.ERROR] else 0)
+        _print_report(installation, report, counts)
+    raise typer.Exit(console.EXIT_FAILURE if counts[FindingStatus.ERROR] else 0)
 
 
-def _the_one(found: Sequence[Installation]) -> Installation:
-    if not found:
-        raise console.fail("no Deployment of Freehold was found: name another --namespace or --context", console.USAGE)
-    if len(found) > 1:
-        where = ", ".join(each.namespace for each in found)
-        raise console.fail(f"Freehold is installed in {where}: choose one with --namespace", console.USAGE)
-    return found[0]
+def _single_installation(candidates: Sequence[Installation]) -> Installation:
+    if not candidates:
+        raise console.fail(
+            "no Deployment of Freehold was found: name another --namespace or --context", console.EXIT_USAGE
+        )
+    if len(candidates) > 1:
+        namespaces = ", ".join(each.namespace for each in candidates)
+        raise console.fail(f"Freehold is installed in {namespaces}: choose one with --namespace", console.EXIT_USAGE)
+    return candidates[0]
 
 
-async def _run(name: str, check: Check, installation: Installation) -> Sequence[Finding]:
+async def _run_check(name: str, check: Check, installation: Installation) -> Sequence[Finding]:
     """Run one check. A check that cannot run yields an UNKNOWN finding, so the other checks continue."""
     try:
         with console.err.status(f"checking {name}"):
             return [each async for each in check(installation)]
     except ApiError as error:
         remedy = "run this as a cluster administrator" if isinstance(error, Forbidden) else "fix the errors, try again"
-        return [Finding(Status.UNKNOWN, f"not checked: {error}", remedy)]
+        return [Finding(FindingStatus.UNKNOWN, f"not checked: {error}", remedy)]
     except ValidationError as error:
-        return [Finding(Status.UNKNOWN, f"not checked: {describe(error)}", "use the installation's version")]
+        return [
+            Finding(
+                FindingStatus.UNKNOWN,
+                f"not checked: {format_validation_error(error)}",
+                "use the installation's version",
+            )
+        ]
 
 
-async def _privileges(installation: Installation, only: str | None) -> Findings:
+async def _check_privileges_if_available(installation: Installation, provider: str | None) -> Findings:
     try:
         # The Snowflake driver is an optional dependency of the CLI.
-        from freehold.cli.doctor.privileges import privileges  # noqa: PLC0415
+        from freehold.cli.doctor.privileges import check_privileges  # noqa: PLC0415
     except ImportError:
-        yield Finding(Status.UNKNOWN, "Snowflake's driver is missing", "install this command with the extra snowflake")
+        yield Finding(
+            FindingStatus.UNKNOWN, "Snowflake's driver is missing", "install this command with the extra snowflake"
+        )
         return
-    async for each in privileges(installation, only):
+    async for each in check_privileges(installation, provider):
         yield each
 
 
-def _document(installation: Installation, report: Report) -> Mapping[str, Any]:
-    containers = {each: installation.pod(each)["containers"][0] for each in installation.deployments}
+def _report_to_json(installation: Installation, report: DoctorReport) -> Mapping[str, Any]:
+    containers = {each: installation.pod_spec(each)["containers"][0] for each in installation.deployments}
     return {
         "time": installation.kube.server_time,
         "namespace": installation.namespace,
@@ -116,7 +131,7 @@ def _document(installation: Installation, report: Report) -> Mapping[str, Any]:
     }
 
 
-def _show(installation: Installation, report: Report, counts: Mapping[Status, int]) -> None:
+def _print_report(installation: Installation, report: DoctorReport, counts: Mapping[FindingStatus, int]) -> None:
     table = Table.grid(padding=(0, 2))
     table.add_column(style="bold", no_wrap=True)
     table.add_column(no_wrap=True)
@@ -124,13 +139,15 @@ def _show(installation: Installation, report: Report, counts: Mapping[Status, in
     for check, findings in report.items():
         for index, each in enumerate(findings):
             table.add_row(
-                "" if index else check, Text(each.status, _STYLES[each.status]), Text(console.printable(each.message))
+                "" if index else check,
+                Text(each.status, _STYLES[each.status]),
+                Text(console.escape_unprintable(each.message)),
             )
             if each.remedy:
-                table.add_row("", "", Text(f"→ {console.printable(each.remedy)}", "cyan"))
+                table.add_row("", "", Text(f"→ {console.escape_unprintable(each.remedy)}", "cyan"))
     console.out.print(Text(f"Freehold {installation.version} in namespace {installation.namespace}\n", "bold"))
     console.out.print(table, soft_wrap=False)
     console.out.line()
     console.out.print(
-        Text(", ").join(Text(f"{each}: {counts[each]}", _STYLES[each]) for each in Status if counts[each])
+        Text(", ").join(Text(f"{each}: {counts[each]}", _STYLES[each]) for each in FindingStatus if counts[each])
     )

@@ -4,10 +4,10 @@ from collections.abc import AsyncIterator, Collection
 from dataclasses import dataclass
 from enum import StrEnum
 
-_NAMED = 5
+_MAX_LISTED_NAMES = 5
 
 
-class Status(StrEnum):
+class FindingStatus(StrEnum):
     """Severity of a finding."""
 
     OK = "ok"
@@ -21,7 +21,7 @@ class Status(StrEnum):
 class Finding:
     """One result of a doctor check. `remedy` is empty if there is nothing to fix."""
 
-    status: Status
+    status: FindingStatus
     message: str
     remedy: str = ""
 
@@ -29,7 +29,7 @@ class Finding:
 Findings = AsyncIterator[Finding]
 
 
-def some(names: Collection[str]) -> str:
+def summarize_names(names: Collection[str]) -> str:
     """Join the first few names in sorted order and append the number of remaining ones."""
-    more = f" and {len(names) - _NAMED:,} more" if len(names) > _NAMED else ""
-    return ", ".join(sorted(names)[:_NAMED]) + more
+    more = f" and {len(names) - _MAX_LISTED_NAMES:,} more" if len(names) > _MAX_LISTED_NAMES else ""
+    return ", ".join(sorted(names)[:_MAX_LISTED_NAMES]) + more

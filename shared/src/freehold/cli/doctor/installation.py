@@ -10,21 +10,21 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from freehold.kinds.kind import Domain
-from freehold.kinds.resource import GroupResource
-from freehold.kinds.resources import DECLARED
-from freehold.kinds.utility.declaration import Declared
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kinds.resources import DECLARED_KINDS
+from freehold.kinds.utility.declaration import DeclaredKind
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
 
-DEPLOYMENTS = GroupResource("apps", "v1", "deployments", "Deployment")
+DEPLOYMENTS = ResourceType("apps", "v1", "deployments", "Deployment")
 
 WEBHOOK = "webhook"
-EMULATOR = "freehold.dev/emulator"
+EMULATOR_LABEL = "freehold.dev/emulator"
 """Label on the objects of the chart's Snowflake emulator."""
-VERSION = "app.kubernetes.io/version"
-REAPPLY = "apply the chart again: helm upgrade, or a sync of your GitOps tool"
+VERSION_LABEL = "app.kubernetes.io/version"
+REAPPLY_REMEDY = "apply the chart again: helm upgrade, or a sync of your GitOps tool"
 
-_COMPONENT = "app.kubernetes.io/component"
+_COMPONENT_LABEL = "app.kubernetes.io/component"
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,15 +36,15 @@ class Installation:
         deployments: Deployments by component.
     """
 
-    kube: Kube
+    kube: KubeClient
     namespace: str
     name: str
     deployments: Mapping[str, Object]
-    _resources: dict[GroupResource, Sequence[Object]] = field(default_factory=dict)
+    _resources: dict[ResourceType, Sequence[Object]] = field(default_factory=dict)
 
     @property
     def version(self) -> str:
-        return next(iter(self.deployments.values())).labels.get(VERSION, "")
+        return next(iter(self.deployments.values())).labels.get(VERSION_LABEL, "")
 
     @property
     def domains(self) -> Sequence[Domain]:
@@ -52,42 +52,46 @@ class Installation:
         return [each for each in Domain if each.value in self.deployments]
 
     @property
-    def enabled(self) -> Sequence[Declared]:
+    def enabled_kinds(self) -> Sequence[DeclaredKind]:
         """The kinds that this installation reconciles."""
-        disabled, domains = self.option("disabled-kinds"), self.domains
-        return [each for each in DECLARED.values() if each.domain in domains and each.name not in disabled]
+        disabled, domains = self.flag_values("disabled-kinds"), self.domains
+        return [each for each in DECLARED_KINDS.values() if each.domain in domains and each.name not in disabled]
 
-    def pod(self, component: str) -> Mapping[str, Any]:
+    def pod_spec(self, component: str) -> Mapping[str, Any]:
         """Return the pod spec of a component."""
         return dict(self.deployments[component].spec["template"]["spec"])
 
-    def option(self, name: str) -> Sequence[str]:
+    def flag_values(self, name: str) -> Sequence[str]:
         """Return the comma-separated values of a container flag. Empty if the flag is not set."""
-        arguments = (each for part in self.deployments for each in self.pod(part)["containers"][0].get("args", ()))
-        given = dict(each.partition("=")[::2] for each in arguments)
-        return [each for each in given.get(f"--{name}", "").split(",") if each]
+        arguments = (
+            each for component in self.deployments for each in self.pod_spec(component)["containers"][0].get("args", ())
+        )
+        flags = dict(each.partition("=")[::2] for each in arguments)
+        return [each for each in flags.get(f"--{name}", "").split(",") if each]
 
-    def covers(self, namespace: str) -> bool:
+    def watches_namespace(self, namespace: str) -> bool:
         """Return True if the namespace is watched. Cluster-scoped resources (empty namespace) always are."""
-        watched = self.option("watch-namespaces")
+        watched = self.flag_values("watch-namespaces")
         return not watched or not namespace or namespace in watched
 
-    async def resources(self, path: GroupResource) -> Sequence[Object]:
+    async def list_resources(self, path: ResourceType) -> Sequence[Object]:
         """Return the watched resources of a type. The list is read once and cached."""
         if path not in self._resources:
-            self._resources[path] = [each for each in await self.kube.list_all(path) if self.covers(each.namespace)]
+            self._resources[path] = [
+                each for each in await self.kube.list_all(path) if self.watches_namespace(each.namespace)
+            ]
         return self._resources[path]
 
-    def logs(self, component: str) -> str:
+    def logs_command(self, component: str) -> str:
         """Return the kubectl command that prints the logs of a component."""
         return f"kubectl -n {self.namespace} logs deployment/{self.name}-{component}"
 
 
-async def installations(kube: Kube, namespace: str | None) -> Sequence[Installation]:
+async def find_installations(kube: KubeClient, namespace: str | None) -> Sequence[Installation]:
     """Return the installations in a namespace, or in all namespaces if it is None."""
     releases: dict[tuple[str, str], dict[str, Object]] = {}
-    ours = f"app.kubernetes.io/name=freehold,{_COMPONENT},!{EMULATOR}"
-    for each in await kube.list_all(DEPLOYMENTS, namespace, label_selector=ours):
-        component = each.labels[_COMPONENT]
+    selector = f"app.kubernetes.io/name=freehold,{_COMPONENT_LABEL},!{EMULATOR_LABEL}"
+    for each in await kube.list_all(DEPLOYMENTS, namespace, label_selector=selector):
+        component = each.labels[_COMPONENT_LABEL]
         releases.setdefault((each.namespace, each.name.removesuffix(f"-{component}")), {})[component] = each
     return [Installation(kube, *release, deployments) for release, deployments in releases.items()]

@@ -4,65 +4,71 @@ from __future__ import annotations
 
 from freehold.claim_rules import Liveness
 from freehold.claim_store import ClaimStore
-from freehold.cli.cluster import Snapshot
-from freehold.cli.doctor.findings import Finding, Findings, Status, some
+from freehold.cli.cluster import ListCache
+from freehold.cli.doctor.findings import Finding, Findings, FindingStatus, summarize_names
 from freehold.cli.doctor.installation import Installation
-from freehold.cli.register import judged, search
+from freehold.cli.register import search_claims, with_liveness
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.kind import Domain
-from freehold.kinds.resource import GroupResource
-from freehold.kube.conditions import conditions_of
+from freehold.kinds.resource import ResourceType
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 
 
-def unready(resource: Object) -> tuple[str, str] | None:
+def not_ready_reason(resource: Object) -> tuple[str, str] | None:
     """Return the reason and message if a resource is not Ready at its current generation, or None."""
-    ready = next((each for each in conditions_of(resource) if each.type == "Ready"), None)
+    ready = next((each for each in get_conditions(resource) if each.type == "Ready"), None)
     if ready is None or ready.observed_generation != resource.generation:
         return "not reconciled", "no controller has reported on its present spec"
     return None if ready.status == "True" else (ready.reason, ready.message)
 
 
-async def providers(installation: Installation) -> Findings:
+async def check_providers(installation: Installation) -> Findings:
     """Check that each ProviderConfig is Ready. Its status reflects the network and identity of the controllers."""
     if Domain.ACCOUNT not in installation.domains:
         return
-    configs = await installation.resources(PROVIDER_CONFIG.path)
+    configs = await installation.list_resources(PROVIDER_CONFIG.path)
     if not configs:
-        yield Finding(Status.WARNING, "there is no ProviderConfig yet", "apply one, as docs/install.md shows")
-    for each in configs:
-        name, status = f"{each.namespace}/{each.name}", each.status
-        if why := unready(each):
-            yield Finding(Status.ERROR, ": ".join((name, *why)), _describe(PROVIDER_CONFIG.path, each))
+        yield Finding(FindingStatus.WARNING, "there is no ProviderConfig yet", "apply one, as docs/install.md shows")
+    for config in configs:
+        name, status = f"{config.namespace}/{config.name}", config.status
+        if problem := not_ready_reason(config):
+            yield Finding(
+                FindingStatus.ERROR, ": ".join((name, *problem)), _describe_command(PROVIDER_CONFIG.path, config)
+            )
         else:
-            who = f"{status.get('user')} with role {status.get('role')}"
-            yield Finding(Status.OK, f"{name} logs in to {status['account']['name']} as {who}")
+            principal = f"{status.get('user')} with role {status.get('role')}"
+            yield Finding(FindingStatus.OK, f"{name} logs in to {status['account']['name']} as {principal}")
 
 
-async def resources(installation: Installation) -> Findings:
+async def check_resources(installation: Installation) -> Findings:
     """Report unready resources by kind and reason. This includes missing privileges on databases and schemas."""
     ready = 0
-    for kind in installation.enabled:
+    for kind in installation.enabled_kinds:
         path = kind.resource.path
         by_reason: dict[str, list[Object]] = {}
-        for each in await installation.resources(path):
-            if why := unready(each):
-                by_reason.setdefault(why[0], []).append(each)
+        for each in await installation.list_resources(path):
+            if problem := not_ready_reason(each):
+                by_reason.setdefault(problem[0], []).append(each)
             else:
                 ready += 1
-        for reason, found in by_reason.items():
-            names = some([f"{each.namespace}/{each.name}".lstrip("/") for each in found])
-            yield Finding(Status.WARNING, f"{kind.name}, {reason}: {names}", _describe(path, found[0]))
-    yield Finding(Status.OK, f"{ready:,} Ready")
+        for reason, affected in by_reason.items():
+            names = summarize_names([f"{each.namespace}/{each.name}".lstrip("/") for each in affected])
+            yield Finding(
+                FindingStatus.WARNING, f"{kind.name}, {reason}: {names}", _describe_command(path, affected[0])
+            )
+    yield Finding(FindingStatus.OK, f"{ready:,} Ready")
 
 
-async def claims(installation: Installation) -> Findings:
+async def check_claims(installation: Installation) -> Findings:
     """Report claims whose holder is deleted or unknown, or whose last statement has an unknown outcome."""
-    store = ClaimStore(installation.kube, get=Snapshot(installation.kube).get)
-    entries = await judged(store, await search(store, lambda spec: installation.covers(spec.holder.namespace)))
-    doubts = (
+    store = ClaimStore(installation.kube, get=ListCache(installation.kube).get)
+    entries = await with_liveness(
+        store, await search_claims(store, lambda spec: installation.watches_namespace(spec.holder.namespace))
+    )
+    problems = (
         (
-            [each for each in entries if each.liveness is Liveness.FREE and each.claim.spec.telling],
+            [each for each in entries if each.liveness is Liveness.FREE and each.claim.spec.may_own_object],
             "owned by a resource that is gone",
             "apply the resource again to keep the object, or give it up with freehold claims release",
         ),
@@ -72,17 +78,21 @@ async def claims(installation: Installation) -> Findings:
             "freehold claims list --liveness unknown",
         ),
         (
-            [each for each in entries if each.claim.spec.unsettled],
+            [each for each in entries if each.claim.spec.in_flight],
             "a statement is under way or its outcome unknown",
             "if this stays, describe the resource that freehold claims show names",
         ),
     )
-    for found, what, remedy in doubts:
-        if found:
-            yield Finding(Status.WARNING, f"{what}: {some([each.claim.spec.identity.fqn for each in found])}", remedy)
-    yield Finding(Status.OK, f"{sum(each.liveness is Liveness.LIVE for each in entries):,} with a live holder")
+    for affected, message, remedy in problems:
+        if affected:
+            yield Finding(
+                FindingStatus.WARNING,
+                f"{message}: {summarize_names([each.claim.spec.identity.fqn for each in affected])}",
+                remedy,
+            )
+    yield Finding(FindingStatus.OK, f"{sum(each.liveness is Liveness.LIVE for each in entries):,} with a live holder")
 
 
-def _describe(path: GroupResource, resource: Object) -> str:
-    where = f" -n {resource.namespace}" if resource.namespace else ""
-    return f"kubectl{where} describe {path.definition} {resource.name}"
+def _describe_command(path: ResourceType, resource: Object) -> str:
+    namespace_flag = f" -n {resource.namespace}" if resource.namespace else ""
+    return f"kubectl{namespace_flag} describe {path.crd_name} {resource.name}"

@@ -12,15 +12,15 @@ from freehold.kinds.secret_inputs import SecretKeyReference
 from freehold.kube.errors import ApiError
 from freehold.kube.objects import SECRETS
 from freehold.login_policy import LoginPolicy
-from freehold.resolve import Get, Provider
+from freehold.resolve import Provider, ResourceGetter
 from freehold.snowflake.credentials import KeyPair
 from freehold.snowflake.errors import ConfigurationError
-from freehold.snowflake.settings import ConnectionSettings, settings_from
+from freehold.snowflake.settings import ConnectionSettings, build_connection_settings
 
-USER, ROLE = "SNOWFLAKE_USER", "SNOWFLAKE_ROLE"
+USER_VARIABLE, ROLE_VARIABLE = "SNOWFLAKE_USER", "SNOWFLAKE_ROLE"
 """Environment variables that override the user and role. Snowflake CLI uses the same names."""
 
-_CREDENTIALS = {
+_CREDENTIAL_VARIABLES = {
     "SNOWFLAKE_PRIVATE_KEY_RAW": "KeyPair",
     "SNOWFLAKE_TOKEN": "ProgrammaticAccessToken",
     "SNOWFLAKE_PASSWORD": "UsernamePassword",
@@ -29,7 +29,7 @@ _CREDENTIALS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Login:
+class PlanLogin:
     """Connection settings for planning, and the identity that the controllers would use.
 
     Attributes:
@@ -45,7 +45,7 @@ class Login:
 
 
 @dataclass(frozen=True, slots=True)
-class Access:
+class LoginResolver:
     """Builds the logins for a plan.
 
     Attributes:
@@ -54,11 +54,11 @@ class Access:
         environment: Environment variables, which may override the user of the ProviderConfig.
     """
 
-    get: Get
+    get: ResourceGetter
     policy: LoginPolicy
     environment: Mapping[str, str] = field(repr=False)
 
-    async def login(self, provider: Provider, use_role: str | None) -> Login:
+    async def resolve(self, provider: Provider, use_role: str | None) -> PlanLogin:
         """Return the login for a resource, given its verified ProviderConfig and its useRole.
 
         Raises:
@@ -66,11 +66,11 @@ class Access:
             ApiError: An API request failed.
         """
         namespace, name = provider.namespace, provider.name
-        found = await self.get(PROVIDER_CONFIG.path, namespace, name)
-        status = found.status if found else {}
-        working = use_role or provider.spec.role or str(status.get("role") or "")
-        spec, secret = await self._credential(provider)
-        settings = settings_from(
+        config = await self.get(PROVIDER_CONFIG.path, namespace, name)
+        status = config.status if config else {}
+        owner_role = use_role or provider.spec.role or str(status.get("role") or "")
+        spec, secret = await self._spec_and_secret(provider)
+        settings = build_connection_settings(
             spec,
             namespace=namespace,
             name=name,
@@ -79,46 +79,46 @@ class Access:
             account_key=provider.account.key if provider.account else None,
         )
         credential = settings.credential
-        key = credential.fingerprint if isinstance(credential, KeyPair) else None
-        return Login(
-            settings.acting_as(self.environment.get(ROLE) or working or None),
-            working,
+        fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
+        return PlanLogin(
+            settings.with_role(self.environment.get(ROLE_VARIABLE) or owner_role or None),
+            owner_role,
             str(status.get("user") or ""),
-            "" if USER in self.environment else key,
+            "" if USER_VARIABLE in self.environment else fingerprint,
         )
 
-    async def secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:
+    async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:
         """Return the decoded data of a Secret, or None if it does not exist.
 
         Raises:
             ConfigurationError: The user cannot read the Secret.
         """
         try:
-            found = await self.get(SECRETS, namespace, name)
+            secret = await self.get(SECRETS, namespace, name)
         except ApiError as error:
             raise ConfigurationError(
                 f"Secret {namespace}/{name} can't be read: {error.message}. Ask for that right, or log in yourself by "
-                f"{USER} and one of {', '.join(_CREDENTIALS)}"
+                f"{USER_VARIABLE} and one of {', '.join(_CREDENTIAL_VARIABLES)}"
             ) from error
-        values = found.raw.get("data") or {} if found else None
+        values = secret.raw.get("data") or {} if secret else None
         return None if values is None else {key: base64.b64decode(value) for key, value in values.items()}
 
-    async def _credential(self, provider: Provider) -> tuple[ProviderConfigSpec, Mapping[str, bytes] | None]:
-        user = self.environment.get(USER)
+    async def _spec_and_secret(self, provider: Provider) -> tuple[ProviderConfigSpec, Mapping[str, bytes] | None]:
+        user = self.environment.get(USER_VARIABLE)
         if user is None:
             name = secret_name(provider.spec.model_dump(by_alias=True, exclude_none=True))
-            return provider.spec, await self.secret(provider.namespace, name) if name else None
-        variable = next((each for each in _CREDENTIALS if self.environment.get(each)), None)
+            return provider.spec, await self.read_secret(provider.namespace, name) if name else None
+        variable = next((each for each in _CREDENTIAL_VARIABLES if self.environment.get(each)), None)
         if variable is None:
             raise ConfigurationError(
-                f"{USER} is set, but none of {', '.join(_CREDENTIALS)}: set what {user} logs in with"
+                f"{USER_VARIABLE} is set, but none of {', '.join(_CREDENTIAL_VARIABLES)}: set what {user} logs in with"
             )
         reference = SecretKeyReference(name="environment", key=variable)
-        own = {
+        overrides = {
             "user": user,
-            "authentication_type": _CREDENTIALS[variable],
+            "authentication_type": _CREDENTIAL_VARIABLES[variable],
             "credentials": Credentials(secret_ref=reference),
             "oauth": None,
             "workload_identity": None,
         }
-        return provider.spec.model_copy(update=own), {variable: self.environment[variable].encode()}
+        return provider.spec.model_copy(update=overrides), {variable: self.environment[variable].encode()}

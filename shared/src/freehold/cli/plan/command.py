@@ -12,30 +12,30 @@ import typer
 from typer.core import TyperCommand
 
 from freehold.cli import console
-from freehold.cli.cluster import Context, ask
-from freehold.cli.console import FAILED, USAGE
-from freehold.cli.manifests import ManifestError, load
+from freehold.cli.cluster import ContextOption, run_in_cluster
+from freehold.cli.console import EXIT_FAILURE, EXIT_USAGE
+from freehold.cli.manifests import ManifestError, load_manifests
 from freehold.cli.plan import offline as offline_plan
 from freehold.cli.plan import postgres, printing
-from freehold.cli.plan.entries import Action, Entry
+from freehold.cli.plan.entries import PlanAction, PlanEntry
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
-from freehold.kinds.resources import UTILITIES
-from freehold.kube.client import Kube
+from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.kube.client import KubeClient
 from freehold.login_policy import LoginPolicy
-from freehold.options import SNOWFLAKE
+from freehold.options import DEFAULT_ALLOWED_HOSTS
 
-CHANGES = 2
+EXIT_CHANGES = 2
 """Exit code for a plan with changes. 0 means no changes, and 1 means a denial or an unknown result.
 
 This matches `terraform plan -detailed-exitcode` (see "Command: plan" in the Terraform documentation).
 """
 
 
-_OF_POSTGRES = tuple(path.kind for path in postgres.PLANNED)
+_POSTGRES_KINDS = tuple(path.kind for path in postgres.PLANNED_TYPES)
 
 
-class Form(StrEnum):
+class PlanFormat(StrEnum):
     """Output format of a plan."""
 
     TEXT = "text"
@@ -51,8 +51,8 @@ class PlanCommand(TyperCommand):
         try:
             return super().parse_args(*arguments)
         except Exception as error:
-            if getattr(error, "exit_code", None) == USAGE:
-                setattr(error, "exit_code", FAILED)  # noqa: B010  # The class is private to typer.
+            if getattr(error, "exit_code", None) == EXIT_USAGE:
+                setattr(error, "exit_code", EXIT_FAILURE)  # noqa: B010  # The class is private to typer.
             raise
 
 
@@ -61,7 +61,9 @@ def plan(
         list[Path],
         typer.Option("--filename", "-f", help="Manifests, or folders of them; - reads standard input."),
     ],
-    output: Annotated[Form, typer.Option("--output", "-o", help="For people, programs or a pull request.")] = Form.TEXT,
+    output: Annotated[
+        PlanFormat, typer.Option("--output", "-o", help="For people, programs or a pull request.")
+    ] = PlanFormat.TEXT,
     prune: Annotated[
         bool, typer.Option("--prune", help="Also what would be dropped with resources that no manifest declares.")
     ] = False,
@@ -76,8 +78,8 @@ def plan(
         typer.Option(
             envvar="FREEHOLD_ALLOWED_HOSTS", help="Hosts that ProviderConfigs may point to, separated by commas."
         ),
-    ] = SNOWFLAKE,
-    context: Context = None,
+    ] = DEFAULT_ALLOWED_HOSTS,
+    context: ContextOption = None,
 ) -> None:
     """Tell what applying manifests would create, alter, reset, adopt or drop, and what is refused.
 
@@ -85,40 +87,42 @@ def plan(
     Exits with 0 when there is nothing to do, 2 when there is, and 1 when something is refused or can't be told.
     """
     try:
-        manifests = load(files, PROVIDER_CONFIG, *(UTILITIES[kind].resource for kind in _OF_POSTGRES))
+        manifests = load_manifests(files, PROVIDER_CONFIG, *(CUSTOM_KINDS[kind].resource for kind in _POSTGRES_KINDS))
     except ManifestError as error:
         raise console.fail(str(error)) from error
-    clusters = [each for each in manifests if each["kind"] in _OF_POSTGRES]
-    accounts = [each for each in manifests if each["kind"] not in _OF_POSTGRES]
-    objects = [each for each in accounts if each["kind"] in KINDS]
-    if not (objects or clusters):
-        known = ", ".join((*KINDS, *_OF_POSTGRES))
-        console.err.print(f"nothing to plan: no manifest is of a kind that has an object ({known})")
+    postgres_manifests = [each for each in manifests if each["kind"] in _POSTGRES_KINDS]
+    snowflake_manifests = [each for each in manifests if each["kind"] not in _POSTGRES_KINDS]
+    object_manifests = [each for each in snowflake_manifests if each["kind"] in KINDS]
+    if not (object_manifests or postgres_manifests):
+        known_kinds = ", ".join((*KINDS, *_POSTGRES_KINDS))
+        console.err.print(f"nothing to plan: no manifest is of a kind that has an object ({known_kinds})")
     if offline:
-        if clusters:
-            console.err.print(f"{', '.join(_OF_POSTGRES)} are left out: what comes of them hangs on what is there")
-        raise typer.Exit(FAILED if offline_plan.show(objects) else 0)
-    of_snowflake = _of_snowflake(accounts, allowed_hosts, prune, selector) if accounts else None
+        if postgres_manifests:
+            console.err.print(f"{', '.join(_POSTGRES_KINDS)} are left out: what comes of them hangs on what is there")
+        raise typer.Exit(EXIT_FAILURE if offline_plan.print_offline_plan(object_manifests) else 0)
+    snowflake_planner = (
+        _snowflake_planner(snowflake_manifests, allowed_hosts, prune, selector) if snowflake_manifests else None
+    )
 
-    async def question(kube: Kube) -> Sequence[Entry]:
-        found = [*await of_snowflake(kube)] if of_snowflake else []
-        return [*found, *await postgres.entries(kube, clusters)]
+    async def build_plan(kube: KubeClient) -> Sequence[PlanEntry]:
+        snowflake_entries = [*await snowflake_planner(kube)] if snowflake_planner else []
+        return [*snowflake_entries, *await postgres.plan_postgres(kube, postgres_manifests)]
 
-    entries = ask(question, context, code=FAILED)
-    if output is Form.JSON:
-        console.json([each.document() for each in entries])
-    elif output is Form.MARKDOWN:
-        printing.markdown(entries)
+    entries = run_in_cluster(build_plan, context, exit_code=EXIT_FAILURE)
+    if output is PlanFormat.JSON:
+        console.print_json([each.to_json() for each in entries])
+    elif output is PlanFormat.MARKDOWN:
+        printing.print_markdown(entries)
     else:
-        printing.show(entries)
-    if any(each.action is Action.REFUSE for each in entries):
-        raise typer.Exit(FAILED)
-    raise typer.Exit(CHANGES if any(each.action.changes for each in entries) else 0)
+        printing.print_text(entries)
+    if any(each.action is PlanAction.REFUSE for each in entries):
+        raise typer.Exit(EXIT_FAILURE)
+    raise typer.Exit(EXIT_CHANGES if any(each.action.is_change for each in entries) else 0)
 
 
-def _of_snowflake(
+def _snowflake_planner(
     manifests: Sequence[Mapping[str, Any]], allowed_hosts: str, prune: bool, selector: str | None
-) -> Callable[[Kube], Awaitable[Sequence[Entry]]]:
+) -> Callable[[KubeClient], Awaitable[Sequence[PlanEntry]]]:
     """Return a function that plans the Snowflake manifests against a cluster."""
     try:
         # The Snowflake driver is an optional dependency of the CLI.
@@ -126,4 +130,4 @@ def _of_snowflake(
     except ImportError as error:
         raise console.fail("Snowflake's driver is missing: pip install 'freehold[snowflake]', or --offline") from error
     policy = LoginPolicy(tuple(allowed_hosts.split(",")))
-    return partial(session.entries, manifests=manifests, policy=policy, prune=prune, selector=selector)
+    return partial(session.plan_snowflake, manifests=manifests, policy=policy, prune=prune, selector=selector)

@@ -9,11 +9,11 @@ from typing import Any
 
 import orjson
 
-from freehold.kinds.steps import Difference
+from freehold.kinds.steps import FieldDiff
 from freehold.kube.objects import Key
 
 
-class Action(StrEnum):
+class PlanAction(StrEnum):
     """The action planned for an object."""
 
     CREATE = "create"
@@ -25,13 +25,13 @@ class Action(StrEnum):
     REFUSE = "refuse"
 
     @property
-    def changes(self) -> bool:
+    def is_change(self) -> bool:
         """True if the action sends a statement or takes over an object."""
-        return self not in (Action.NONE, Action.REFUSE)
+        return self not in (PlanAction.NONE, PlanAction.REFUSE)
 
 
 @dataclass(frozen=True, slots=True)
-class Field:
+class ObjectFieldDiff:
     """A field of a Kubernetes object that differs from its desired value.
 
     Attributes:
@@ -41,24 +41,26 @@ class Field:
     """
 
     name: str
-    found: Any
-    wanted: Any
+    actual: Any
+    desired: Any
 
     @property
     def reset(self) -> bool:
-        return self.wanted is None
+        return self.desired is None
 
     def __str__(self) -> str:
-        found = "not set" if self.found is None else _written(self.found)
-        return f"{self.name} is {found}, {'to be removed' if self.reset else f'should be {_written(self.wanted)}'}"
+        actual = "not set" if self.actual is None else _format_value(self.actual)
+        return (
+            f"{self.name} is {actual}, {'to be removed' if self.reset else f'should be {_format_value(self.desired)}'}"
+        )
 
 
-def _written(value: Any) -> str:
+def _format_value(value: Any) -> str:
     return orjson.dumps(value).decode()
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class PlanEntry:
     """The plan for one object.
 
     Attributes:
@@ -73,14 +75,14 @@ class Entry:
 
     resource: Key
     object: str
-    action: Action
-    differences: tuple[Difference | Field, ...] = ()
+    action: PlanAction
+    differences: tuple[FieldDiff | ObjectFieldDiff, ...] = ()
     statements: tuple[str, ...] = ()
-    why: str = ""
+    reason: str = ""
     notes: tuple[str, ...] = ()
     manifest: Mapping[str, Any] | None = None
 
-    def document(self) -> dict[str, Any]:
+    def to_json(self) -> dict[str, Any]:
         """For programs."""
         return {
             "kind": self.resource.kind,
@@ -93,7 +95,7 @@ class Entry:
                 for each in self.differences
             ],
             "statements": list(self.statements),
-            "why": self.why,
+            "why": self.reason,
             "notes": list(self.notes),
             **({"manifest": self.manifest} if self.manifest is not None else {}),
         }

@@ -12,50 +12,50 @@ from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from freehold import bulk, fingerprint, planning
-from freehold.claim_contest import Awaiting, acquire
+from freehold.claim_contest import TransferPending, acquire
 from freehold.claim_store import ClaimStore
 from freehold.claims import Claim, ClaimSpec, new_claim
 from freehold.cli import explanation
-from freehold.cli.explanation import Verdict, explained
+from freehold.cli.explanation import CheckResult, explain_with_stored
 from freehold.cli.plan import prospect
-from freehold.cli.plan.access import Access, Login
-from freehold.cli.plan.entries import Action, Entry
-from freehold.cli.plan.order import Circle, ranks
-from freehold.cli.plan.resources import holder_of, overlaid
+from freehold.cli.plan.access import LoginResolver, PlanLogin
+from freehold.cli.plan.entries import PlanAction, PlanEntry
+from freehold.cli.plan.order import DependencyCycleError, topological_levels
+from freehold.cli.plan.resources import overlay_manifests, resource_holder
 from freehold.identifiers import InvalidName
-from freehold.identity import Identity, Name, Slot
+from freehold.identity import Binding, Identity, Name
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.common import SnowflakeSpec, SnowflakeStatus
 from freehold.kinds.kind import Kind
-from freehold.kinds.references import references_of, secrets_of, with_names, with_secrets
+from freehold.kinds.references import find_references, find_secret_references, with_resolved_names, with_secret_values
 from freehold.kinds.registry import KINDS
-from freehold.kinds.secret_inputs import secret_input
-from freehold.kube.client import Kube
-from freehold.kube.conditions import conditions_of
+from freehold.kinds.secret_inputs import build_secret_input
+from freehold.kube.client import KubeClient
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.lifecycle import drop_cap, wishes
-from freehold.lifecycle.changes import with_changes
-from freehold.lifecycle.decision import Subject
-from freehold.lifecycle.surplus import surplus_of
+from freehold.lifecycle.changes import with_spec_changes
+from freehold.lifecycle.decision import ReconcileInput
+from freehold.lifecycle.surplus import find_stale_claims
 from freehold.recreation import FORCE_NEW_ANNOTATION
-from freehold.resolve import Get, Provider, Resolved, Unresolved, live, resolve
-from freehold.snowflake.client import Snowflake
+from freehold.resolve import Provider, Resolved, ResourceGetter, Unresolved, live_getter, resolve
+from freehold.snowflake.client import SnowflakeClient
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import ConfigurationError, SnowflakeError
-from freehold.snowflake.expansion import expand
+from freehold.snowflake.expansion import expand_identities
 from freehold.snowflake.query_tag import QueryTag
 from freehold.snowflake.secret_values import SecretValues
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.sight import Observer
 
-TOGETHER = 8
+MAX_CONCURRENT_RESOURCES = 8
 
 
-class Refused(Exception):
+class ResourceDenied(Exception):
     """The resource would be denied or would not be reconciled."""
 
 
 @dataclass(slots=True)
-class Planner:
+class SnowflakePlanner:
     """Plans the Snowflake manifests of one command.
 
     Attributes:
@@ -67,243 +67,265 @@ class Planner:
         drops: Number of planned drops of objects that hold data, by ProviderConfig.
     """
 
-    kube: Kube
-    snowflake: Snowflake
-    access: Access
+    kube: KubeClient
+    snowflake: SnowflakeClient
+    logins: LoginResolver
     manifests: Mapping[Key, Object]
     configs: Mapping[Key, Object] = field(default_factory=dict)
-    needs: dict[Key, set[Key]] = field(default_factory=dict)
-    planned: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
-    entries: dict[Key, tuple[Entry, ...]] = field(default_factory=dict)
+    dependencies: dict[Key, set[Key]] = field(default_factory=dict)
+    identities: dict[Key, tuple[Identity, ...]] = field(default_factory=dict)
+    entries: dict[Key, tuple[PlanEntry, ...]] = field(default_factory=dict)
     drops: Counter[Key] = field(default_factory=Counter)
 
     @property
-    def get(self) -> Get:
+    def get(self) -> ResourceGetter:
         """Reads resources as they would be after applying the manifests."""
-        return overlaid(live(self.kube), {**self.configs, **self.manifests})
+        return overlay_manifests(live_getter(self.kube), {**self.configs, **self.manifests})
 
-    async def plan(self, tell: Callable[[], None]) -> Sequence[Entry]:
+    async def plan(self, on_progress: Callable[[], None]) -> Sequence[PlanEntry]:
         """Return the plan entries in dependency order. Call `on_progress` after each resource.
 
         Raises:
             ApiError: An API request failed.
         """
         for each in self.manifests.values():
-            await self._take_in(each)
-        for key, identities in self.planned.items():
-            self.needs[key] |= {each for each in self.planned if any(map(self._holds(each), identities))}
+            await self._register(each)
+        for key, identities in self.identities.items():
+            self.dependencies[key] |= {
+                each for each in self.identities if any(map(self._contained_in(each), identities))
+            }
         try:
-            order = list(ranks(self.needs))
-        except Circle as circle:
-            return [Entry(key, "", Action.REFUSE, why=str(circle)) for key in circle.members]
-        limit = asyncio.Semaphore(TOGETHER)
+            levels = list(topological_levels(self.dependencies))
+        except DependencyCycleError as cycle:
+            return [PlanEntry(key, "", PlanAction.REFUSE, reason=str(cycle)) for key in cycle.members]
+        semaphore = asyncio.Semaphore(MAX_CONCURRENT_RESOURCES)
 
-        async def one(key: Key) -> None:
-            async with limit:
-                self.entries[key] = await self._entries_of(self.manifests[key])
-                tell()
+        async def plan_one(key: Key) -> None:
+            async with semaphore:
+                self.entries[key] = await self._plan_resource(self.manifests[key])
+                on_progress()
 
-        for rank in order:
-            await asyncio.gather(*map(one, rank))
-        return [entry for rank in order for key in rank for entry in self.entries[key]]
+        for level in levels:
+            await asyncio.gather(*map(plan_one, level))
+        return [entry for level in levels for key in level for entry in self.entries[key]]
 
-    async def prune(self, found: Object) -> Sequence[Entry]:
+    async def prune(self, resource: Object) -> Sequence[PlanEntry]:
         """Plan the deletion of a resource that no manifest declares."""
-        kind = KINDS[found.kind]
+        kind = KINDS[resource.kind]
         try:
-            spec = kind.spec.model_validate(found.spec)
-            resolved = await self._resolved(kind, found.namespace, spec)
-            login = await self.access.login(resolved.provider, spec.use_role)
-            held = await explanation.held_by(ClaimStore(self.kube), holder_of(found))
-            return [each async for each in self._removals(found, spec, resolved, login, held)]
-        except (Refused, ConfigurationError, SnowflakeError, ValueError) as error:
-            return [Entry(found.key, "", Action.REFUSE, why=str(error))]
+            spec = kind.spec.model_validate(resource.spec)
+            resolved = await self._resolve(kind, resource.namespace, spec)
+            login = await self.logins.resolve(resolved.provider, spec.use_role)
+            held = await explanation.list_held_claims(ClaimStore(self.kube), resource_holder(resource))
+            return [each async for each in self._plan_removals(resource, spec, resolved, login, held)]
+        except (ResourceDenied, ConfigurationError, SnowflakeError, ValueError) as error:
+            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
 
-    def _holds(self, outer: Key) -> Callable[[Identity], bool]:
+    def _contained_in(self, outer: Key) -> Callable[[Identity], bool]:
         """Return a predicate that tests whether an object is contained in an object of the resource `outer`."""
-        return lambda inner: any(each.holds(inner) for each in self.planned[outer])
+        return lambda inner: any(each.contains(inner) for each in self.identities[outer])
 
-    async def _take_in(self, found: Object) -> None:
+    async def _register(self, resource: Object) -> None:
         """Record the dependencies and identities of a resource. An invalid resource is skipped and reported later."""
-        kind = KINDS[found.kind]
-        self.needs[found.key] = set()
+        kind = KINDS[resource.kind]
+        self.dependencies[resource.key] = set()
         try:
-            spec = kind.spec.model_validate(found.spec)
-            resolved = await resolve(kind, found.namespace, spec, self.get)
+            spec = kind.spec.model_validate(resource.spec)
+            resolved = await resolve(kind, resource.namespace, spec, self.get)
         except ValueError:
             return
         if isinstance(resolved, Resolved):
-            self.planned[found.key] = resolved.identities or ()
-        referred = references_of(spec, found.namespace)
-        self.needs[found.key] = {Key(each.kind, each.namespace, each.name) for each in referred}
+            self.identities[resource.key] = resolved.identities or ()
+        references = find_references(spec, resource.namespace)
+        self.dependencies[resource.key] = {Key(each.kind, each.namespace, each.name) for each in references}
 
-    async def _entries_of(self, found: Object) -> tuple[Entry, ...]:
+    async def _plan_resource(self, resource: Object) -> tuple[PlanEntry, ...]:
         notes: list[str] = []
         try:
-            return tuple([each async for each in self._foreseen(found, notes)])
-        except (Refused, ConfigurationError, InvalidName, SnowflakeError) as error:
-            return (Entry(found.key, "", Action.REFUSE, why=str(error), notes=tuple(notes)),)
+            return tuple([each async for each in self._iter_entries(resource, notes)])
+        except (ResourceDenied, ConfigurationError, InvalidName, SnowflakeError) as error:
+            return (PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error), notes=tuple(notes)),)
 
-    async def _foreseen(self, found: Object, notes: list[str]) -> AsyncIterator[Entry]:
+    async def _iter_entries(self, resource: Object, notes: list[str]) -> AsyncIterator[PlanEntry]:
         """Yield the entries of a resource, appending warnings to `notes`."""
-        key, kind = found.key, KINDS[found.kind]
-        await self._require_admission(found, notes)
-        spec: SnowflakeSpec = kind.spec.model_validate(found.spec)
+        key, kind = resource.key, KINDS[resource.kind]
+        await self._check_admission(resource, notes)
+        spec: SnowflakeSpec = kind.spec.model_validate(resource.spec)
         resolved = await resolve(kind, key.namespace, spec, self.get)
         if not isinstance(resolved, Resolved) or resolved.identities is None:
-            raise Refused("; ".join(self._unproven(resolved) or notes))
-        self._require_way(key, resolved.identities)
-        order = found.annotations.get(FORCE_NEW_ANNOTATION)
+            raise ResourceDenied("; ".join(self._unapplied_provider_hint(resolved) or notes))
+        self._check_manifest_conflicts(key, resolved.identities)
+        force_new_hash = resource.annotations.get(FORCE_NEW_ANNOTATION)
         spec_hash = fingerprint.spec_hash(kind, spec)
-        spec = await self._with_secrets(found, await self._with_names(found, spec, notes))
-        tracked = SnowflakeStatus.model_validate(found.status).tracked_parameters
-        login = await self.access.login(resolved.provider, spec.use_role)
-        details = planning.details(kind, spec, tracked or ())
+        spec = await self._resolve_secrets(resource, await self._resolve_references(resource, spec, notes))
+        tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters
+        login = await self.logins.resolve(resolved.provider, spec.use_role)
+        details = planning.required_detail_queries(kind, spec, tracked or ())
 
-        def sight_of(name: Name | Slot) -> Sight:
-            target = kind.target_of(name)
-            return Sight(self.snowflake, login.settings, login.role, kind, target, _tag(found), details, spec)
+        def observer_for(name: Name | Binding) -> Observer:
+            target = kind.target_for(name)
+            return Observer(
+                self.snowflake, login.settings, login.role, kind, target, _query_tag(resource), details, spec
+            )
 
         identities = resolved.identities
         try:
-            identities = (await expand(identities, spec, holder_of(found), ClaimStore(self.kube), sight_of)).identities
+            identities = (
+                await expand_identities(
+                    identities, spec, resource_holder(resource), ClaimStore(self.kube), observer_for
+                )
+            ).identities
         except SnowflakeError as error:
             # A database or schema that does not exist yet has no objects to grant on.
             if error.error_class is not ErrorClass.MISSING:
                 raise
             notes.append(str(error))
         for identity in identities:
-            target = kind.target_of(identity.name)
-            if bulk.of(identity.name):
-                why = "it stands for a grant on each object; those that are yet to be made get theirs then"
-                yield Entry(key, str(target), Action.NONE, why=why, notes=tuple(notes))
+            target = kind.target_for(identity.name)
+            if bulk.parse_bulk_grant(identity.name):
+                reason = "it stands for a grant on each object; those that are yet to be made get theirs then"
+                yield PlanEntry(key, str(target), PlanAction.NONE, reason=reason, notes=tuple(notes))
                 continue
-            claim = None if spec.management_policies.observe_only else await self._claim(identity, resolved, found)
-            subject = Subject(kind, spec, target, claim, login.role, order=order, spec_hash=spec_hash)
-            subject = await self._with_wishes(subject, found, resolved)
-            entry = await prospect.upkeep(
-                key,
-                sight_of(identity.name),
-                with_changes(subject, tracked, fingerprint.applied(kind, spec)),
-                login,
-                parent_planned=any(self._holds(each)(identity) for each in self.planned),
-                force=wishes.force_destroyed(found.annotations),
+            claim = (
+                None
+                if spec.management_policies.observe_only
+                else await self._dry_run_claim(identity, resolved, resource)
             )
-            entry = await self._with_cap(kind, entry, resolved.provider)
+            reconcile_input = ReconcileInput(
+                kind, spec, target, claim, login.role, force_new_hash=force_new_hash, spec_hash=spec_hash
+            )
+            reconcile_input = await self._apply_annotations(reconcile_input, resource, resolved)
+            entry = await prospect.plan_reconcile(
+                key,
+                observer_for(identity.name),
+                with_spec_changes(reconcile_input, tracked, fingerprint.field_hashes(kind, spec)),
+                login,
+                parent_planned=any(self._contained_in(each)(identity) for each in self.identities),
+                force=wishes.is_force_destroy(resource.annotations),
+            )
+            entry = await self._apply_drop_limit(kind, entry, resolved.provider)
             yield replace(entry, notes=(*notes, *entry.notes))
         if not spec.management_policies.observe_only:
-            held = await explanation.held_by(ClaimStore(self.kube), holder_of(found))
-            surplus = surplus_of(held, identities).filled
-            async for entry in self._removals(found, spec, resolved, login, surplus):
+            held = await explanation.list_held_claims(ClaimStore(self.kube), resource_holder(resource))
+            stale = find_stale_claims(held, identities).bound
+            async for entry in self._plan_removals(resource, spec, resolved, login, stale):
                 yield entry
 
-    async def _removals(
-        self, found: Object, spec: SnowflakeSpec, resolved: Resolved, login: Login, claims: Iterable[Claim]
-    ) -> AsyncIterator[Entry]:
+    async def _plan_removals(
+        self, resource: Object, spec: SnowflakeSpec, resolved: Resolved, login: PlanLogin, claims: Iterable[Claim]
+    ) -> AsyncIterator[PlanEntry]:
         """Plan the removal of claimed objects that belong to a deleted resource or are no longer in its spec."""
-        kind, force = resolved.kind, wishes.force_destroyed(found.annotations)
-        tracked = SnowflakeStatus.model_validate(found.status).tracked_parameters or {}
-        told = frozenset(kind.details if kind.spared else ())
+        kind, force = resolved.kind, wishes.is_force_destroy(resource.annotations)
+        tracked = SnowflakeStatus.model_validate(resource.status).tracked_parameters or {}
+        detail_queries = frozenset(kind.details if kind.spared else ())
         for claim in claims:
-            target = kind.target_of(claim.spec.identity.identity.name)
-            sight = Sight(self.snowflake, login.settings, login.role, kind, target, _tag(found), told)
-            subject = await self._with_wishes(
-                Subject(kind, spec, target, claim.spec, login.role, tracked), found, resolved
+            target = kind.target_for(claim.spec.identity.identity.name)
+            observer = Observer(
+                self.snowflake, login.settings, login.role, kind, target, _query_tag(resource), detail_queries
             )
-            if entry := await prospect.removal(found.key, sight, subject, login, force=force):
-                yield await self._with_cap(kind, entry, resolved.provider)
+            reconcile_input = await self._apply_annotations(
+                ReconcileInput(kind, spec, target, claim.spec, login.role, tracked), resource, resolved
+            )
+            if entry := await prospect.plan_deletion(resource.key, observer, reconcile_input, login, force=force):
+                yield await self._apply_drop_limit(kind, entry, resolved.provider)
 
-    async def _with_cap(self, kind: Kind, entry: Entry, provider: Provider) -> Entry:
+    async def _apply_drop_limit(self, kind: Kind, entry: PlanEntry, provider: Provider) -> PlanEntry:
         """Count a drop, and add a note if the ProviderConfig's drop limit would delay it."""
-        if entry.action not in (Action.DROP, Action.RECREATE) or not kind.holds_data:
+        if entry.action not in (PlanAction.DROP, PlanAction.RECREATE) or not kind.holds_data:
             return entry
-        if (config := await self._config(provider)) is None:
+        if (config := await self._get_provider_config(provider)) is None:
             return entry
-        before = self.drops[config.key]
+        earlier_drops = self.drops[config.key]
         self.drops[config.key] += 1
-        waits = drop_cap.refusal(config, self.kube.server_time, before=before)
-        return replace(entry, notes=(*entry.notes, f"it waits: {waits.message}")) if waits else entry
+        blocker = drop_cap.check_drop_limit(config, self.kube.server_time, pending=earlier_drops)
+        return replace(entry, notes=(*entry.notes, f"it waits: {blocker.message}")) if blocker else entry
 
-    async def _require_admission(self, found: Object, notes: list[str]) -> None:
+    async def _check_admission(self, resource: Object, notes: list[str]) -> None:
         """Run the admission checks, appending warnings to `notes`. Raise ResourceDenied if a check fails."""
-        kind = KINDS[found.kind]
-        asked = explanation.Subject(kind, found.namespace, found.name, found.spec, found.annotations)
-        stored = await live(self.kube)(kind.resource.path, found.namespace, found.name)
-        findings = (await explained(ClaimStore(self.kube, get=self.get), asked, stored)).findings
-        notes += [each.why for each in findings if each.verdict in (Verdict.NOTE, Verdict.UNKNOWN)]
-        if refused := [each.why for each in findings if each.verdict is Verdict.REFUSED]:
-            raise Refused("; ".join(refused))
+        kind = KINDS[resource.kind]
+        request = explanation.ExplainRequest(
+            kind, resource.namespace, resource.name, resource.spec, resource.annotations
+        )
+        stored = await live_getter(self.kube)(kind.resource.path, resource.namespace, resource.name)
+        findings = (await explain_with_stored(ClaimStore(self.kube, get=self.get), request, stored)).findings
+        notes += [each.why for each in findings if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN)]
+        if denials := [each.why for each in findings if each.verdict is CheckResult.REFUSED]:
+            raise ResourceDenied("; ".join(denials))
 
-    def _unproven(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
+    def _unapplied_provider_hint(self, resolved: Resolved | Unresolved) -> tuple[str, ...]:
         """Return a hint if the account is unverified because the ProviderConfig has not been applied yet."""
         provider = resolved.provider
         config = self.configs.get(Key(PROVIDER_CONFIG.kind, provider.namespace, provider.name)) if provider else None
         if config is None or config.uid or not isinstance(resolved, Resolved):
             return ()
-        what = f"ProviderConfig {config.namespace}/{config.name} is only among the manifests"
-        return (f"{what}: apply it, and plan again when it is Ready; --offline prints the SQL until then",)
+        problem = f"ProviderConfig {config.namespace}/{config.name} is only among the manifests"
+        return (f"{problem}: apply it, and plan again when it is Ready; --offline prints the SQL until then",)
 
-    def _require_way(self, key: Key, identities: Sequence[Identity]) -> None:
+    def _check_manifest_conflicts(self, key: Key, identities: Sequence[Identity]) -> None:
         """Raise ResourceDenied if a dependency is denied or another manifest declares the same object."""
-        for needed in sorted(self.needs[key]):
-            if any(each.action is Action.REFUSE for each in self.entries.get(needed, ())):
-                raise Refused(f"it waits for {needed}, which is refused")
-        for other, theirs in self.planned.items():
-            if other < key and (both := set(theirs) & set(identities)):
-                raise Refused(f"{min(both).fqn} is declared by {other} as well: leave one of the two out")
+        for dependency in sorted(self.dependencies[key]):
+            if any(each.action is PlanAction.REFUSE for each in self.entries.get(dependency, ())):
+                raise ResourceDenied(f"it waits for {dependency}, which is refused")
+        for other, other_identities in self.identities.items():
+            if other < key and (duplicates := set(other_identities) & set(identities)):
+                raise ResourceDenied(f"{min(duplicates).fqn} is declared by {other} as well: leave one of the two out")
 
-    async def _with_names(self, found: Object, spec: SnowflakeSpec, notes: list[str]) -> SnowflakeSpec:
+    async def _resolve_references(self, resource: Object, spec: SnowflakeSpec, notes: list[str]) -> SnowflakeSpec:
         names = {}
-        for requested in references_of(spec, found.namespace):
-            kind = KINDS[requested.kind]
-            key = Key(requested.kind, requested.namespace, requested.name)
-            other = await self.get(kind.resource.path, requested.namespace, requested.name)
-            if other is None:
-                raise Refused(f"{requested} doesn't exist: give its file, too, or apply it first")
-            names[requested.field] = await self._parts(kind, other)
-            if key not in self.manifests and not _ready(other):
-                notes.append(f"{requested} isn't ready, which the controllers wait for")
-        return with_names(spec, names)
+        for reference in find_references(spec, resource.namespace):
+            kind = KINDS[reference.kind]
+            key = Key(reference.kind, reference.namespace, reference.name)
+            referenced = await self.get(kind.resource.path, reference.namespace, reference.name)
+            if referenced is None:
+                raise ResourceDenied(f"{reference} doesn't exist: give its file, too, or apply it first")
+            names[reference.field] = await self._name_parts(kind, referenced)
+            if key not in self.manifests and not _is_ready(referenced):
+                notes.append(f"{reference} isn't ready, which the controllers wait for")
+        return with_resolved_names(spec, names)
 
-    async def _parts(self, kind: Kind, other: Object) -> tuple[str, ...]:
-        return (await self._resolved(kind, other.namespace, kind.spec.model_validate(other.spec))).parts
+    async def _name_parts(self, kind: Kind, resource: Object) -> tuple[str, ...]:
+        return (await self._resolve(kind, resource.namespace, kind.spec.model_validate(resource.spec))).parts
 
-    async def _resolved(self, kind: Kind, namespace: str, spec: SnowflakeSpec) -> Resolved:
+    async def _resolve(self, kind: Kind, namespace: str, spec: SnowflakeSpec) -> Resolved:
         resolved = await resolve(kind, namespace, spec, self.get)
         if not isinstance(resolved, Resolved):
-            raise Refused(str(resolved))
+            raise ResourceDenied(str(resolved))
         return resolved
 
-    async def _with_secrets(self, found: Object, spec: SnowflakeSpec) -> SnowflakeSpec:
+    async def _resolve_secrets(self, resource: Object, spec: SnowflakeSpec) -> SnowflakeSpec:
         values = {}
-        for each in secrets_of(spec) if not spec.management_policies.observe_only else ():
-            text = SecretValues(found.namespace, await self.access.secret(found.namespace, each.name)).text(each)
-            held = await self.get(SECRETS, found.namespace, each.name)
-            values[each] = secret_input(each, text, held.uid if held else "")
-        return with_secrets(spec, values) if values else spec
+        for each in find_secret_references(spec) if not spec.management_policies.observe_only else ():
+            text = SecretValues(resource.namespace, await self.logins.read_secret(resource.namespace, each.name)).text(
+                each
+            )
+            secret = await self.get(SECRETS, resource.namespace, each.name)
+            values[each] = build_secret_input(each, text, secret.uid if secret else "")
+        return with_secret_values(spec, values) if values else spec
 
-    async def _claim(self, identity: Identity, resolved: Resolved, found: Object) -> ClaimSpec:
+    async def _dry_run_claim(self, identity: Identity, resolved: Resolved, resource: Object) -> ClaimSpec:
         """Return the claim that the resource has or would get, based on a dry run. Admission has already passed."""
         account = resolved.provider.account
-        asked = new_claim(identity, account.name if account else "", holder_of(found))
-        outcome = await acquire(ClaimStore(self.kube, get=self.get), asked, dry_run=True)
-        if isinstance(outcome, Awaiting):
+        requested = new_claim(identity, account.name if account else "", resource_holder(resource))
+        outcome = await acquire(ClaimStore(self.kube, get=self.get), requested, dry_run=True)
+        if isinstance(outcome, TransferPending):
             # A transfer keeps the previous holder's proof of ownership.
-            return outcome.claim.spec.model_copy(update={"holder": asked.spec.holder})
-        ours = outcome.claim.spec.holder.same(asked.spec.holder)
-        return outcome.claim.spec if ours else asked.spec
+            return outcome.claim.spec.model_copy(update={"holder": requested.spec.holder})
+        is_holder = outcome.claim.spec.holder.is_same(requested.spec.holder)
+        return outcome.claim.spec if is_holder else requested.spec
 
-    async def _with_wishes(self, subject: Subject, found: Object, resolved: Resolved) -> Subject:
-        config = await self._config(resolved.provider)
-        return wishes.with_wishes(subject, holder_of(found), found.annotations, config)
+    async def _apply_annotations(
+        self, reconcile_input: ReconcileInput, resource: Object, resolved: Resolved
+    ) -> ReconcileInput:
+        config = await self._get_provider_config(resolved.provider)
+        return wishes.apply_annotations(reconcile_input, resource_holder(resource), resource.annotations, config)
 
-    async def _config(self, provider: Provider) -> Object | None:
+    async def _get_provider_config(self, provider: Provider) -> Object | None:
         return await self.get(PROVIDER_CONFIG.path, provider.namespace, provider.name)
 
 
-def _ready(found: Object) -> bool:
-    return any(each.type == "Ready" and each.status == "True" for each in conditions_of(found))
+def _is_ready(resource: Object) -> bool:
+    return any(each.type == "Ready" and each.status == "True" for each in get_conditions(resource))
 
 
-def _tag(found: Object) -> QueryTag:
-    return QueryTag(kind=found.kind, namespace=found.namespace, name=found.name, uid=found.uid)
+def _query_tag(resource: Object) -> QueryTag:
+    return QueryTag(kind=resource.kind, namespace=resource.namespace, name=resource.name, uid=resource.uid)

@@ -12,201 +12,225 @@ from typing import Any
 from pydantic import ValidationError
 
 from freehold import conflicts
-from freehold.claim_contest import Held, Refused, acquire
+from freehold.claim_contest import Acquired, ClaimConflict, acquire
 from freehold.claim_store import ClaimStore
-from freehold.claims import Evidence, new_claim
-from freehold.cli.manifests import namespace_of, reasons
-from freehold.cli.plan.entries import Action, Entry, Field
-from freehold.cli.plan.resources import applied_over, holder_of, overlaid
-from freehold.conflicts import Detail
+from freehold.claims import OwnershipProof, new_claim
+from freehold.cli.manifests import error_messages, manifest_namespace
+from freehold.cli.plan.entries import ObjectFieldDiff, PlanAction, PlanEntry
+from freehold.cli.plan.resources import apply_manifest, overlay_manifests, resource_holder
+from freehold.conflicts import OwnerDetail
 from freehold.identity import Identity, Name
 from freehold.kinds.model import Model
-from freehold.kinds.resource import GroupResource
-from freehold.kinds.resources import UTILITIES
-from freehold.kinds.utility.declaration import Utility
-from freehold.kube.client import Kube
+from freehold.kinds.resource import ResourceType
+from freehold.kinds.resources import CUSTOM_KINDS
+from freehold.kinds.utility.declaration import CustomKind
+from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotServed
 from freehold.kube.objects import Key, Object
 from freehold.postgres import admission, cnpg_cluster, credentials, ownership, parameters, placing, removal, wanted
-from freehold.postgres.admission import BASES
+from freehold.postgres.admission import PARENT_CHECKS
 from freehold.postgres.cluster import PostgresClusterSpec
 from freehold.postgres.clusterclass import PostgresClusterClassSpec
 from freehold.postgres.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
-from freehold.postgres.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec, cluster_of
-from freehold.postgres.effective import Effective, merge
+from freehold.postgres.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.effective import EffectiveSpec, merge_with_class
 from freehold.postgres.names import ClusterNames, DatabaseNames
-from freehold.postgres.normal_form import changes
-from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, Owner
-from freehold.postgres.ownership import Judgement, Ownership
-from freehold.postgres.wanted import Wanted
-from freehold.resolve import Unresolved, account_of, live
+from freehold.postgres.normal_form import build_merge_patch
+from freehold.postgres.objects import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
+from freehold.postgres.ownership import Ownership, OwnershipCheck
+from freehold.postgres.wanted import DesiredObject
+from freehold.resolve import Unresolved, live_getter, resolve_account
 
-PLANNED = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
+PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
 """Resource types that are planned, in dependency order."""
 
 
-async def entries(kube: Kube, manifests: Sequence[Mapping[str, Any]]) -> Sequence[Entry]:
+async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]) -> Sequence[PlanEntry]:
     """Plan the manifests of PostgreSQL kinds. A class among them adds all clusters of that class to the plan.
 
     Raises:
         ApiError: An API request failed.
     """
-    get = live(kube)
+    get = live_getter(kube)
     resources: dict[Key, Object] = {}
     stored: dict[Key, Object] = {}
     for manifest in manifests:
-        path = UTILITIES[manifest["kind"]].resource.path
-        before = await get(path, namespace_of(manifest), manifest["metadata"]["name"])
-        after = applied_over(manifest, before)
+        path = CUSTOM_KINDS[manifest["kind"]].resource.path
+        before = await get(path, manifest_namespace(manifest), manifest["metadata"]["name"])
+        after = apply_manifest(manifest, before)
         resources[after.key] = after
         if before is not None:
             stored[after.key] = before
     classes = {key.name for key in resources if key.kind == CLUSTER_CLASSES.kind}
     if classes:
         listed = await kube.list_all(CLUSTERS)
-        users = {each.key: each for each in listed if each.spec.get("class") in classes}
-        resources, stored = {**users, **resources}, {**users, **stored}
-    planner = _Planner(kube, resources, stored)
-    order = {path.kind: rank for rank, path in enumerate(PLANNED)}
+        class_clusters = {each.key: each for each in listed if each.spec.get("class") in classes}
+        resources, stored = {**class_clusters, **resources}, {**class_clusters, **stored}
+    planner = _PostgresPlanner(kube, resources, stored)
+    order = {path.kind: rank for rank, path in enumerate(PLANNED_TYPES)}
     keys = sorted(resources, key=lambda key: (order[key.kind], key))
-    return [entry for key in keys for entry in await planner.of(resources[key])]
+    return [entry for key in keys for entry in await planner.plan_resource(resources[key])]
 
 
-class _Refused(Exception):
+class _PlanDenied(Exception):
     """The resource would be denied or would not be reconciled."""
 
 
-class _Planner:
+class _PostgresPlanner:
     """Plans PostgreSQL resources."""
 
-    def __init__(self, kube: Kube, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
+    def __init__(self, kube: KubeClient, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
         self._store = ClaimStore(kube)
-        self._live = live(kube)
-        self._get = overlaid(self._live, resources)
+        self._live = live_getter(kube)
+        self._get = overlay_manifests(self._live, resources)
         self._stored = stored
 
-    async def of(self, found: Object) -> list[Entry]:
+    async def plan_resource(self, resource: Object) -> list[PlanEntry]:
         """Return the plan entries for one resource."""
-        utility, notes = UTILITIES[found.kind], list[str]()
+        kind, notes = CUSTOM_KINDS[resource.kind], list[str]()
         try:
-            spec = found.parsed(utility.resource.spec)
+            spec = resource.parsed(kind.resource.spec)
             if getattr(spec, "paused", False):
-                return [Entry(found.key, "", Action.NONE, why="it is paused: nothing is changed")]
-            basis = await self._basis(utility, found, spec)
-            notes += self._admitted(utility, found, spec, basis)
-            evidence = await self._claimed(utility, found, spec)
+                return [PlanEntry(resource.key, "", PlanAction.NONE, reason="it is paused: nothing is changed")]
+            parent = await self._get_parent(kind, resource, spec)
+            notes += self._check_admission(kind, resource, spec, parent)
+            evidence = await self._check_claims(kind, resource, spec)
             match spec:
-                case PostgresClusterSpec() if basis is not None:
-                    effective = merge(basis.parsed(PostgresClusterClassSpec), spec)
-                    planned = [each async for each in self._cluster(found, effective, evidence)]
+                case PostgresClusterSpec() if parent is not None:
+                    effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
+                    planned = [each async for each in self._plan_cluster(resource, effective, evidence)]
                 case PostgresDatabaseSpec():
-                    planned = [each async for each in self._databases(found, spec)]
+                    planned = [each async for each in self._plan_databases(resource, spec)]
                 case _:
-                    planned = [Entry(found.key, "", Action.NONE, why="nothing is made for a class itself")]
+                    planned = [
+                        PlanEntry(resource.key, "", PlanAction.NONE, reason="nothing is made for a class itself")
+                    ]
         except ValidationError as error:
-            return [Entry(found.key, "", Action.REFUSE, why="; ".join(reasons(error)))]
-        except _Refused as error:
-            return [Entry(found.key, "", Action.REFUSE, why=str(error))]
+            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason="; ".join(error_messages(error)))]
+        except _PlanDenied as error:
+            return [PlanEntry(resource.key, "", PlanAction.REFUSE, reason=str(error))]
         first, *others = planned
         return [_with_notes(first, notes), *others]
 
-    async def _basis(self, utility: Utility, found: Object, spec: Model) -> Object | None:
+    async def _get_parent(self, kind: CustomKind, resource: Object, spec: Model) -> Object | None:
         """Return the parent resource, or None if the kind has no parent.
 
         Raises:
             _PlanDenied: The parent does not exist.
         """
-        if (basis := BASES.get(utility.name)) is None:
+        if (parent_check := PARENT_CHECKS.get(kind.name)) is None:
             return None
-        requested = basis.of(spec, found.namespace)
-        rests_on = await self._get(basis.path, requested.namespace, requested.name)
-        if rests_on is None:
-            raise _Refused(admission.missing(requested))
-        return rests_on
+        reference = parent_check.reference(spec, resource.namespace)
+        parent = await self._get(parent_check.path, reference.namespace, reference.name)
+        if parent is None:
+            raise _PlanDenied(admission.format_parent_missing(reference))
+        return parent
 
-    def _admitted(self, utility: Utility, found: Object, spec: Model, rests_on: Object | None) -> tuple[str, ...]:
+    def _check_admission(
+        self, kind: CustomKind, resource: Object, spec: Model, parent: Object | None
+    ) -> tuple[str, ...]:
         """Run the admission checks and return their warnings.
 
         Raises:
             _PlanDenied: Admission would deny the resource.
         """
-        if faults := utility.faults(spec):
-            raise _Refused("; ".join(faults))
-        if rests_on is None:
+        if errors := kind.validate(spec):
+            raise _PlanDenied("; ".join(errors))
+        if parent is None:
             return ()
-        basis = BASES[utility.name]
-        faults = basis.faults(spec, found.key, rests_on)
-        if (before := self._stored.get(found.key)) is not None:
-            faults += basis.refused_change(before.parsed(utility.resource.spec), spec, found.key, rests_on)
-        if faults:
-            raise _Refused("; ".join(faults))
-        return basis.advice(spec, found.key, rests_on)
+        parent_check = PARENT_CHECKS[kind.name]
+        errors = parent_check.validate(spec, resource.key, parent)
+        if (before := self._stored.get(resource.key)) is not None:
+            errors += parent_check.validate_update(before.parsed(kind.resource.spec), spec, resource.key, parent)
+        if errors:
+            raise _PlanDenied("; ".join(errors))
+        return parent_check.warnings(spec, resource.key, parent)
 
-    async def _claimed(self, utility: Utility, found: Object, spec: Model) -> Evidence | None:
+    async def _check_claims(self, kind: CustomKind, resource: Object, spec: Model) -> OwnershipProof | None:
         """Acquire the claims as a dry run. Return the proof of ownership of the first claim, if any.
 
         Raises:
             _PlanDenied: Another resource holds a claim.
         """
-        account = await account_of(utility, spec, found.namespace, self._live)
+        account = await resolve_account(kind, spec, resource.namespace, self._live)
         if isinstance(account, Unresolved):
             # A cluster that does not exist yet has no claims.
             return None
-        asker, evidence = holder_of(found), list[Evidence | None]()
-        for identity in utility.claims(spec, found.key, account.key):
-            outcome = await acquire(self._store, new_claim(identity, account.name, asker), dry_run=True)
-            if isinstance(outcome, Refused):
-                raise _Refused(conflicts.owned(outcome.claim, asker, Detail.FULL))
-            evidence.append(outcome.claim.spec.evidence if isinstance(outcome, Held) else None)
+        requester, evidence = resource_holder(resource), list[OwnershipProof | None]()
+        for identity in kind.claims(spec, resource.key, account.key):
+            outcome = await acquire(self._store, new_claim(identity, account.name, requester), dry_run=True)
+            if isinstance(outcome, ClaimConflict):
+                raise _PlanDenied(conflicts.conflict_message(outcome.claim, requester, OwnerDetail.FULL))
+            evidence.append(outcome.claim.spec.evidence if isinstance(outcome, Acquired) else None)
         return evidence[0] if evidence else None
 
-    async def _cluster(self, found: Object, effective: Effective, evidence: Evidence | None) -> AsyncIterator[Entry]:
-        owner = Owner(CLUSTERS, found.namespace, found.name, found.uid)
-        names = ClusterNames(found.namespace, found.name)
-        published = (found.status.get("resources") or {}).get("superUserSecretRef") or {}
-        secret = credentials.superuser_secret(effective.spec, published.get("name"), names)
-        cluster = await self._object(CNPG_CLUSTERS, names.namespace, names.cluster)
-        objects = {each.name: each for each in wanted.of_cluster(effective, owner, secret, cluster)}
+    async def _plan_cluster(
+        self, resource: Object, effective: EffectiveSpec, evidence: OwnershipProof | None
+    ) -> AsyncIterator[PlanEntry]:
+        owner = ChildOwner(CLUSTERS, resource.namespace, resource.name, resource.uid)
+        names = ClusterNames(resource.namespace, resource.name)
+        published = (resource.status.get("resources") or {}).get("superUserSecretRef") or {}
+        secret = credentials.superuser_secret_name(effective.spec, published.get("name"), names)
+        cluster = await self._get_child(CNPG_CLUSTERS, names.namespace, names.cluster)
+        objects = {each.name: each for each in wanted.desired_cluster_objects(effective, owner, secret, cluster)}
         for each in objects.values():
-            if each.path is CNPG_CLUSTERS:
-                judgement = _judged(found, cluster, owner, evidence)
-                yield _with_notes(_planned(found.key, each, cluster, judgement), _held(effective, cluster))
+            if each.resource_type is CNPG_CLUSTERS:
+                check = _check_cluster_ownership(resource, cluster, owner, evidence)
+                yield _with_notes(
+                    _plan_child(resource.key, each, cluster, check), _deferred_changes(effective, cluster)
+                )
             else:
-                there = await self._object(each.path, each.namespace, each.name)
-                yield _planned(found.key, each, there, placing.judge(there, owner) if there else None)
-        for path, name in wanted.surplus(names, objects):
-            there = await self._object(path, names.namespace, name)
-            if there is not None and (placing.belongs(there, owner) or placing.returns(there, owner)):
-                yield Entry(found.key, f"{path.kind} {name}", Action.DROP)
+                existing = await self._get_child(each.resource_type, each.namespace, each.name)
+                yield _plan_child(
+                    resource.key, each, existing, placing.check_child_ownership(existing, owner) if existing else None
+                )
+        for path, name in wanted.undesired_children(names, objects):
+            existing = await self._get_child(path, names.namespace, name)
+            if existing is not None and (
+                placing.is_owned_by(existing, owner) or placing.was_retained_by(existing, owner)
+            ):
+                yield PlanEntry(resource.key, f"{path.kind} {name}", PlanAction.DROP)
 
-    async def _databases(self, found: Object, spec: PostgresDatabaseSpec) -> AsyncIterator[Entry]:
-        owner, cluster = Owner(DATABASES, found.namespace, found.name, found.uid), cluster_of(spec, found.namespace)
-        provisioned = await self._object(CNPG_CLUSTERS, cluster.namespace, cluster.name)
-        asked = {each["name"] for each in _roles(provisioned)}
+    async def _plan_databases(self, resource: Object, spec: PostgresDatabaseSpec) -> AsyncIterator[PlanEntry]:
+        owner, cluster = (
+            ChildOwner(DATABASES, resource.namespace, resource.name, resource.uid),
+            referenced_cluster(spec, resource.namespace),
+        )
+        provisioned = await self._get_child(CNPG_CLUSTERS, cluster.namespace, cluster.name)
+        existing_roles = {each["name"] for each in _managed_roles(provisioned)}
         for entry in spec.databases:
-            names = DatabaseNames(found.namespace, found.name, entry.name, cluster.namespace)
-            there = await self._object(CNPG_DATABASES, cluster.namespace, names.cnpg_database)
-            made = wanted.of_database(entry, names, cluster.name, owner, there)
+            names = DatabaseNames(resource.namespace, resource.name, entry.name, cluster.namespace)
+            existing = await self._get_child(CNPG_DATABASES, cluster.namespace, names.cnpg_database)
+            desired = wanted.desired_database(entry, names, cluster.name, owner, existing)
             adopts = entry.adoption_policy == "adopt"
-            judgement = placing.judge(there, owner, adopts=adopts) if there else None
-            new = (f"role {role} is made" for role in entry.role_fields.values() if role not in asked)
-            yield _with_notes(_planned(found.key, made, there, judgement), new)
-        before = self._stored.get(found.key)
+            check = placing.check_child_ownership(existing, owner, adopt=adopts) if existing else None
+            role_notes = (f"role {role} is made" for role in entry.role_fields.values() if role not in existing_roles)
+            yield _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
+        before = self._stored.get(resource.key)
         for entry in before.parsed(PostgresDatabaseSpec).databases if before else ():
             if entry.name not in {each.name for each in spec.databases}:
-                stays = removal.retained(entry.deletion_policy, await self._evidence(found, spec, entry.name))
-                why = "it isn't declared any more, and stays: its deletionPolicy is Retain" if stays else ""
-                yield Entry(found.key, f"database {entry.name}", Action.NONE if stays else Action.DROP, why=why)
+                retained = removal.should_retain(
+                    entry.deletion_policy, await self._database_evidence(resource, spec, entry.name)
+                )
+                reason = "it isn't declared any more, and stays: its deletionPolicy is Retain" if retained else ""
+                yield PlanEntry(
+                    resource.key,
+                    f"database {entry.name}",
+                    PlanAction.NONE if retained else PlanAction.DROP,
+                    reason=reason,
+                )
 
-    async def _evidence(self, found: Object, spec: PostgresDatabaseSpec, database: str) -> Evidence | None:
-        account = await account_of(DATABASE, spec, found.namespace, self._live)
+    async def _database_evidence(
+        self, resource: Object, spec: PostgresDatabaseSpec, database: str
+    ) -> OwnershipProof | None:
+        account = await resolve_account(DATABASE, spec, resource.namespace, self._live)
         if isinstance(account, Unresolved):
             return None
         claim = await self._store.read(Identity(account.key, DATABASE_CLASS, Name((database,))).hash)
         return claim.spec.evidence if claim else None
 
-    async def _object(self, path: GroupResource, namespace: str, name: str) -> Object | None:
+    async def _get_child(self, path: ResourceType, namespace: str, name: str) -> Object | None:
         try:
             return await self._live(path, namespace, name)
         except NotServed:
@@ -214,69 +238,78 @@ class _Planner:
             return None
 
 
-def _planned(resource: Key, made: Wanted, there: Object | None, judgement: Judgement | None) -> Entry:
+def _plan_child(
+    resource: Key, desired: DesiredObject, existing: Object | None, check: OwnershipCheck | None
+) -> PlanEntry:
     """Return the plan entry for one child object."""
-    what = f"{made.path.kind} {made.name}"
-    if there is None or judgement is None:
-        return Entry(resource, what, Action.CREATE, manifest=_shown(made.body))
-    if judgement.ownership is Ownership.TAKEN:
-        return Entry(resource, what, Action.REFUSE, why=judgement.why)
-    patch = changes(made.fields, made.body, there) or {}
-    differences = (*_differences(patch, there.raw), *_parameters(made, there))
-    if judgement.ownership is not Ownership.OURS:
-        return Entry(resource, what, Action.ADOPT, differences)
-    return Entry(resource, what, Action.ALTER if differences else Action.NONE, differences)
+    description = f"{desired.resource_type.kind} {desired.name}"
+    if existing is None or check is None:
+        return PlanEntry(resource, description, PlanAction.CREATE, manifest=_without_owner_references(desired.body))
+    if check.ownership is Ownership.FOREIGN:
+        return PlanEntry(resource, description, PlanAction.REFUSE, reason=check.message)
+    patch = build_merge_patch(desired.fields, desired.body, existing) or {}
+    differences = (*_patch_diffs(patch, existing.raw), *_parameter_diffs(desired, existing))
+    if check.ownership is not Ownership.OWNED:
+        return PlanEntry(resource, description, PlanAction.ADOPT, differences)
+    return PlanEntry(resource, description, PlanAction.ALTER if differences else PlanAction.NONE, differences)
 
 
-def _judged(found: Object, live: Object | None, owner: Owner, evidence: Evidence | None) -> Judgement | None:
+def _check_cluster_ownership(
+    resource: Object, live: Object | None, owner: ChildOwner, evidence: OwnershipProof | None
+) -> OwnershipCheck | None:
     if live is None:
         return None
-    adopts, restores = found.parsed(PostgresClusterSpec).adoption_policy == "adopt", ownership.restores(found, live)
-    return ownership.judge(live, owner, evidence.uid if evidence else None, adopts=adopts, restores=restores)
+    adopts, restores = (
+        resource.parsed(PostgresClusterSpec).adoption_policy == "adopt",
+        ownership.is_restore_pending(resource, live),
+    )
+    return ownership.check_cluster_ownership(
+        live, owner, evidence.uid if evidence else None, adopt=adopts, restore_pending=restores
+    )
 
 
-def _held(effective: Effective, live: Object | None) -> list[str]:
+def _deferred_changes(effective: EffectiveSpec, live: Object | None) -> list[str]:
     """Describe changes that are held back: a major upgrade, and parameters that others have set."""
     if live is None:
         return []
-    change = cnpg_cluster.upgrade(effective, live)
-    contested = parameters.application(effective.settings.postgresql_config or {}, live).contested
+    change = cnpg_cluster.pending_upgrade(effective, live)
+    contested = parameters.plan_parameters(effective.settings.postgresql_config or {}, live).conflicts
     return [*([str(change)] if change else []), *map(str, contested)]
 
 
-def _roles(cluster: Object | None) -> Iterable[Mapping[str, Any]]:
+def _managed_roles(cluster: Object | None) -> Iterable[Mapping[str, Any]]:
     return ((cluster.spec.get("managed") or {}).get("roles") or ()) if cluster is not None else ()
 
 
-def _shown(body: Mapping[str, Any]) -> Mapping[str, Any]:
+def _without_owner_references(body: Mapping[str, Any]) -> Mapping[str, Any]:
     """Remove ownerReferences, which add nothing to a printed manifest."""
     metadata = {key: value for key, value in body["metadata"].items() if key != "ownerReferences"}
     return {**body, "metadata": metadata}
 
 
-def _differences(patch: Mapping[str, Any], live: Mapping[str, Any], path: str = "") -> Iterator[Field]:
+def _patch_diffs(patch: Mapping[str, Any], live: Mapping[str, Any], path: str = "") -> Iterator[ObjectFieldDiff]:
     """Yield each field that a merge patch changes."""
     for name, value in patch.items():
-        at = f"{path}.{name}" if path else name
-        found = live.get(name) if isinstance(live, Mapping) else None
-        if at == "metadata.resourceVersion":
+        field_path = f"{path}.{name}" if path else name
+        actual = live.get(name) if isinstance(live, Mapping) else None
+        if field_path == "metadata.resourceVersion":
             continue
         if isinstance(value, Mapping):
-            yield from _differences(value, found if isinstance(found, Mapping) else {}, at)
+            yield from _patch_diffs(value, actual if isinstance(actual, Mapping) else {}, field_path)
         else:
-            yield Field(at, found, value)
+            yield ObjectFieldDiff(field_path, actual, value)
 
 
-def _parameters(made: Wanted, live: Object) -> Iterator[Field]:
+def _parameter_diffs(desired: DesiredObject, live: Object) -> Iterator[ObjectFieldDiff]:
     """Yield the changes to PostgreSQL parameters, which are applied separately."""
-    if made.path is not CNPG_CLUSTERS:
+    if desired.resource_type is not CNPG_CLUSTERS:
         return
-    given = made.body["spec"].get("postgresql", {}).get("parameters", {})
-    found = (live.spec.get("postgresql") or {}).get("parameters") or {}
-    for name, value in (parameters.application(given, live).apply or {}).items():
-        if found.get(name) != value:
-            yield Field(f"spec.postgresql.parameters.{name}", found.get(name), value)
+    desired_parameters = desired.body["spec"].get("postgresql", {}).get("parameters", {})
+    actual = (live.spec.get("postgresql") or {}).get("parameters") or {}
+    for name, value in (parameters.plan_parameters(desired_parameters, live).apply or {}).items():
+        if actual.get(name) != value:
+            yield ObjectFieldDiff(f"spec.postgresql.parameters.{name}", actual.get(name), value)
 
 
-def _with_notes(entry: Entry, notes: Iterable[str]) -> Entry:
+def _with_notes(entry: PlanEntry, notes: Iterable[str]) -> PlanEntry:
     return replace(entry, notes=(*entry.notes, *notes))

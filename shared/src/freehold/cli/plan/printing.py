@@ -8,89 +8,89 @@ import yaml
 from rich.text import Text
 
 from freehold.cli import console
-from freehold.cli.console import printable
-from freehold.cli.plan.entries import Action, Entry
+from freehold.cli.console import escape_unprintable
+from freehold.cli.plan.entries import PlanAction, PlanEntry
 
-_SIGNS = {
-    Action.CREATE: ("+", "green"),
-    Action.ALTER: ("~", "yellow"),
-    Action.ADOPT: ("&", "cyan"),
-    Action.RECREATE: ("±", "red"),
-    Action.DROP: ("-", "red"),
-    Action.NONE: ("=", "dim"),
-    Action.REFUSE: ("!", "red"),
+_ACTION_SYMBOLS = {
+    PlanAction.CREATE: ("+", "green"),
+    PlanAction.ALTER: ("~", "yellow"),
+    PlanAction.ADOPT: ("&", "cyan"),
+    PlanAction.RECREATE: ("±", "red"),
+    PlanAction.DROP: ("-", "red"),
+    PlanAction.NONE: ("=", "dim"),
+    PlanAction.REFUSE: ("!", "red"),
 }
 """Symbol and style of each action."""
 
 
-def summary(entries: Sequence[Entry]) -> str:
+def format_summary(entries: Sequence[PlanEntry]) -> str:
     """Summarize a plan in one line."""
     counts = Counter(each.action for each in entries)
-    changes = ", ".join(f"{counts[each]} to {each.value}" for each in Action if counts[each] and each.changes)
-    refused = f"; {counts[Action.REFUSE]} refused" if counts[Action.REFUSE] else ""
+    changes = ", ".join(f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change)
+    refused = f"; {counts[PlanAction.REFUSE]} refused" if counts[PlanAction.REFUSE] else ""
     return f"{changes or 'nothing to do'}{refused}"
 
 
-def show(entries: Sequence[Entry]) -> None:
+def print_text(entries: Sequence[PlanEntry]) -> None:
     """Print a plan for a terminal."""
-    for each in entries:
-        sign, style = _SIGNS[each.action]
-        console.out.print(Text(f"{sign} {_title(each)}", style))
-        for line in _details(each):
-            console.out.print(Text(f"    {printable(line)}"))
-        for statement in each.statements:
-            console.out.print(Text(f"    {printable(statement)};", "bold"))
-        for line in _manifest(each).splitlines():
-            console.out.print(Text(f"    {printable(line)}", "bold"))
-        for note in each.notes:
-            console.warning(f"{each.resource}: {note}")
-    console.out.print(f"Plan: {summary(entries)}.", markup=False)
+    for entry in entries:
+        symbol, style = _ACTION_SYMBOLS[entry.action]
+        console.out.print(Text(f"{symbol} {_format_title(entry)}", style))
+        for line in _detail_lines(entry):
+            console.out.print(Text(f"    {escape_unprintable(line)}"))
+        for statement in entry.statements:
+            console.out.print(Text(f"    {escape_unprintable(statement)};", "bold"))
+        for line in _format_manifest(entry).splitlines():
+            console.out.print(Text(f"    {escape_unprintable(line)}", "bold"))
+        for note in entry.notes:
+            console.warning(f"{entry.resource}: {note}")
+    console.out.print(f"Plan: {format_summary(entries)}.", markup=False)
 
 
-def markdown(entries: Sequence[Entry]) -> None:
+def print_markdown(entries: Sequence[PlanEntry]) -> None:
     """Print a plan as Markdown for a pull request comment."""
-    typer.echo(f"### Freehold plan: {summary(entries)}\n")
-    told = [each for each in entries if each.action is not Action.NONE or each.why or each.notes]
-    if told:
+    typer.echo(f"### Freehold plan: {format_summary(entries)}\n")
+    notable = [each for each in entries if each.action is not PlanAction.NONE or each.reason or each.notes]
+    if notable:
         typer.echo("| | resource | object | why |\n| --- | --- | --- | --- |")
-    for each in told:
-        cells = (each.action.value, str(each.resource), each.object, "; ".join([*_details(each), *each.notes]))
-        typer.echo(f"| {' | '.join(map(_cell, cells))} |")
-    if manifests := [_manifest(each) for each in entries if each.manifest is not None]:
-        _folded("Objects", "yaml", "---\n".join(manifests).splitlines())
+    for each in notable:
+        cells = (each.action.value, str(each.resource), each.object, "; ".join([*_detail_lines(each), *each.notes]))
+        typer.echo(f"| {' | '.join(map(_escape_cell, cells))} |")
+    if manifests := [_format_manifest(each) for each in entries if each.manifest is not None]:
+        _print_collapsed("Objects", "yaml", "---\n".join(manifests).splitlines())
     if statements := [f"{statement};" for each in entries for statement in each.statements]:
-        _folded("SQL", "sql", statements)
+        _print_collapsed("SQL", "sql", statements)
 
 
-def _folded(summary: str, language: str, blocks: Sequence[str]) -> None:
+def _print_collapsed(summary: str, language: str, blocks: Sequence[str]) -> None:
     # Comments can contain backticks, so the fence must be longer than any run of them.
-    fence = "`" * (1 + max(3, *(_longest_run(each) for each in blocks)))
+    fence = "`" * (1 + max(3, *(_longest_backtick_run(each) for each in blocks)))
     opening = f"\n<details><summary>{summary}</summary>\n"
-    typer.echo("\n".join([opening, f"{fence}{language}", *map(_lines, blocks), fence]))
+    typer.echo("\n".join([opening, f"{fence}{language}", *map(_escape_lines, blocks), fence]))
     typer.echo("\n</details>")
 
 
-def _manifest(entry: Entry) -> str:
+def _format_manifest(entry: PlanEntry) -> str:
     """Return the object to create as YAML, or an empty string if there is none."""
     return "" if entry.manifest is None else yaml.safe_dump(entry.manifest, sort_keys=False, width=120)
 
 
-def _title(entry: Entry) -> str:
-    of = f": {entry.object}" if entry.object else ""
-    return printable(f"{entry.action.value} {entry.resource}{of}")
+def _format_title(entry: PlanEntry) -> str:
+    suffix = f": {entry.object}" if entry.object else ""
+    return escape_unprintable(f"{entry.action.value} {entry.resource}{suffix}")
 
 
-def _details(entry: Entry) -> list[str]:
-    return [*map(str, entry.differences), *([entry.why] if entry.why else [])]
+def _detail_lines(entry: PlanEntry) -> list[str]:
+    return [*map(str, entry.differences), *([entry.reason] if entry.reason else [])]
 
 
-def _cell(text: str) -> str:
-    return printable(text).replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;").replace("@", "&#64;")
+def _escape_cell(text: str) -> str:
+    return escape_unprintable(text).replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;").replace("@", "&#64;")
 
 
-def _lines(statement: str) -> str:
-    return "\n".join(map(printable, statement.split("\n")))
+def _escape_lines(statement: str) -> str:
+    return "\n".join(map(escape_unprintable, statement.split("\n")))
 
 
-def _longest_run(text: str) -> int:
+def _longest_backtick_run(text: str) -> int:
     return max((len(run) for run in "".join(each if each == "`" else " " for each in text).split()), default=0)

@@ -2,31 +2,42 @@
 
 from __future__ import annotations
 
-from freehold.claims import Evidence
-from freehold.cli.plan.access import Login
-from freehold.cli.plan.entries import Action, Entry
+from freehold.claims import OwnershipProof
+from freehold.cli.plan.access import PlanLogin
+from freehold.cli.plan.entries import PlanAction, PlanEntry
 from freehold.kube.objects import Key
 from freehold.lifecycle import lock_out
-from freehold.lifecycle.decision import Absence, Create, Drop, InSync, Look, Recreate, Stop, Subject, Tell, Update
-from freehold.lifecycle.foresight import Foreseen, foreseen, planned
+from freehold.lifecycle.decision import (
+    Absence,
+    Blocked,
+    Create,
+    Drop,
+    InSync,
+    Observe,
+    ReconcileInput,
+    Recreate,
+    ReportDrift,
+    Update,
+)
+from freehold.lifecycle.foresight import FinalDecision, plan_statements, simulate
 from freehold.lifecycle.reasons import Reason
-from freehold.lifecycle.removal import decide_deletion, kept_on_purpose
-from freehold.lifecycle.upkeep import decide, paused
+from freehold.lifecycle.removal import decide_deletion, retention_reason
+from freehold.lifecycle.upkeep import check_paused, decide
 from freehold.observation import Observation
 from freehold.snowflake import teardown, transfer
-from freehold.snowflake.birth import owner_at_birth
+from freehold.snowflake.birth import future_owner
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.errors import SnowflakeError
-from freehold.snowflake.preflight import missing_parent
-from freehold.snowflake.sight import Sight
+from freehold.snowflake.preflight import check_parents
+from freehold.snowflake.sight import Observer
 
-_LEFT = frozenset({Reason.RECONCILE_PAUSED, Reason.DEPENDENCY_NOT_READY})
+_POSTPONING_REASONS = frozenset({Reason.RECONCILE_PAUSED, Reason.DEPENDENCY_NOT_READY})
 """Reasons that postpone an action without requiring user intervention."""
 
 
-async def upkeep(
-    resource: Key, sight: Sight, subject: Subject, login: Login, *, parent_planned: bool, force: bool
-) -> Entry:
+async def plan_reconcile(
+    resource: Key, observer: Observer, subject: ReconcileInput, login: PlanLogin, *, parent_planned: bool, force: bool
+) -> PlanEntry:
     """Predict the outcome of reconciling a resource that is not being deleted.
 
     Args:
@@ -38,42 +49,56 @@ async def upkeep(
     Raises:
         SnowflakeError: The object cannot be observed.
     """
-    if stop := paused(subject.spec):
-        return Entry(resource, str(subject), Action.NONE, why=stop.message)
+    if blocked := check_paused(subject.spec):
+        return PlanEntry(resource, str(subject), PlanAction.NONE, reason=blocked.message)
     # A read-only role cannot see some objects. Do not predict a failure for an owned object because of that.
-    stand_in = _evidence(subject) is not None and sight.settings.role not in (None, login.role)
+    uses_other_role = _ownership_proof(subject) is not None and observer.settings.role not in (None, login.role)
     try:
-        view = await _view(sight, _evidence(subject))
+        observed = await _observe(observer, _ownership_proof(subject))
     except SnowflakeError as error:
-        if not stand_in or error.error_class is not ErrorClass.PERMISSION:
+        if not uses_other_role or error.error_class is not ErrorClass.PERMISSION:
             raise
-        view = Absence.UNPROVED
-    if stand_in and (view is Absence.UNPROVED or (isinstance(view, Observation) and view.unreadable)):
-        return _unread(resource, sight, subject)
-    settled, decision = _decided(subject, view)
-    if isinstance(decision, Stop):
-        action = Action.NONE if decision.reason in _LEFT else Action.REFUSE
-        return Entry(resource, str(subject), action, why=decision.message)
-    if stop := await _in_the_way(sight, settled, decision, login, parent_planned=parent_planned, force=force):
-        return Entry(resource, str(subject), Action.REFUSE, why=stop.message)
-    replaced = view if isinstance(decision, Recreate) and isinstance(view, Observation) else None
-    dropped = await teardown.statements(sight, subject.spec, replaced, subject.tracked, force=force) if replaced else []
-    statements = planned(settled, decision, view, force=force, dropped=dropped)
-    plan = await transfer.planned(sight, subject.spec, statements) if isinstance(decision, Update) else statements
-    if isinstance(plan, Stop):
-        return Entry(resource, str(subject), Action.REFUSE, why=plan.message)
-    return Entry(
+        observed = Absence.UNPROVED
+    if uses_other_role and (
+        observed is Absence.UNPROVED or (isinstance(observed, Observation) and observed.unreadable)
+    ):
+        return _plan_from_last_applied(resource, observer, subject)
+    simulated, decision = _decide(subject, observed)
+    if isinstance(decision, Blocked):
+        action = PlanAction.NONE if decision.reason in _POSTPONING_REASONS else PlanAction.REFUSE
+        return PlanEntry(resource, str(subject), action, reason=decision.message)
+    if blocked := await _run_preflight(
+        observer, simulated, decision, login, parent_planned=parent_planned, force=force
+    ):
+        return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=blocked.message)
+    replaced = observed if isinstance(decision, Recreate) and isinstance(observed, Observation) else None
+    drop_statements = (
+        await teardown.plan_drop(observer, subject.spec, replaced, subject.tracked, force=force) if replaced else []
+    )
+    statements = plan_statements(simulated, decision, observed, force=force, drop_statements=drop_statements)
+    plan = (
+        await transfer.with_suspension(observer, subject.spec, statements)
+        if isinstance(decision, Update)
+        else statements
+    )
+    if isinstance(plan, Blocked):
+        return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=plan.message)
+    return PlanEntry(
         resource,
         str(subject),
-        _action(subject, settled, decision),
-        decision.differences if isinstance(decision, Update | Recreate | Tell) else (),
-        tuple(each.shown for each in plan),
-        "it differs, and is left as it is" if isinstance(decision, Tell) else "",
-        await _at_birth(sight) if isinstance(decision, Create | Recreate) and not parent_planned else (),
+        _plan_action(subject, simulated, decision),
+        decision.diffs if isinstance(decision, Update | Recreate | ReportDrift) else (),
+        tuple(each.redacted for each in plan),
+        "it differs, and is left as it is" if isinstance(decision, ReportDrift) else "",
+        await _future_owner_warnings(observer)
+        if isinstance(decision, Create | Recreate) and not parent_planned
+        else (),
     )
 
 
-async def removal(resource: Key, sight: Sight, subject: Subject, login: Login, *, force: bool) -> Entry | None:
+async def plan_deletion(
+    resource: Key, observer: Observer, subject: ReconcileInput, login: PlanLogin, *, force: bool
+) -> PlanEntry | None:
     """Predict the outcome of deleting a resource or removing one of its bindings.
 
     Return None if there is no statement to send and nothing blocks the deletion.
@@ -87,88 +112,102 @@ async def removal(resource: Key, sight: Sight, subject: Subject, login: Login, *
         SnowflakeError: The object cannot be observed.
     """
     decision = decide_deletion(subject, None)
-    if isinstance(decision, Look):
-        view = await sight.view_anyway(_evidence(subject))
-        decision = decide_deletion(subject, view)
-        if isinstance(decision, Drop) and isinstance(view, Observation):
-            stop = await _kept_by(sight, subject, login, force=force)
-            if stop is None:
-                sent = await teardown.statements(sight, subject.spec, view, subject.tracked, force=force)
-                return Entry(resource, str(subject), Action.DROP, statements=tuple(each.shown for each in sent))
-            decision = stop
-    if isinstance(decision, Stop):
-        return Entry(resource, str(subject), Action.REFUSE, why=f"it isn't dropped: {decision.message}")
+    if isinstance(decision, Observe):
+        observed = await observer.observe_ignoring_parent(_ownership_proof(subject))
+        decision = decide_deletion(subject, observed)
+        if isinstance(decision, Drop) and isinstance(observed, Observation):
+            blocked = await _check_droppable(observer, subject, login, force=force)
+            if blocked is None:
+                statements = await teardown.plan_drop(observer, subject.spec, observed, subject.tracked, force=force)
+                return PlanEntry(
+                    resource, str(subject), PlanAction.DROP, statements=tuple(each.redacted for each in statements)
+                )
+            decision = blocked
+    if isinstance(decision, Blocked):
+        return PlanEntry(resource, str(subject), PlanAction.REFUSE, reason=f"it isn't dropped: {decision.message}")
     return None
 
 
-def _unread(resource: Key, sight: Sight, subject: Subject) -> Entry:
+def _plan_from_last_applied(resource: Key, observer: Observer, subject: ReconcileInput) -> PlanEntry:
     """Predict the outcome from the last applied spec, for an object that the role cannot read."""
-    note = f"role {sight.settings.role} can't read it: what the manifest changes is told, and no drift or SQL"
-    why = f"the manifest changes {', '.join(sorted(subject.changed))}" if subject.changed else ""
-    action = Action.RECREATE if subject.order == subject.spec_hash else Action.ALTER
-    return Entry(resource, str(subject), action if why else Action.NONE, why=why, notes=(note,))
+    note = f"role {observer.settings.role} can't read it: what the manifest changes is told, and no drift or SQL"
+    reason = f"the manifest changes {', '.join(sorted(subject.changed))}" if subject.changed else ""
+    action = PlanAction.RECREATE if subject.force_new_hash == subject.spec_hash else PlanAction.ALTER
+    return PlanEntry(resource, str(subject), action if reason else PlanAction.NONE, reason=reason, notes=(note,))
 
 
-async def _view(sight: Sight, evidence: Evidence | None) -> Observation | Absence:
+async def _observe(observer: Observer, proof: OwnershipProof | None) -> Observation | Absence:
     try:
-        return await sight.view("deep", evidence)
+        return await observer.observe_or_absence("deep", proof)
     except SnowflakeError as error:
         if error.error_class is not ErrorClass.MISSING:
             raise
-    return await sight.view_anyway(evidence)
+    return await observer.observe_ignoring_parent(proof)
 
 
-def _decided(subject: Subject, view: Observation | Absence) -> tuple[Subject, Foreseen]:
+def _decide(subject: ReconcileInput, observed: Observation | Absence) -> tuple[ReconcileInput, FinalDecision]:
     if subject.claim is not None:
-        return foreseen(subject, view)
-    decision = decide(subject, view)
+        return simulate(subject, observed)
+    decision = decide(subject, observed)
     # A resource without a claim is observe-only and never writes.
-    return subject, decision if isinstance(decision, InSync | Stop) else InSync()
+    return subject, decision if isinstance(decision, InSync | Blocked) else InSync()
 
 
-async def _in_the_way(
-    sight: Sight, subject: Subject, decision: Foreseen, login: Login, *, parent_planned: bool, force: bool
-) -> Stop | None:
+async def _run_preflight(
+    observer: Observer,
+    subject: ReconcileInput,
+    decision: FinalDecision,
+    login: PlanLogin,
+    *,
+    parent_planned: bool,
+    force: bool,
+) -> Blocked | None:
     """Run the checks that the controllers run before they send a statement."""
-    if isinstance(decision, Create) and _evidence(subject) is None and not parent_planned:
-        return await missing_parent(sight, subject.spec)
+    if isinstance(decision, Create) and _ownership_proof(subject) is None and not parent_planned:
+        return await check_parents(observer, subject.spec)
     if isinstance(decision, Recreate):
-        if kept := kept_on_purpose(subject) or subject.unclear:
-            return Stop(Reason.DELETE_BLOCKED, f"{subject} stays: {kept}")
-        return await _kept_by(sight, subject, login, force=force)
+        if reason := retention_reason(subject) or subject.invalid_annotation:
+            return Blocked(Reason.DELETE_BLOCKED, f"{subject} stays: {reason}")
+        return await _check_droppable(observer, subject, login, force=force)
     if isinstance(decision, Update):
-        return lock_out.by_update(subject.kind, subject.target, decision.differences, login.user, login.fingerprint)
+        return lock_out.check_update_lockout(
+            subject.kind, subject.target, decision.diffs, login.user, login.fingerprint
+        )
     return None
 
 
-async def _kept_by(sight: Sight, subject: Subject, login: Login, *, force: bool) -> Stop | None:
-    stop = lock_out.by_drop(subject.kind, subject.target, {login.user})
-    return stop or await teardown.hindrance(sight, subject, subject.tracked, force=force)
+async def _check_droppable(
+    observer: Observer, subject: ReconcileInput, login: PlanLogin, *, force: bool
+) -> Blocked | None:
+    blocked = lock_out.check_drop_lockout(subject.kind, subject.target, {login.user})
+    return blocked or await teardown.find_drop_blocker(observer, subject, subject.tracked, force=force)
 
 
-async def _at_birth(sight: Sight) -> tuple[str, ...]:
+async def _future_owner_warnings(observer: Observer) -> tuple[str, ...]:
     """Return a warning if a future grant would give the new object to another role."""
-    owner = await owner_at_birth(sight)
-    if owner in (None, sight.role):
+    owner = await future_owner(observer)
+    if owner in (None, observer.role):
         return ()
-    fate = f"role {owner} would own it from birth on, by a future grant of OWNERSHIP, and Freehold would leave it alone"
-    return (f"{fate}: have the ProviderConfig work as that role, or revoke the future grant",)
+    warning = (
+        f"role {owner} would own it from birth on, by a future grant of OWNERSHIP, and Freehold would leave it alone"
+    )
+    return (f"{warning}: have the ProviderConfig work as that role, or revoke the future grant",)
 
 
-def _action(subject: Subject, settled: Subject, decision: Foreseen) -> Action:
-    before, after = _evidence(subject), _evidence(settled)
+def _plan_action(subject: ReconcileInput, simulated: ReconcileInput, decision: FinalDecision) -> PlanAction:
+    before, after = _ownership_proof(subject), _ownership_proof(simulated)
     if after is not None and after.how == "adopted" and (before is None or before.created_on != after.created_on):
-        return Action.ADOPT
+        return PlanAction.ADOPT
     match decision:
         case Create():
-            return Action.CREATE
+            return PlanAction.CREATE
         case Recreate():
-            return Action.RECREATE
+            return PlanAction.RECREATE
         case Update():
-            return Action.ALTER
+            return PlanAction.ALTER
         case _:
-            return Action.NONE
+            return PlanAction.NONE
 
 
-def _evidence(subject: Subject) -> Evidence | None:
+def _ownership_proof(subject: ReconcileInput) -> OwnershipProof | None:
     return subject.claim.evidence if subject.claim else None

@@ -5,23 +5,23 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from freehold.cli import console
-from freehold.cli.manifests import namespace_of
-from freehold.cli.plan.access import Access
-from freehold.cli.plan.entries import Entry
-from freehold.cli.plan.planner import Planner
-from freehold.cli.plan.resources import applied_over, overlaid
+from freehold.cli.manifests import manifest_namespace
+from freehold.cli.plan.access import LoginResolver
+from freehold.cli.plan.entries import PlanEntry
+from freehold.cli.plan.planner import SnowflakePlanner
+from freehold.cli.plan.resources import apply_manifest, overlay_manifests
 from freehold.kinds.account.providerconfig import PROVIDER_CONFIG
 from freehold.kinds.registry import KINDS
-from freehold.kube.client import Kube
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import Key, Object
 from freehold.login_policy import LoginPolicy
-from freehold.resolve import live
-from freehold.snowflake.client import Snowflake
+from freehold.resolve import live_getter
+from freehold.snowflake.client import SnowflakeClient
 
 
-async def entries(
-    kube: Kube, manifests: Sequence[Mapping[str, Any]], policy: LoginPolicy, *, prune: bool, selector: str | None
-) -> Sequence[Entry]:
+async def plan_snowflake(
+    kube: KubeClient, manifests: Sequence[Mapping[str, Any]], policy: LoginPolicy, *, prune: bool, selector: str | None
+) -> Sequence[PlanEntry]:
     """Plan the manifests of Snowflake kinds and ProviderConfigs, showing progress on standard error.
 
     Args:
@@ -32,34 +32,34 @@ async def entries(
     Raises:
         ApiError: An API request failed.
     """
-    get = live(kube)
+    get = live_getter(kube)
     resources: dict[Key, Object] = {}
     configs: dict[Key, Object] = {}
     with console.err.status("reading resources") as status:
         for manifest in manifests:
             kind = KINDS.get(manifest["kind"])
             path = (kind.resource if kind else PROVIDER_CONFIG).path
-            stored = await get(path, namespace_of(manifest), manifest["metadata"]["name"])
-            resource = applied_over(manifest, stored)
+            stored = await get(path, manifest_namespace(manifest), manifest["metadata"]["name"])
+            resource = apply_manifest(manifest, stored)
             (resources if kind else configs)[resource.key] = resource
         done = 0
 
-        def tell() -> None:
+        def report_progress() -> None:
             nonlocal done
             done += 1
             status.update(f"{done:,} of {len(resources):,} resources looked at")
 
-        async with Snowflake("freehold-plan") as snowflake:
-            access = Access(overlaid(get, configs), policy, os.environ)
-            planner = Planner(kube, snowflake, access, resources, configs)
-            found = list(await planner.plan(tell))
-            for each in await _undeclared(kube, resources, selector) if prune else ():
+        async with SnowflakeClient("freehold-plan") as snowflake:
+            logins = LoginResolver(overlay_manifests(get, configs), policy, os.environ)
+            planner = SnowflakePlanner(kube, snowflake, logins, resources, configs)
+            entries = list(await planner.plan(report_progress))
+            for each in await _list_undeclared(kube, resources, selector) if prune else ():
                 status.update(f"looking at {each.key}, which no manifest declares")
-                found += await planner.prune(each)
-    return found
+                entries += await planner.prune(each)
+    return entries
 
 
-async def _undeclared(kube: Kube, declared: Mapping[Key, Object], selector: str | None) -> Sequence[Object]:
+async def _list_undeclared(kube: KubeClient, declared: Mapping[Key, Object], selector: str | None) -> Sequence[Object]:
     """Return the resources in the manifests' namespaces that no manifest declares, children before parents."""
     namespaces = sorted({key.namespace for key in declared})
     kinds = sorted(KINDS.values(), key=lambda kind: -kind.level.value)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from freehold.kinds.common import Name, SnowflakeSpec
-from freehold.kinds.fields import comment, own_name, tags
+from freehold.kinds.fields import comment, object_name, tags
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.resource import Rule
-from freehold.kinds.roles import ownership_kept
+from freehold.kinds.roles import ownership_drop_blockers
 from freehold.observation import Observation
 
 SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "USERADMIN", "SYSADMIN", "PUBLIC")
@@ -17,7 +17,7 @@ SYSTEM_ROLES = ("ACCOUNTADMIN", "ORGADMIN", "GLOBALORGADMIN", "SECURITYADMIN", "
 class AccountRoleSpec(SnowflakeSpec):
     """A role of the account, which holds privileges. Nobody has it until it is granted, not even its owner."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The role's name as it is stored: case kept, never folded."""
     comment: str | None = comment()
     """A note for people."""
@@ -25,7 +25,7 @@ class AccountRoleSpec(SnowflakeSpec):
     """Tag values by tag name."""
 
 
-def _adoptable(observation: Observation) -> str | None:
+def _adoption_blocker(observation: Observation) -> str | None:
     """Reject adoption of the session's current role, which this session cannot drop and no other session should."""
     return "it is the role that Freehold works with" if observation.row.get("is_current") == "Y" else None
 
@@ -34,7 +34,7 @@ ACCOUNT_ROLE = Kind(
     spec=AccountRoleSpec,
     domain=Domain.ACCOUNT,
     object_type="ROLE",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("ar",),
     create_or_alter=True,
@@ -46,6 +46,6 @@ ACCOUNT_ROLE = Kind(
         ),
     ),
     volatile=frozenset({"is_inherited", "assigned_to_users", "granted_to_roles", "granted_roles"}),
-    content=ownership_kept("ROLE"),
-    adoptable=_adoptable,
+    content=ownership_drop_blockers("ROLE"),
+    adoptable=_adoption_blocker,
 )

@@ -11,7 +11,7 @@ from freehold.kinds.assignments import grant_option
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
 from freehold.kinds.fields import immutable, ref
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level, Slots, named_in
+from freehold.kinds.names import BindingsResolver, Scope, resolve_field
 from freehold.kinds.resource import Rule, exactly_one
 
 
@@ -20,38 +20,38 @@ class AccountRoleAssignmentSpec(SnowflakeSpec):
 
     role_name: Name | None = immutable()
     """The role's stored name."""
-    role_ref: Reference | None = ref("AccountRole", instead_of="role_name", parent=True)
+    role_ref: Reference | None = ref("AccountRole", resolves_to="role_name", parent=True)
     """The AccountRole, in place of its name."""
     to_role: Name | None = immutable()
     """Stored name of the role that gets it."""
-    to_role_ref: Reference | None = ref("AccountRole", instead_of="to_role", parent=True)
+    to_role_ref: Reference | None = ref("AccountRole", resolves_to="to_role", parent=True)
     """The AccountRole that gets it, in place of its name."""
     to_user: Name | None = immutable()
     """Stored name of the user who gets it."""
-    to_user_ref: Reference | None = ref("User", instead_of="to_user", parent=True)
+    to_user_ref: Reference | None = ref("User", resolves_to="to_user", parent=True)
     """The User who gets it, in place of the name."""
     with_grant_option: bool | None = grant_option()
     """Whether the role that gets it may pass it on."""
 
 
-def _assignment(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
-    role = yield from named_in(spec, "role_name", namespace, kinds)
+def _bindings(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    role = yield from resolve_field(spec, "role_name", namespace, kinds)
     if role == ("PUBLIC",):
         raise InvalidName("everybody has PUBLIC without a grant: name another role")
-    holder = "USER" if spec.to_user or spec.to_user_ref else "ROLE"
-    name = yield from named_in(spec, f"to_{holder.lower()}", namespace, kinds)
-    return (slots.assignment(slots.of("ROLE", *role), slots.of(holder, *name)),)
+    grantee_type = "USER" if spec.to_user or spec.to_user_ref else "ROLE"
+    name = yield from resolve_field(spec, f"to_{grantee_type.lower()}", namespace, kinds)
+    return (slots.assignment(slots.object_part("ROLE", *role), slots.object_part(grantee_type, *name)),)
 
 
 ACCOUNT_ROLE_ASSIGNMENT = Kind(
     spec=AccountRoleAssignmentSpec,
     domain=Domain.ACCOUNT,
     object_type="ROLE ASSIGNMENT",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("ara",),
-    slots=_assignment,
-    filling=assignments.FILLING,
+    slots=_bindings,
+    filling=assignments.ASSIGNMENT_STATEMENTS,
     rules=(
         exactly_one("roleName", "roleRef"),
         exactly_one("toRole", "toRoleRef", "toUser", "toUserRef"),

@@ -72,17 +72,17 @@ class Proxy(Model):
     """Hosts and domains that are reached directly, separated by commas."""
 
 
-_SECRETS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))
+_SECRET_PATHS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))
 """Paths of the Secret references in the spec."""
 
 
 def secret_name(spec: Mapping[str, Any]) -> str:
     """Return the name of the Secret that a raw spec references, or an empty string if there is none."""
-    references = ((spec.get(field) or {}).get(reference) or {} for field, reference in _SECRETS)
+    references = ((spec.get(field) or {}).get(reference) or {} for field, reference in _SECRET_PATHS)
     return next((str(each["name"]) for each in references if each.get("name")), "")
 
 
-def _needed(field: str, types: Sequence[str], remedy: str) -> Rule:
+def _required_for(field: str, types: Sequence[str], remedy: str) -> Rule:
     return Rule(
         f"!(self.authenticationType in {[*types]}) || has(self.{field})",
         f"authenticationType {' and '.join(types)} must have {field}: {remedy}",
@@ -90,7 +90,7 @@ def _needed(field: str, types: Sequence[str], remedy: str) -> Rule:
     )
 
 
-def _only(field: str, types: Sequence[str], part: str = "") -> Rule:
+def _allowed_only_for(field: str, types: Sequence[str], part: str = "") -> Rule:
     path = f"{field}.{part}" if part else field
     absent = f"!has(self.{field})" + (f" || !has(self.{path})" if part else "")
     return Rule(
@@ -100,11 +100,11 @@ def _only(field: str, types: Sequence[str], part: str = "") -> Rule:
     )
 
 
-def _one_secret() -> Iterator[Rule]:
+def _same_secret_rules() -> Iterator[Rule]:
     """Require all references to name the same Secret, so that it is watched, protected and rotated as a unit."""
-    for (one, inner), (other, other_inner) in combinations(_SECRETS, 2):
-        first, second = f"{one}.{inner}", f"{other}.{other_inner}"
-        absent = " || ".join(f"!has(self.{each})" for each in (one, first, other, second))
+    for (field, inner), (other, other_inner) in combinations(_SECRET_PATHS, 2):
+        first, second = f"{field}.{inner}", f"{other}.{other_inner}"
+        absent = " || ".join(f"!has(self.{each})" for each in (field, first, other, second))
         yield Rule(
             f"{absent} || self.{first}.name == self.{second}.name",
             f"{first} and {second} must name the same Secret: put all that is secret into one",
@@ -112,28 +112,28 @@ def _one_secret() -> Iterator[Rule]:
         )
 
 
-_WITH_SECRET = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken", "OAuthToken")
-_WITH_USER = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken")
-_BY_CLIENT = ("OAuthClientCredentials",)
+_TYPES_WITH_CREDENTIALS = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken", "OAuthToken")
+_TYPES_WITH_USER = ("KeyPair", "UsernamePassword", "ProgrammaticAccessToken")
+_TYPES_WITH_OAUTH_CLIENT = ("OAuthClientCredentials",)
 
-RULES = (
-    _needed("credentials", _WITH_SECRET, "name the Secret and the key in it in credentials.secretRef"),
-    _only("credentials", _WITH_SECRET),
-    _only("credentials", ("KeyPair",), "passphraseKey"),
-    _needed("oauth", _BY_CLIENT, "write clientId, clientSecretRef and tokenRequestURL"),
-    _only("oauth", _BY_CLIENT),
-    _only("workloadIdentity", ("WorkloadIdentity",)),
+AUTHENTICATION_RULES = (
+    _required_for("credentials", _TYPES_WITH_CREDENTIALS, "name the Secret and the key in it in credentials.secretRef"),
+    _allowed_only_for("credentials", _TYPES_WITH_CREDENTIALS),
+    _allowed_only_for("credentials", ("KeyPair",), "passphraseKey"),
+    _required_for("oauth", _TYPES_WITH_OAUTH_CLIENT, "write clientId, clientSecretRef and tokenRequestURL"),
+    _allowed_only_for("oauth", _TYPES_WITH_OAUTH_CLIENT),
+    _allowed_only_for("workloadIdentity", ("WorkloadIdentity",)),
     Rule(
         "!has(self.workloadIdentity) || self.workloadIdentity.provider == 'OIDC'",
         "NotSupported: this release logs in by workloadIdentity.provider OIDC only",
         "workloadIdentity",
     ),
-    _needed("user", _WITH_USER, "write the login name of the user"),
+    _required_for("user", _TYPES_WITH_USER, "write the login name of the user"),
     Rule(
         "self.authenticationType != 'WorkloadIdentity' || !has(self.user)",
         "WorkloadIdentity logs in as the user that Snowflake has for the token: remove user",
         "user",
     ),
-    *_one_secret(),
+    *_same_secret_rules(),
 )
 """CEL rules that require exactly the fields of the selected authentication type."""

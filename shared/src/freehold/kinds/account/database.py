@@ -9,14 +9,20 @@ from pydantic import Field, StringConstraints
 
 from freehold import sql
 from freehold.kinds.common import Name
-from freehold.kinds.containers import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec, content_of, telemetry_advice
-from freehold.kinds.content import Content
-from freehold.kinds.fields import action, comment, custom, keyword, own_name, tags
+from freehold.kinds.containers import (
+    CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
+    ContainerSpec,
+    container_drop_blockers,
+    telemetry_warnings,
+)
+from freehold.kinds.content import DropBlocker
+from freehold.kinds.fields import action, comment, custom, keyword, object_name, tags
 from freehold.kinds.kind import Domain, Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Level
-from freehold.kinds.property import Place, Target
-from freehold.kinds.replication import REPLICATION, is_primary, own_row
+from freehold.kinds.names import Scope
+from freehold.kinds.property import ClausePosition, Target
+from freehold.kinds.replication import REPLICATION_QUERIES, find_local_row, is_primary
 from freehold.kinds.steps import Step
 from freehold.kinds.values import Codec
 from freehold.observation import Observation, Unknown
@@ -43,14 +49,14 @@ class Replication(Model):
     """Allow an account of a lower edition."""
 
 
-Accounts = tuple[frozenset[str], frozenset[str]]
+ReplicationAccounts = tuple[frozenset[str], frozenset[str]]
 """Accounts (ORG.ACCOUNT) with replication enabled, and the subset with failover enabled."""
 
 
 class ReplicationCodec(Codec):
     """Codec for replication settings, compared as two case-insensitive sets of accounts."""
 
-    def canonical(self, value: Replication) -> Accounts:
+    def canonical(self, value: Replication) -> ReplicationAccounts:
         targets = [(t.account_identifier.upper(), t.with_failover) for t in value.enable_to_accounts]
         return frozenset(a for a, _ in targets), frozenset(a for a, failover in targets if failover)
 
@@ -58,64 +64,67 @@ class ReplicationCodec(Codec):
         return raw
 
 
-def _observed_replication(observation: Observation) -> object:
+def _observe_replication(observation: Observation) -> object:
     """Observe the replication and failover accounts. The local account, which SHOW always lists, is excluded."""
-    row = own_row(observation)
+    row = find_local_row(observation)
     if isinstance(row, Unknown):
         return row
     if row is None or not is_primary(row):
         return frozenset[str](), frozenset[str]()
     # The format is ORGANIZATION.ACCOUNT.DATABASE. Only the database name can contain dots.
-    own = ".".join(str(row["primary"]).upper().split(".", 2)[:2])
+    local_account = ".".join(str(row["primary"]).upper().split(".", 2)[:2])
     columns = ("replication_allowed_to_accounts", "failover_allowed_to_accounts")
-    replicated, failover = (_accounts(row.get(column)) - {own} for column in columns)
+    replicated, failover = (_parse_accounts(row.get(column)) - {local_account} for column in columns)
     return replicated, failover
 
 
-def _accounts(raw: object) -> frozenset[str]:
+def _parse_accounts(raw: object) -> frozenset[str]:
     return frozenset(account.strip().upper() for account in str(raw or "").split(",") if account.strip())
 
 
 def _alter_replication(target: Target, desired: Replication | None, observed: object) -> Sequence[Sql]:
     """Enable missing accounts, then disable extra accounts. Disabling replication also disables failover."""
-    wanted = ReplicationCodec().canonical(desired) if desired else (frozenset[str](), frozenset[str]())
-    have = observed if isinstance(observed, tuple) else (frozenset[str](), frozenset[str]())
+    desired_accounts = ReplicationCodec().canonical(desired) if desired else (frozenset[str](), frozenset[str]())
+    current = observed if isinstance(observed, tuple) else (frozenset[str](), frozenset[str]())
     suffix = " IGNORE EDITION CHECK" if desired and desired.ignore_edition_check else ""
-    extra = have[0] - wanted[0]
+    extra = current[0] - desired_accounts[0]
     return tuple(
         target.alter(clause)
         for clause in (
-            *_to_accounts("ENABLE REPLICATION", wanted[0] - have[0], suffix),
-            *_to_accounts("ENABLE FAILOVER", wanted[1] - have[1]),
-            *_to_accounts("DISABLE FAILOVER", have[1] - wanted[1] - extra),
-            *_to_accounts("DISABLE REPLICATION", extra),
+            *_to_accounts_clause("ENABLE REPLICATION", desired_accounts[0] - current[0], suffix),
+            *_to_accounts_clause("ENABLE FAILOVER", desired_accounts[1] - current[1]),
+            *_to_accounts_clause("DISABLE FAILOVER", current[1] - desired_accounts[1] - extra),
+            *_to_accounts_clause("DISABLE REPLICATION", extra),
         )
     )
 
 
-def _to_accounts(verb: str, accounts: frozenset[str], suffix: str = "") -> Iterator[Sql]:
+def _to_accounts_clause(verb: str, accounts: frozenset[str], suffix: str = "") -> Iterator[Sql]:
     if accounts:
         listed = sql.join((sql.identifier(*account.split(".")) for account in sorted(accounts)), ", ")
         yield sql.sql(
-            "{verb} TO ACCOUNTS {accounts}{suffix}", verb=sql.words(verb), accounts=listed, suffix=sql.words(suffix)
+            "{verb} TO ACCOUNTS {accounts}{suffix}",
+            verb=sql.keywords(verb),
+            accounts=listed,
+            suffix=sql.keywords(suffix),
         )
 
 
 class DatabaseSpec(ContainerSpec):
     """A database: the outermost container of schemas and their objects."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The database's name as it is stored: case kept, never folded."""
-    transient: bool | None = keyword("TRANSIENT", place=Place.BEFORE_TYPE)
+    transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Without Fail-safe, and with at most one day of Time Travel."""
     drop_public_schema_on_creation: bool | None = action()
     """Drop the schema PUBLIC that every new database has. Acts once, right after creation, while PUBLIC is empty."""
     replication: Replication | None = custom(
         alter=_alter_replication,
-        observe=_observed_replication,
+        observe=_observe_replication,
         source="replication",
         codec=ReplicationCodec(),
-        details=tuple(REPLICATION),
+        details=tuple(REPLICATION_QUERIES),
     )
     """Replication to other accounts of the organization; needs ACCOUNTADMIN."""
     comment: str | None = comment()
@@ -132,18 +141,18 @@ def _drop_public_schema(target: Target, spec: DatabaseSpec) -> tuple[Step, ...]:
     return (
         Step(
             sql.sql("DROP SCHEMA {public}", public=public),
-            only_if_empty=tuple(each.query(Target("SCHEMA", parts)) for each in content_of("SCHEMA")),
+            only_if_empty=tuple(each.query(Target("SCHEMA", parts)) for each in container_drop_blockers("SCHEMA")),
             claims=("SCHEMA", parts),
         ),
     )
 
 
-def _adoptable(observation: Observation) -> str | None:
+def _adoption_blocker(observation: Observation) -> str | None:
     """Return the reason the database cannot be adopted, or None.
 
     SHOW DATABASES also lists shared and application databases, and it does not distinguish secondary databases.
     """
-    row = own_row(observation)
+    row = find_local_row(observation)
     if row is not None and not isinstance(row, Unknown) and not is_primary(row):
         return f"it is a replica of {row.get('primary')}: declare a SecondaryDatabase"
     kind, origin = observation.row.get("kind", "STANDARD"), observation.row.get("origin")
@@ -156,7 +165,7 @@ DATABASE = Kind(
     spec=DatabaseSpec,
     domain=Domain.ACCOUNT,
     object_type="DATABASE",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=True,
     history=True,
     short_names=("db",),
@@ -164,18 +173,18 @@ DATABASE = Kind(
     parameters=True,
     privileges=CONTAINER_PRIVILEGES,
     rules=CONTAINER_RULES,
-    details=REPLICATION,
+    details=REPLICATION_QUERIES,
     after_create=_drop_public_schema,
     # Every database has INFORMATION_SCHEMA and PUBLIC, so they do not block a drop while empty.
     content=(
-        Content(
+        DropBlocker(
             lambda target: sql.sql("SHOW SCHEMAS IN DATABASE {name}", name=target.name),
-            counts=lambda row: row["name"] not in ("INFORMATION_SCHEMA", "PUBLIC"),
+            is_blocking=lambda row: row["name"] not in ("INFORMATION_SCHEMA", "PUBLIC"),
         ),
-        Content(lambda target: sql.sql("SHOW DATABASE ROLES IN DATABASE {name}", name=target.name)),
-        *content_of("DATABASE"),
+        DropBlocker(lambda target: sql.sql("SHOW DATABASE ROLES IN DATABASE {name}", name=target.name)),
+        *container_drop_blockers("DATABASE"),
     ),
-    adoptable=_adoptable,
-    adoption_details=frozenset(REPLICATION),
-    advice=telemetry_advice,
+    adoptable=_adoption_blocker,
+    adoption_details=frozenset(REPLICATION_QUERIES),
+    advice=telemetry_warnings,
 )

@@ -9,43 +9,47 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict
 
 from freehold import slots, sql
-from freehold.identifiers import InvalidName, split, split_in_database, unquoted
+from freehold.identifiers import InvalidName, split, split_in_database, unquote
+from freehold.identity import Binding
 from freehold.identity import Name as Named
-from freehold.identity import Slot
 from freehold.kinds import grants, object_references
-from freehold.kinds.assignments import shown_type
+from freehold.kinds.assignments import normalize_type
 from freehold.kinds.common import Name, OneOf, Reference, ReferenceWithKind, SnowflakeSpec
 from freehold.kinds.fields import immutable, prop, ref
-from freehold.kinds.filling import Filling, Listing
-from freehold.kinds.grant_fields import Future, Objects
-from freehold.kinds.grants import Securable
+from freehold.kinds.filling import BindingStatements, ListQuery
+from freehold.kinds.grant_fields import AllObjects, FutureObjects
+from freehold.kinds.grants import SecurableResolver
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level, Slots
+from freehold.kinds.names import BindingsResolver, Scope
 from freehold.kinds.property import KEEP
-from freehold.kinds.resource import Rule, exactly_one, only_when, ruled
+from freehold.kinds.resource import Rule, exactly_one, only_when, with_cel_rules
 from freehold.kinds.values import Codec, Identifier
 from freehold.observation import Observation, Row
-from freehold.securables import SECURABLES, Inside, of_plural, plurals, words
-from freehold.slots import Phrase
+from freehold.securables import SECURABLES, SecurableScope, keywords, plurals, type_for_plural
+from freehold.slots import BindingPart
 from freehold.sql import Sql
 
-_OWNED = tuple(each for each in SECURABLES.values() if each.owned)
+_TRANSFERABLE = tuple(each for each in SECURABLES.values() if each.transferable)
 
-OwnedObject = Annotated[str, OneOf(words(_OWNED))]
+TransferableType = Annotated[str, OneOf(keywords(_TRANSFERABLE))]
 """Object types whose ownership can be transferred. Connections, models, services and shares are excluded."""
 
-OwnedPlural = Annotated[str, OneOf(plurals(each for each in SECURABLES.values() if each.owned_in_future))]
+FutureOwnershipPlural = Annotated[
+    str, OneOf(plurals(each for each in SECURABLES.values() if each.supports_future_ownership))
+]
 """Plural object types that support future ownership grants."""
 
-_IN_BULK = (each for each in _OWNED if each.inside is not Inside.ACCOUNT and each.in_bulk)
+_BULK_TRANSFERABLE = (each for each in _TRANSFERABLE if each.scope is not SecurableScope.ACCOUNT and each.supports_all)
 
-MovedPlural = Annotated[str, OneOf(plurals(each for each in _IN_BULK if each.words not in ("DATABASE ROLE", "PIPE")))]
+BulkOwnershipPlural = Annotated[
+    str, OneOf(plurals(each for each in _BULK_TRANSFERABLE if each.keyword not in ("DATABASE ROLE", "PIPE")))
+]
 """Plural object types that support bulk transfers. Pipes are excluded because each must be paused first."""
 
-_IN_ACCOUNT = frozenset(words(each for each in _OWNED if each.inside is Inside.ACCOUNT))
-_IN_DATABASE = frozenset(words(each for each in _OWNED if each.inside is Inside.DATABASE))
+_IN_ACCOUNT = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.ACCOUNT))
+_IN_DATABASE = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.DATABASE))
 
-_MOVED: Mapping[str, str] = {
+_TRANSFER_WARNINGS: Mapping[str, str] = {
     "TASK": "a task that runs by itself is suspended for the transfer and resumed, which takes EXECUTE TASK of the new "
     "owner, and that Freehold's role has the new owner's. One of a graph isn't transferred, which would cut that "
     "apart",
@@ -58,8 +62,8 @@ _MOVED: Mapping[str, str] = {
 """Warnings about the side effects of a transfer, by object type (see "Usage notes" of GRANT OWNERSHIP)."""
 
 
-_IN_CONTAINER = ConfigDict(
-    json_schema_extra=ruled(
+_CONTAINER_CONFIG = ConfigDict(
+    json_schema_extra=with_cel_rules(
         exactly_one("inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"),
         Rule(
             "self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))",
@@ -73,29 +77,29 @@ _IN_CONTAINER = ConfigDict(
 class OwnedReference(ReferenceWithKind):
     """Reference to a resource that manages an object with transferable ownership."""
 
-    kind: Annotated[str, object_references.kinds_of(words(_OWNED))]
+    kind: Annotated[str, object_references.kinds_for_types(keywords(_TRANSFERABLE))]
     """Its kind."""
 
 
-class OwnedObjects(Objects):
+class OwnedObjects(AllObjects):
     """Selects all existing objects of a type in a database or schema."""
 
-    model_config = _IN_CONTAINER
+    model_config = _CONTAINER_CONFIG
 
-    object_type_plural: MovedPlural
+    object_type_plural: BulkOwnershipPlural
     """What they are."""
 
 
-class FutureOwnership(Future):
+class FutureOwnership(FutureObjects):
     """Selects future objects of a type in a database or schema. Only one role can own them."""
 
-    model_config = _IN_CONTAINER
+    model_config = _CONTAINER_CONFIG
 
-    object_type_plural: OwnedPlural
+    object_type_plural: FutureOwnershipPlural
     """What they are."""
 
 
-class _BareRole(Codec):
+class _DatabaseRoleCodec(Codec):
     """Codec for a database role by unqualified name, as SHOW GRANTS prints it. The database is that of the object."""
 
     def canonical(self, value: str) -> str:
@@ -105,18 +109,18 @@ class _BareRole(Codec):
         if not isinstance(raw, str):
             return None
         # Some accounts qualify the name with the database.
-        return split(raw)[-1] if "." in raw else unquoted(raw)
+        return split(raw)[-1] if "." in raw else unquote(raw)
 
 
-_NAMES: Mapping[str, Codec] = {"ROLE": Identifier(), "DATABASE ROLE": _BareRole()}
+_OWNER_CODECS: Mapping[str, Codec] = {"ROLE": Identifier(), "DATABASE ROLE": _DatabaseRoleCodec()}
 """Codec for the owner's name, by role type."""
 
 
 def _role_type(row: Row) -> str:
-    return shown_type(row.get("granted_to") or row.get("grant_to"))
+    return normalize_type(row.get("granted_to") or row.get("grant_to"))
 
 
-def _owner(role_type: str, observation: Observation) -> object:
+def _observe_owner(role_type: str, observation: Observation) -> object:
     """Return the owner as SHOW GRANTS prints it, or None if the owner has a different role type."""
     row = observation.row
     return row["grantee_name"] if _role_type(row) == role_type else None
@@ -126,7 +130,7 @@ class GrantOwnershipSpec(SnowflakeSpec):
     """Who owns an object, or the objects to come in a database or schema. What Freehold's own role owns is given away;
     what another role owns is taken from it only where managementPolicies.adoptionPolicy is adopt."""
 
-    object_type: OwnedObject | None = immutable()
+    object_type: TransferableType | None = immutable()
     """What it is."""
     object_name: str | None = immutable(min_length=1, max_length=4096)
     """The object, as NAME, DATABASE.NAME or DATABASE.SCHEMA.NAME, by its type; with argument types for a function or
@@ -140,21 +144,21 @@ class GrantOwnershipSpec(SnowflakeSpec):
     all: OwnedObjects | None = immutable()
     """All objects of a type that are there: each is given away by itself, a new one at the next resync."""
     account_role: Name | None = prop(
-        "TO ROLE", observe=partial(_owner, "ROLE"), codec=_NAMES["ROLE"], reset=KEEP, max_length=255
+        "TO ROLE", observe=partial(_observe_owner, "ROLE"), codec=_OWNER_CODECS["ROLE"], reset=KEEP, max_length=255
     )
     """Stored name of the role that owns it."""
-    account_role_ref: Reference | None = ref("AccountRole", instead_of="account_role")
+    account_role_ref: Reference | None = ref("AccountRole", resolves_to="account_role")
     """The AccountRole that owns it, in place of its name."""
     database_role: str | None = prop(
         "TO DATABASE ROLE",
-        observe=partial(_owner, "DATABASE ROLE"),
-        codec=_NAMES["DATABASE ROLE"],
+        observe=partial(_observe_owner, "DATABASE ROLE"),
+        codec=_OWNER_CODECS["DATABASE ROLE"],
         reset=KEEP,
         check=split_in_database,
         max_length=1024,
     )
     """The database role that owns it, as DATABASE.ROLE: of the database that the object lies in."""
-    database_role_ref: Reference | None = ref("DatabaseRole", instead_of="database_role", qualified=True)
+    database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", qualified=True)
     """The DatabaseRole that owns it, in place of its name."""
     current_grants_behavior: Literal["COPY", "REVOKE"] | None = None
     """What becomes of privileges on the object: COPY has the new owner be their grantor, REVOKE takes them from all who
@@ -165,112 +169,112 @@ class GrantOwnershipSpec(SnowflakeSpec):
     on meanwhile. Of objects to come it is revoked either way."""
 
 
-def _ownership(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
-    securable = yield from _securable(spec, namespace, kinds)
+def _bindings(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    securable = yield from _resolve_securable(spec, namespace, kinds)
     if spec.database_role is not None:
         database, *_ = split_in_database(spec.database_role)
-        inside = next(each.parts for each in securable if isinstance(each, Named))
-        if inside[0] != database or (spec.object_type or "") in _IN_ACCOUNT:
+        name_parts = next(each.parts for each in securable if isinstance(each, Named))
+        if name_parts[0] != database or (spec.object_type or "") in _IN_ACCOUNT:
             raise InvalidName(f"a role of database {database!r} can own nothing outside of it")
     return (slots.ownership(securable),)
 
 
-def _securable(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
+def _resolve_securable(spec: GrantOwnershipSpec, namespace: str, kinds: Mapping[str, Kind]) -> SecurableResolver:
     if spec.future is not None:
-        return (yield from grants.several(slots.future_in, spec.future, namespace, kinds, "future."))
+        return (yield from grants.resolve_objects(slots.future_in, spec.future, namespace, kinds, "future."))
     if spec.all is not None:
-        return (yield from grants.several(slots.all_in, spec.all, namespace, kinds, "all."))
+        return (yield from grants.resolve_objects(slots.all_in, spec.all, namespace, kinds, "all."))
     if spec.object_ref is not None:
-        return (yield from object_references.referred(spec.object_ref, namespace, kinds))
-    return _object(spec.object_type or "", spec.object_name or "")
+        return (yield from object_references.resolve(spec.object_ref, namespace, kinds))
+    return _parse_object(spec.object_type or "", spec.object_name or "")
 
 
-def _object(object_type: str, text: str) -> Phrase:
+def _parse_object(object_type: str, text: str) -> BindingPart:
     if object_type in _IN_ACCOUNT:
         parts = split(text)
         if len(parts) != 1:
             raise InvalidName(f"a {object_type.lower()} has a name of one part: {text!r}")
-        return slots.of(object_type, *parts)
+        return slots.object_part(object_type, *parts)
     if object_type in _IN_DATABASE:
-        return slots.of(object_type, *split_in_database(text))
-    return grants.named_object(object_type, text)
+        return slots.object_part(object_type, *split_in_database(text))
+    return grants.parse_object_name(object_type, text)
 
 
-def _show(slot: Slot) -> Listing:
-    return Listing(grants.listing(slots.owned(slot)), "privilege", ("OWNERSHIP",))
+def _list_query(binding: Binding) -> ListQuery:
+    return ListQuery(grants.show_grants_on(slots.parse_ownership(binding)), "privilege", ("OWNERSHIP",))
 
 
-def _fills(slot: Slot, row: Row) -> bool:
-    return row["privilege"] == "OWNERSHIP" and grants.is_on(slots.owned(slot), row)
+def _matches(binding: Binding, row: Row) -> bool:
+    return row["privilege"] == "OWNERSHIP" and grants.matches_securable(slots.parse_ownership(binding), row)
 
 
-def _fill(slot: Slot, spec: GrantOwnershipSpec) -> Sql:
+def _grant(binding: Binding, spec: GrantOwnershipSpec) -> Sql:
     role = (
         sql.sql("ROLE {role}", role=sql.identifier(spec.account_role))
         if spec.account_role is not None
         else sql.sql("DATABASE ROLE {role}", role=sql.identifier(*split_in_database(spec.database_role or "")))
     )
-    current = sql.words(f" {spec.current_grants_behavior} CURRENT GRANTS" if spec.current_grants_behavior else "")
-    return sql.sql("GRANT {it} TO {role}{current}", it=sql.named(slot), role=role, current=current)
+    current = sql.keywords(f" {spec.current_grants_behavior} CURRENT GRANTS" if spec.current_grants_behavior else "")
+    return sql.sql("GRANT {it} TO {role}{current}", it=sql.name_sql(binding), role=role, current=current)
 
 
-def _named(slot: Slot, row: Row) -> Slot:
+def _revoke_target(binding: Binding, row: Row) -> Binding:
     """Return the binding extended with its current owner, which REVOKE must name."""
     role_type = _role_type(row)
-    (container, *_) = (each for each in slot.phrase if isinstance(each, Named))
+    (container, *_) = (each for each in binding.elements if isinstance(each, Named))
     database = container.parts[:1] if role_type == "DATABASE ROLE" else ()
-    owner = Named((*database, str(_NAMES[role_type].read(row["grantee_name"]))))
-    return Slot((*slot.phrase, f"FROM {role_type}", owner))
+    owner = Named((*database, str(_OWNER_CODECS[role_type].read(row["grantee_name"]))))
+    return Binding((*binding.elements, f"FROM {role_type}", owner))
 
 
-def _revoke(slot: Slot, force: bool) -> Sql | None:  # noqa: ARG001  # ownership has no dependent grants
+def _revoke(binding: Binding, force: bool) -> Sql | None:  # noqa: ARG001  # ownership has no dependent grants
     """Build the REVOKE for future ownership. Return None for an existing object, which always has an owner."""
-    future = str(slots.owned(slot)[0]).startswith("FUTURE ")
-    return sql.sql("REVOKE {it}", it=sql.named(slot)) if future else None
+    future = str(slots.parse_ownership(binding)[0]).startswith("FUTURE ")
+    return sql.sql("REVOKE {it}", it=sql.name_sql(binding)) if future else None
 
 
-def _is_own(row: Row, role: str) -> bool:
+def _is_owned_by(row: Row, role: str) -> bool:
     """Return whether Freehold's role is the owner, so that a transfer takes nothing from another role."""
-    return _role_type(row) == "ROLE" and _NAMES["ROLE"].read(row["grantee_name"]) == role
+    return _role_type(row) == "ROLE" and _OWNER_CODECS["ROLE"].read(row["grantee_name"]) == role
 
 
-class _Ending(SnowflakeSpec):
+class _OwnershipDeletionSpec(SnowflakeSpec):
     on_delete: str | None = None
     future: object = None
 
 
-def _taken_back(role: str) -> GrantOwnershipSpec:
+def _revert_spec(role: str) -> GrantOwnershipSpec:
     """Return the spec that transfers ownership back. It uses COPY so that grants made by others are kept."""
     return GrantOwnershipSpec.model_validate({"accountRole": role, "currentGrantsBehavior": "COPY"})
 
 
-def _moves(slot: Slot) -> tuple[str, Named] | None:
+def _transferred_object(binding: Binding) -> tuple[str, Named] | None:
     """Return the type and name of the transferred object, or None for future objects."""
-    match slots.owned(slot):
+    match slots.parse_ownership(binding):
         case (str(object_type), Named() as name) if not object_type.startswith("FUTURE "):
             return object_type, name
     return None
 
 
-def _recipients(spec: GrantOwnershipSpec) -> tuple[str, ...]:
+def _new_owners(spec: GrantOwnershipSpec) -> tuple[str, ...]:
     return (spec.account_role,) if spec.account_role else ()
 
 
-def _advice(spec: GrantOwnershipSpec) -> tuple[str, ...]:
+def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
     if spec.future is not None:
         return (
             "what Freehold makes there will be the new owner's from the beginning: its resources stop, as OwnedByOther",
-            *grants.eclipsed(spec.future),
+            *grants.future_grant_warnings(spec.future),
         )
-    what = of_plural(spec.all.object_type_plural).words if spec.all else spec.object_type or ""
-    told = (
-        f"once the {what.lower()} is another role's, Freehold changes and drops it only where its own role has that "
+    object_type = type_for_plural(spec.all.object_type_plural).keyword if spec.all else spec.object_type or ""
+    message = (
+        f"once the {object_type.lower()} is another role's, Freehold changes and drops it only where its own role has that "
         "one: the resource that declares it may become NotVisible"
     )
-    return (told, *filter(None, [_MOVED.get(what)]))
+    return (message, *filter(None, [_TRANSFER_WARNINGS.get(object_type)]))
 
 
-def _fixed_in_future(owner: str) -> Rule:
+def _immutable_future_owner(owner: str) -> Rule:
     """Return a rule that makes an owner field immutable for future objects.
 
     GRANT cannot replace a future owner (error 003504). That requires the REVOKE that deleting the resource sends.
@@ -286,31 +290,31 @@ GRANT_OWNERSHIP = Kind(
     spec=GrantOwnershipSpec,
     domain=Domain.ACCOUNT,
     object_type="GRANT",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("gown",),
-    slots=_ownership,
-    ending=_Ending,
-    filling=Filling(
-        show=_show,
-        fills=_fills,
-        fill=_fill,
+    slots=_bindings,
+    ending=_OwnershipDeletionSpec,
+    filling=BindingStatements(
+        show=_list_query,
+        fills=_matches,
+        fill=_grant,
         empty=_revoke,
         value=("account_role", "database_role"),
-        named=_named,
-        refill=_fill,
-        free=_is_own,
+        named=_revoke_target,
+        refill=_grant,
+        free=_is_owned_by,
         granted=True,
         takes_back=lambda spec: spec.on_delete == "ReturnToOperatorRole" and spec.future is None,
-        taken_back=_taken_back,
+        taken_back=_revert_spec,
     ),
-    moves=_moves,
-    recipients=_recipients,
+    moves=_transferred_object,
+    recipients=_new_owners,
     rules=(
         exactly_one("objectType", "all", "future"),
         *object_references.RULES,
         exactly_one("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef"),
-        *map(_fixed_in_future, ("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef")),
+        *map(_immutable_future_owner, ("accountRole", "accountRoleRef", "databaseRole", "databaseRoleRef")),
         only_when(
             ("currentGrantsBehavior",), "!has(self.future)", "nothing is granted on objects to come: leave it out"
         ),
@@ -321,6 +325,6 @@ GRANT_OWNERSHIP = Kind(
             "objectType",
         ),
     ),
-    faults=lambda spec: tuple(object_references.faults(spec.object_ref, spec.object_type)),
-    advice=_advice,
+    faults=lambda spec: tuple(object_references.reference_errors(spec.object_ref, spec.object_type)),
+    advice=_warnings,
 )

@@ -11,9 +11,9 @@ from freehold.kinds import grants
 from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import immutable, qualified_name, ref
 from freehold.kinds.grant_fields import PRIVILEGE_RULES, GrantSpec, OnSchema, OnSchemaObject
-from freehold.kinds.grants import Securable
+from freehold.kinds.grants import SecurableResolver
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level, Slots, named_in
+from freehold.kinds.names import BindingsResolver, Scope, resolve_field
 from freehold.kinds.resource import exactly_one
 
 
@@ -22,11 +22,11 @@ class GrantPrivilegesToDatabaseRoleSpec(GrantSpec):
 
     database_role: str | None = qualified_name()
     """The role, as DATABASE.ROLE; names in double quotes keep their case."""
-    database_role_ref: Reference | None = ref("DatabaseRole", instead_of="database_role", parent=True, qualified=True)
+    database_role_ref: Reference | None = ref("DatabaseRole", resolves_to="database_role", parent=True, qualified=True)
     """The DatabaseRole, in place of its name."""
     on_database: Name | None = immutable()
     """Stored name of the database that they are on, which is the role's."""
-    on_database_ref: Reference | None = ref("Database", instead_of="on_database", parent=True)
+    on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
     """The Database that they are on, in place of its name."""
     on_schema: OnSchema | None = immutable()
     """The schema that they are on, or the schemas to come."""
@@ -34,52 +34,56 @@ class GrantPrivilegesToDatabaseRoleSpec(GrantSpec):
     """The object in a schema that they are on, or the objects to come."""
 
 
-def _grants(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
-    securable = yield from _securable(spec, namespace, kinds)
-    role = yield from named_in(spec, "database_role", namespace, kinds)
+def _bindings(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    securable = yield from _resolve_securable(spec, namespace, kinds)
+    role = yield from resolve_field(spec, "database_role", namespace, kinds)
     database = next((piece.parts[0] for piece in securable if isinstance(piece, Named)), None)
     if database is None:
         raise InvalidName("spec.onSchemaObject.inherited.inAccount is for account roles: name the role's database")
     if database != role[0]:
         raise InvalidName(f"a role of database {role[0]!r} has no privileges in database {database!r}")
-    return grants.granted(grants.wanted(spec, _type(spec)), securable, slots.of("DATABASE ROLE", *role))
+    return grants.grant_bindings(
+        grants.desired_privileges(spec, _securable_type(spec)), securable, slots.object_part("DATABASE ROLE", *role)
+    )
 
 
-def _securable(spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
+def _resolve_securable(
+    spec: GrantPrivilegesToDatabaseRoleSpec, namespace: str, kinds: Mapping[str, Kind]
+) -> SecurableResolver:
     if spec.on_schema is not None:
-        return (yield from grants.schema(spec.on_schema, namespace, kinds))
+        return (yield from grants.resolve_schema(spec.on_schema, namespace, kinds))
     if spec.on_schema_object is not None:
-        return (yield from grants.in_schema(spec.on_schema_object, namespace, kinds))
-    return slots.of("DATABASE", *(yield from named_in(spec, "on_database", namespace, kinds)))
+        return (yield from grants.resolve_schema_object(spec.on_schema_object, namespace, kinds))
+    return slots.object_part("DATABASE", *(yield from resolve_field(spec, "on_database", namespace, kinds)))
 
 
-def _type(spec: GrantPrivilegesToDatabaseRoleSpec) -> str:
+def _securable_type(spec: GrantPrivilegesToDatabaseRoleSpec) -> str:
     """Return the type of the securable."""
     on_database = spec.on_database or spec.on_database_ref
-    return "DATABASE" if on_database else grants.type_in_schema(spec.on_schema_object)
+    return "DATABASE" if on_database else grants.selected_type(spec.on_schema_object)
 
 
-def _faults(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
-    yield from grants.faults(spec, _type(spec))
-    for index, each in enumerate(spec.privileges):
-        if each == "IMPORTED PRIVILEGES":
-            yield f"spec.privileges[{index}]: {each} can't be granted to a database role: grant it to an account role"
+def _validate(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
+    yield from grants.grant_errors(spec, _securable_type(spec))
+    for index, privilege in enumerate(spec.privileges):
+        if privilege == "IMPORTED PRIVILEGES":
+            yield f"spec.privileges[{index}]: {privilege} can't be granted to a database role: grant it to an account role"
 
 
 GRANT_PRIVILEGES_TO_DATABASE_ROLE = Kind(
     spec=GrantPrivilegesToDatabaseRoleSpec,
     domain=Domain.ACCOUNT,
     object_type="GRANT",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("gpdr",),
-    slots=_grants,
-    filling=grants.FILLING,
+    slots=_bindings,
+    filling=grants.GRANT_STATEMENTS,
     rules=(
         *PRIVILEGE_RULES,
         exactly_one("databaseRole", "databaseRoleRef"),
         exactly_one("onDatabase", "onDatabaseRef", "onSchema", "onSchemaObject"),
     ),
-    faults=lambda spec: tuple(_faults(spec)),
-    advice=lambda spec: grants.advice(spec, _type(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: grants.grant_warnings(spec, _securable_type(spec)),
 )

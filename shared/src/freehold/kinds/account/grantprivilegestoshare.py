@@ -6,27 +6,27 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from freehold import slots, sql
-from freehold.identifiers import printed, split_in_database, split_in_schema
-from freehold.identity import Slot
+from freehold.identifiers import printed_forms, split_in_database, split_in_schema
+from freehold.identity import Binding
 from freehold.kinds import grants
-from freehold.kinds.assignments import revoke, shown_type
+from freehold.kinds.assignments import normalize_type, revoke_statement
 from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import immutable, qualified_name, ref
-from freehold.kinds.filling import Filling, Listing
+from freehold.kinds.filling import BindingStatements, ListQuery
 from freehold.kinds.grant_fields import PrivilegesSpec
-from freehold.kinds.grants import Securable
+from freehold.kinds.grants import SecurableResolver
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level, Slots, named_in
+from freehold.kinds.names import BindingsResolver, Scope, resolve_field
 from freehold.kinds.resource import exactly_one
 from freehold.observation import Row
 
-_FIELDS = {
+_FIELD_BY_TYPE = {
     "DATABASE": "on_database", "SCHEMA": "on_schema", "TABLE": "on_table", "VIEW": "on_view", "TAG": "on_tag",
     "FUNCTION": "on_function",
 }  # fmt: skip
 """The spec field that names an object of each type."""
 
-_SHAREABLE: Mapping[str, tuple[str, ...]] = {
+_SHAREABLE_PRIVILEGES: Mapping[str, tuple[str, ...]] = {
     "DATABASE": ("USAGE",),
     "SCHEMA": ("USAGE",),
     "TABLE": ("SELECT", "EVOLVE SCHEMA"),
@@ -47,28 +47,28 @@ class GrantPrivilegesToShareSpec(PrivilegesSpec):
 
     share: Name | None = immutable()
     """Stored name of the share."""
-    share_ref: Reference | None = ref("Share", instead_of="share", parent=True)
+    share_ref: Reference | None = ref("Share", resolves_to="share", parent=True)
     """The Share, in place of its name."""
     on_database: Name | None = immutable()
     """Stored name of the database that they are on: USAGE, of one database a share."""
-    on_database_ref: Reference | None = ref("Database", instead_of="on_database", parent=True)
+    on_database_ref: Reference | None = ref("Database", resolves_to="on_database", parent=True)
     """That Database, in place of its name."""
     on_schema: str | None = qualified_name()
     """The schema that they are on, as DATABASE.SCHEMA: USAGE. Names in double quotes keep their case."""
-    on_schema_ref: Reference | None = ref("Schema", instead_of="on_schema", parent=True, qualified=True)
+    on_schema_ref: Reference | None = ref("Schema", resolves_to="on_schema", parent=True, qualified=True)
     """That Schema, in place of its name."""
     on_table: str | None = qualified_name(split_in_schema)
     """The table of any sort that they are on, as DATABASE.SCHEMA.TABLE: SELECT or EVOLVE SCHEMA."""
-    on_table_ref: Reference | None = ref("Table", instead_of="on_table", parent=True, qualified=True)
+    on_table_ref: Reference | None = ref("Table", resolves_to="on_table", parent=True, qualified=True)
     """That Table, in place of its name."""
     on_view: str | None = qualified_name(split_in_schema)
     """The view that they are on, as DATABASE.SCHEMA.VIEW: SELECT. It must be secure, unless the share's
     secureObjectsOnly is false."""
-    on_view_ref: Reference | None = ref("View", instead_of="on_view", parent=True, qualified=True)
+    on_view_ref: Reference | None = ref("View", resolves_to="on_view", parent=True, qualified=True)
     """That View, in place of its name."""
     on_tag: str | None = qualified_name(split_in_schema)
     """The tag that they are on, as DATABASE.SCHEMA.TAG: READ."""
-    on_tag_ref: Reference | None = ref("Tag", instead_of="on_tag", parent=True, qualified=True)
+    on_tag_ref: Reference | None = ref("Tag", resolves_to="on_tag", parent=True, qualified=True)
     """That Tag, in place of its name."""
     on_function: str | None = immutable()
     """The secure function that they are on, with its argument types, as DATABASE.SCHEMA.FUNCTION(NUMBER): USAGE."""
@@ -77,84 +77,94 @@ class GrantPrivilegesToShareSpec(PrivilegesSpec):
     at the next resync."""
 
 
-def _type(spec: GrantPrivilegesToShareSpec) -> str:
+def _securable_type(spec: GrantPrivilegesToShareSpec) -> str:
     """Return the type of the securable."""
-    set_ = (kind for kind, field in _FIELDS.items() if getattr(spec, field) or getattr(spec, f"{field}_ref", None))
-    return next(set_, "TABLE" if spec.on_all_tables_in_schema else "DATABASE")
+    selected = (
+        kind for kind, field in _FIELD_BY_TYPE.items() if getattr(spec, field) or getattr(spec, f"{field}_ref", None)
+    )
+    return next(selected, "TABLE" if spec.on_all_tables_in_schema else "DATABASE")
 
 
-def _grants(spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
-    securable = yield from _securable(spec, namespace, kinds)
-    share = yield from named_in(spec, "share", namespace, kinds)
-    return grants.granted(spec.privileges, securable, slots.of("SHARE", *share))
+def _bindings(spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    securable = yield from _resolve_securable(spec, namespace, kinds)
+    share = yield from resolve_field(spec, "share", namespace, kinds)
+    return grants.grant_bindings(spec.privileges, securable, slots.object_part("SHARE", *share))
 
 
-def _securable(spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]) -> Securable:
-    object_type = _type(spec)
+def _resolve_securable(
+    spec: GrantPrivilegesToShareSpec, namespace: str, kinds: Mapping[str, Kind]
+) -> SecurableResolver:
+    object_type = _securable_type(spec)
     if spec.on_all_tables_in_schema is not None:
-        return slots.all_in("TABLES", slots.of("SCHEMA", *split_in_database(spec.on_all_tables_in_schema)))
+        return slots.all_in("TABLES", slots.object_part("SCHEMA", *split_in_database(spec.on_all_tables_in_schema)))
     if spec.on_function is not None:
-        return grants.named_object(object_type, spec.on_function)
-    return slots.of(object_type, *(yield from named_in(spec, _FIELDS[object_type], namespace, kinds)))
+        return grants.parse_object_name(object_type, spec.on_function)
+    return slots.object_part(
+        object_type, *(yield from resolve_field(spec, _FIELD_BY_TYPE[object_type], namespace, kinds))
+    )
 
 
-def _faults(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
-    object_type = _type(spec)
-    for index, each in enumerate(spec.privileges):
-        if each == "REFERENCE_USAGE":
+def _validate(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
+    object_type = _securable_type(spec)
+    for index, privilege in enumerate(spec.privileges):
+        if privilege == "REFERENCE_USAGE":
             yield (
                 f"spec.privileges[{index}]: SHOW GRANTS has no row of REFERENCE_USAGE, which can be neither watched "
                 "nor taken back: grant it yourself"
             )
-        elif each not in _SHAREABLE[object_type]:
-            can = " and ".join(_SHAREABLE[object_type])
-            yield f"spec.privileges[{index}]: {each} on a {object_type.lower()} can't be in a share, but {can} can"
+        elif privilege not in _SHAREABLE_PRIVILEGES[object_type]:
+            supported = " and ".join(_SHAREABLE_PRIVILEGES[object_type])
+            yield f"spec.privileges[{index}]: {privilege} on a {object_type.lower()} can't be in a share, but {supported} can"
 
 
-def _show(slot: Slot) -> Listing:
+def _list_query(binding: Binding) -> ListQuery:
     """Return the query that lists a grant.
 
     SHOW GRANTS TO SHARE covers the whole share, but it prints functions with argument names and return types. Functions
     are therefore queried individually.
     """
-    given = slots.granted(slot)
-    object_type, name = given.on
+    grant = slots.parse_grant(binding)
+    object_type, name = grant.type_and_name
     if object_type == "FUNCTION":
-        query = sql.sql("SHOW GRANTS ON FUNCTION {name}", name=sql.named(name))
-        return Listing(query, "grantee_name", printed(*given.grantee.parts))
-    query = sql.sql("SHOW GRANTS TO SHARE {share}", share=sql.named(given.grantee))
-    return Listing(query, "name", printed(*name.parts), complete=False)
+        query = sql.sql("SHOW GRANTS ON FUNCTION {name}", name=sql.name_sql(name))
+        return ListQuery(query, "grantee_name", printed_forms(*grant.grantee.parts))
+    query = sql.sql("SHOW GRANTS TO SHARE {share}", share=sql.name_sql(grant.grantee))
+    return ListQuery(query, "name", printed_forms(*name.parts), complete=False)
 
 
-def _fills(slot: Slot, row: Row) -> bool:
-    given = slots.granted(slot)
-    object_type, name = given.on
+def _matches(binding: Binding, row: Row) -> bool:
+    grant = slots.parse_grant(binding)
+    object_type, name = grant.type_and_name
     # Snowflake prefixes a share with its account.
-    to = {str(row["grantee_name"]), str(row["grantee_name"]).partition(".")[2]}
+    grantee_names = {str(row["grantee_name"]), str(row["grantee_name"]).partition(".")[2]}
     return (
-        row["privilege"] == given.privilege
+        row["privilege"] == grant.privilege
         and row["granted_to"] == "SHARE"
-        and not to.isdisjoint(printed(*given.grantee.parts))
+        and not grantee_names.isdisjoint(printed_forms(*grant.grantee.parts))
         # All table types are granted as TABLE. Tables and views use the same namespace.
-        and shown_type(row["granted_on"]).endswith(object_type)
-        and (object_type == "FUNCTION" or row["name"] in printed(*name.parts))
+        and normalize_type(row["granted_on"]).endswith(object_type)
+        and (object_type == "FUNCTION" or row["name"] in printed_forms(*name.parts))
     )
 
 
-def _fill(slot: Slot, _spec: Any) -> sql.Sql:
-    return sql.sql("GRANT {it}", it=sql.named(slot))
+def _grant(binding: Binding, _spec: Any) -> sql.Sql:
+    return sql.sql("GRANT {it}", it=sql.name_sql(binding))
 
 
 GRANT_PRIVILEGES_TO_SHARE = Kind(
     spec=GrantPrivilegesToShareSpec,
     domain=Domain.ACCOUNT,
     object_type="GRANT",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("gps",),
-    slots=_grants,
-    filling=Filling(
-        show=_show, fills=_fills, fill=_fill, empty=lambda slot, _force: revoke(slot, force=False), granted=True
+    slots=_bindings,
+    filling=BindingStatements(
+        show=_list_query,
+        fills=_matches,
+        fill=_grant,
+        empty=lambda binding, _force: revoke_statement(binding, force=False),
+        granted=True,
     ),
     rules=(
         exactly_one("share", "shareRef"),
@@ -173,5 +183,5 @@ GRANT_PRIVILEGES_TO_SHARE = Kind(
             "onAllTablesInSchema",
         ),
     ),
-    faults=lambda spec: tuple(_faults(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
 )

@@ -11,23 +11,23 @@ import orjson
 from pydantic import StringConstraints
 
 from freehold import sql
-from freehold.identifiers import in_list, split, split_in_schema
+from freehold.identifiers import split, split_in_schema, split_name_list
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.fields import comment, own_name, prop, ref
+from freehold.kinds.fields import comment, object_name, prop, ref
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.property import Target, set_to
-from freehold.kinds.resource import exclusive
-from freehold.kinds.values import Codec, TextSet
+from freehold.kinds.resource import at_most_one
+from freehold.kinds.values import Codec, StringSet
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
-_MOST_ADDRESSES, _MOST_RULES = 2_000, 500
+_MAX_ADDRESSES, _MAX_RULES = 2_000, 500
 
 _DETAIL = "lists"
 
 
-def _list_of(name: str) -> Callable[[Observation], object]:
+def _list_observer(name: str) -> Callable[[Observation], object]:
     """Return an observer for a list in DESCRIBE output, which has no row for an empty list."""
 
     def read(observation: Observation) -> object:
@@ -37,7 +37,7 @@ def _list_of(name: str) -> Callable[[Observation], object]:
     return read
 
 
-def _network(text: str) -> IPv4Network:
+def _parse_network(text: str) -> IPv4Network:
     try:
         return IPv4Network(text, strict=False)
     except ValueError as error:
@@ -46,19 +46,19 @@ def _network(text: str) -> IPv4Network:
         ) from error
 
 
-def _blockable(text: str) -> None:
-    if _network(text).prefixlen == 0:
+def _check_blockable(text: str) -> None:
+    if _parse_network(text).prefixlen == 0:
         raise ValueError(f"{text} is every address, which Snowflake refuses to block: name the ranges to keep out")
 
 
-class _Addresses(TextSet):
+class _AddressesCodec(StringSet):
     """Codec for a set of IPv4 addresses and CIDR ranges. Host bits in a range are ignored."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
-        return tuple(sorted({str(_network(each)).removesuffix("/32") for each in value}))
+        return tuple(sorted({str(_parse_network(each)).removesuffix("/32") for each in value}))
 
 
-class _Rules(Codec):
+class _RulesCodec(Codec):
     """Codec for a set of network rules. Accounts print either JSON with qualified names or comma-separated bare names."""
 
     def render(self, value: Any) -> Sql:
@@ -72,7 +72,7 @@ class _Rules(Codec):
         text = str(raw or "")
         if text.startswith("["):
             return self.canonical([each["fullyQualifiedRuleName"] for each in orjson.loads(text)])
-        return self.canonical(in_list(text))
+        return self.canonical(split_name_list(text))
 
     def matches(self, desired: Any, observed: Any) -> bool:
         if all(len(each) > 1 for each in observed):
@@ -80,34 +80,34 @@ class _Rules(Codec):
         return sorted(each[-1] for each in desired) == sorted(each[-1] for each in observed)
 
 
-def _addresses(which: str, check: Callable[[str], object]) -> Any:
-    keyword = f"{which}_IP_LIST"
+def _addresses_field(prefix: str, check: Callable[[str], object]) -> Any:
+    keyword = f"{prefix}_IP_LIST"
     return prop(
         keyword,
-        observe=_list_of(keyword),
-        codec=_Addresses(),
+        observe=_list_observer(keyword),
+        codec=_AddressesCodec(),
         reset=set_to(()),
         details=(_DETAIL,),
         check=check,
-        alias=f"{which.lower()}IPList",
-        max_length=_MOST_ADDRESSES,
+        alias=f"{prefix.lower()}IPList",
+        max_length=_MAX_ADDRESSES,
     )
 
 
-def _rules(which: str) -> Any:
-    keyword = f"{which}_NETWORK_RULE_LIST"
+def _rules_field(prefix: str) -> Any:
+    keyword = f"{prefix}_NETWORK_RULE_LIST"
     return prop(
         keyword,
-        observe=_list_of(keyword),
-        codec=_Rules(),
+        observe=_list_observer(keyword),
+        codec=_RulesCodec(),
         reset=set_to(()),
         details=(_DETAIL,),
         check=split_in_schema,
-        max_length=_MOST_RULES,
+        max_length=_MAX_RULES,
     )
 
 
-_rule_refs = partial(ref, "NetworkRule", qualified=True, max_length=_MOST_RULES)
+_rule_refs = partial(ref, "NetworkRule", qualified=True, max_length=_MAX_RULES)
 
 Address = Annotated[str, StringConstraints(min_length=7, max_length=18)]
 RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
@@ -116,40 +116,40 @@ RuleName = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 class NetworkPolicySpec(SnowflakeSpec):
     """From where users may sign in, once it is attached to the account or to them."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The policy's name as it is stored: case kept, never folded."""
-    allowed_network_rule_list: list[RuleName] | None = _rules("ALLOWED")
+    allowed_network_rule_list: list[RuleName] | None = _rules_field("ALLOWED")
     """Network rules that let in, each by its fully-qualified name: DATABASE.SCHEMA.NAME."""
-    allowed_network_rule_refs: list[Reference] | None = _rule_refs(instead_of="allowed_network_rule_list")
+    allowed_network_rule_refs: list[Reference] | None = _rule_refs(resolves_to="allowed_network_rule_list")
     """The NetworkRules that let in, in place of their names."""
-    blocked_network_rule_list: list[RuleName] | None = _rules("BLOCKED")
+    blocked_network_rule_list: list[RuleName] | None = _rules_field("BLOCKED")
     """Network rules that keep out, each by its fully-qualified name. What is blocked stays out, even if it is also
     allowed."""
-    blocked_network_rule_refs: list[Reference] | None = _rule_refs(instead_of="blocked_network_rule_list")
+    blocked_network_rule_refs: list[Reference] | None = _rule_refs(resolves_to="blocked_network_rule_list")
     """The NetworkRules that keep out, in place of their names."""
-    allowed_ip_list: list[Address] | None = _addresses("ALLOWED", _network)
+    allowed_ip_list: list[Address] | None = _addresses_field("ALLOWED", _parse_network)
     """IPv4 addresses and ranges, such as 192.0.2.0/24, that are let in. Empty without allowed rules lets nobody in."""
-    blocked_ip_list: list[Address] | None = _addresses("BLOCKED", _blockable)
+    blocked_ip_list: list[Address] | None = _addresses_field("BLOCKED", _check_blockable)
     """IPv4 addresses and ranges that are kept out, even if they are also allowed."""
     comment: str | None = comment()
     """A note for people."""
 
 
-_ALLOWED = ("allowed_ip_list", "allowed_network_rule_list", "allowed_network_rule_refs")
+_ALLOW_FIELDS = ("allowed_ip_list", "allowed_network_rule_list", "allowed_network_rule_refs")
 
 
-def _faults(spec: NetworkPolicySpec) -> Iterator[str]:
+def _validate(spec: NetworkPolicySpec) -> Iterator[str]:
     """Require an explicit allow list, because a policy that allows nothing locks out all of its users."""
-    if all(getattr(spec, each) is None for each in _ALLOWED) and not spec.management_policies.observe_only:
+    if all(getattr(spec, each) is None for each in _ALLOW_FIELDS) and not spec.management_policies.observe_only:
         yield (
             "spec.allowedIPList: a policy that allows nothing lets nobody sign in: list addresses here or rules in "
             "allowedNetworkRuleRefs, or write allowedIPList: [] if that is meant"
         )
 
 
-def _advice(spec: NetworkPolicySpec) -> Iterator[str]:
-    given = [getattr(spec, each) for each in _ALLOWED]
-    if any(each is not None for each in given) and not any(given):
+def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
+    allow_lists = [getattr(spec, each) for each in _ALLOW_FIELDS]
+    if any(each is not None for each in allow_lists) and not any(allow_lists):
         yield "nothing is allowed: whoever has this policy can't sign in"
 
 
@@ -157,7 +157,7 @@ NETWORK_POLICY = Kind(
     spec=NetworkPolicySpec,
     domain=Domain.ACCOUNT,
     object_type="NETWORK POLICY",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("np",),
     # CREATE OR ALTER is not used because Snowflake rejects it for an attached policy.
@@ -166,9 +166,9 @@ NETWORK_POLICY = Kind(
     shown_in_pages=False,
     details={_DETAIL: Target.describe},
     rules=(
-        exclusive("allowedNetworkRuleList", "allowedNetworkRuleRefs"),
-        exclusive("blockedNetworkRuleList", "blockedNetworkRuleRefs"),
+        at_most_one("allowedNetworkRuleList", "allowedNetworkRuleRefs"),
+        at_most_one("blockedNetworkRuleList", "blockedNetworkRuleRefs"),
     ),
-    faults=lambda spec: tuple(_faults(spec)),
-    advice=lambda spec: tuple(_advice(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
 )

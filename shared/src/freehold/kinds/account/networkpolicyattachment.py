@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Literal
 
 from freehold import slots, sql
-from freehold.identity import Slot
+from freehold.identity import Binding
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.fields import immutable, own_name, prop, ref
-from freehold.kinds.filling import Filling, Listing
+from freehold.kinds.fields import immutable, object_name, prop, ref
+from freehold.kinds.filling import BindingStatements, ListQuery
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level, Slots, named_in
+from freehold.kinds.names import BindingsResolver, Scope, resolve_field
 from freehold.kinds.resource import Rule, exactly_one
 from freehold.kinds.values import Identifier
 from freehold.observation import Row
@@ -26,49 +26,51 @@ class NetworkPolicyAttachmentSpec(SnowflakeSpec):
 
     policy_name: Name | None = prop(_PARAMETER, show="value", codec=Identifier())
     """Stored name of the policy. Another one takes its place at once."""
-    policy_ref: Reference | None = ref("NetworkPolicy", instead_of="policy_name")
+    policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="policy_name")
     """The NetworkPolicy, in place of its name."""
-    target_type: Literal["ACCOUNT", "USER"] = own_name()
+    target_type: Literal["ACCOUNT", "USER"] = object_name()
     """Whether all users have it, or one. A user's own policy counts in place of the account's."""
     target_name: Name | None = immutable()
     """Stored name of the user."""
-    target_ref: Reference | None = ref("User", instead_of="target_name", parent=True)
+    target_ref: Reference | None = ref("User", resolves_to="target_name", parent=True)
     """The User, in place of the name."""
 
 
-def _slot(spec: NetworkPolicyAttachmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
+def _bindings(spec: NetworkPolicyAttachmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
     holder = slots.ACCOUNT
     if spec.target_type == "USER":
-        holder = slots.of("USER", *(yield from named_in(spec, "target_name", namespace, kinds)))
+        holder = slots.object_part("USER", *(yield from resolve_field(spec, "target_name", namespace, kinds)))
     return (slots.attachment("NETWORK POLICY", holder),)
 
 
-def _target(slot: Slot) -> Sql:
-    place = slots.holder(slot)
-    words = sql.words(place.type)
-    return sql.join((words, sql.named(place.name))) if place.name else words
+def _target_clause(binding: Binding) -> Sql:
+    holder = slots.parse_attachment_target(binding)
+    keyword = sql.keywords(holder.type)
+    return sql.join((keyword, sql.name_sql(holder.name))) if holder.name else keyword
 
 
-def _show(slot: Slot) -> Listing:
-    query = sql.sql("SHOW PARAMETERS LIKE 'NETWORK_POLICY' IN {target}", target=_target(slot))
-    return Listing(query, "key", (_PARAMETER,))
+def _list_query(binding: Binding) -> ListQuery:
+    query = sql.sql("SHOW PARAMETERS LIKE 'NETWORK_POLICY' IN {target}", target=_target_clause(binding))
+    return ListQuery(query, "key", (_PARAMETER,))
 
 
-def _fills(slot: Slot, row: Row) -> bool:
+def _matches(binding: Binding, row: Row) -> bool:
     """Return whether the policy is set directly on the target. SHOW also reports a policy that a user inherits."""
-    return row["key"] == _PARAMETER and row["level"] == slots.holder(slot).type and bool(row["value"])
+    return (
+        row["key"] == _PARAMETER and row["level"] == slots.parse_attachment_target(binding).type and bool(row["value"])
+    )
 
 
-def _set(slot: Slot, spec: Any) -> Sql:
+def _set(binding: Binding, spec: Any) -> Sql:
     policy = sql.identifier(spec.policy_name)
-    return sql.sql("ALTER {target} SET NETWORK_POLICY = {policy}", target=_target(slot), policy=policy)
+    return sql.sql("ALTER {target} SET NETWORK_POLICY = {policy}", target=_target_clause(binding), policy=policy)
 
 
-def _unset(slot: Slot, _force: bool) -> Sql:
-    return sql.sql("ALTER {target} UNSET NETWORK_POLICY", target=_target(slot))
+def _unset(binding: Binding, _force: bool) -> Sql:
+    return sql.sql("ALTER {target} UNSET NETWORK_POLICY", target=_target_clause(binding))
 
 
-def _advice(spec: NetworkPolicyAttachmentSpec) -> Iterator[str]:
+def _warnings(spec: NetworkPolicyAttachmentSpec) -> Iterator[str]:
     if spec.target_type == "ACCOUNT":
         yield "all users of the account without a policy of their own can sign in only as this policy lets them"
 
@@ -77,12 +79,14 @@ NETWORK_POLICY_ATTACHMENT = Kind(
     spec=NetworkPolicyAttachmentSpec,
     domain=Domain.ACCOUNT,
     object_type="NETWORK POLICY ATTACHMENT",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("npa",),
-    slots=_slot,
+    slots=_bindings,
     privileges={"ATTACH POLICY": "targetType ACCOUNT"},
-    filling=Filling(show=_show, fills=_fills, fill=_set, empty=_unset, value=("policy_name",), refill=_set),
+    filling=BindingStatements(
+        show=_list_query, fills=_matches, fill=_set, empty=_unset, value=("policy_name",), refill=_set
+    ),
     rules=(
         exactly_one("policyName", "policyRef"),
         Rule(
@@ -92,5 +96,5 @@ NETWORK_POLICY_ATTACHMENT = Kind(
         ),
         Rule("!has(self.targetName) || !has(self.targetRef)", "set at most one of targetName and targetRef"),
     ),
-    advice=lambda spec: tuple(_advice(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
 )

@@ -17,18 +17,18 @@ from freehold.kinds.resource import (
     READY,
     SNOWFLAKE_GROUP,
     VERSION,
-    Column,
-    GroupResource,
+    PrinterColumn,
     Resource,
+    ResourceType,
     Rule,
     duration_within,
 )
-from freehold.session_parameters import RESERVED
+from freehold.session_parameters import RESERVED_PARAMETERS
 
-Names = Annotated[list[Annotated[str, StringConstraints(min_length=1, max_length=513)]], Field(max_length=1000)]
+Allowlist = Annotated[list[Annotated[str, StringConstraints(min_length=1, max_length=513)]], Field(max_length=1000)]
 Duration = Annotated[str, StringConstraints(pattern=r"^[0-9]+(s|m|h)$", max_length=7)]
 
-_UNITS = {"s": 1, "m": 60, "h": 3600}
+_SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600}
 
 
 ABANDON_DEPENDENTS = "freehold.dev/abandon-dependents"
@@ -38,12 +38,12 @@ CONFIRMED_UNTIL = "freehold.dev/confirm-deletions-until"
 """ProviderConfig annotation with an RFC 3339 time until which spec.deletion.maxPerHour is not enforced."""
 
 
-def interval(duration: str) -> timedelta:
+def parse_duration(duration: str) -> timedelta:
     """Parse a `Duration` string, such as `5m`."""
-    return timedelta(seconds=int(duration[:-1]) * _UNITS[duration[-1]])
+    return timedelta(seconds=int(duration[:-1]) * _SECONDS_PER_UNIT[duration[-1]])
 
 
-class Bucket(Model):
+class RateLimit(Model):
     """A token bucket of statements."""
 
     rate: int = Field(ge=1, le=10_000)
@@ -52,20 +52,20 @@ class Bucket(Model):
     """Statements at once."""
 
 
-PER_CONTROLLER = Bucket(rate=10, burst=20)
-PER_ACCOUNT = Bucket(rate=50, burst=100)
+DEFAULT_CONTROLLER_RATE_LIMIT = RateLimit(rate=10, burst=20)
+DEFAULT_ACCOUNT_RATE_LIMIT = RateLimit(rate=50, burst=100)
 
 
-class Budget(Model):
+class RateLimitSettings(Model):
     """Statement rate limits. If several ProviderConfigs use the same account, the lowest values apply."""
 
-    per_controller: Bucket | None = None
+    per_controller: RateLimit | None = None
     """By each process of a controller, to the account: 10 a second, 20 at once, unless the chart says otherwise."""
-    per_account: Bucket | None = None
+    per_account: RateLimit | None = None
     """By all of them together, to the account: 50 a second, 100 at once, unless the chart says otherwise."""
 
 
-class Deletion(Model):
+class DeletionSettings(Model):
     """Deletion defaults and limits."""
 
     default: Literal["Delete", "Orphan"] | None = None
@@ -131,27 +131,27 @@ class ProviderConfigSpec(Model):
     """OAuth client credentials."""
     workload_identity: WorkloadIdentity | None = None
     """Workload identity. The installation must have one, and admit the namespace."""
-    allowed_namespaces: Names | None = None
+    allowed_namespaces: Allowlist | None = None
     """Namespaces whose resources may use this ProviderConfig. Empty means its own; "*" means all."""
     allowed_namespace_selector: LabelSelector | None = None
     """Labels of further namespaces that may use it."""
-    allowed_databases: Names | None = None
+    allowed_databases: Allowlist | None = None
     """Databases that resources may name, exactly as stored. Empty or "*" means all."""
-    allowed_schemas: Names | None = None
+    allowed_schemas: Allowlist | None = None
     """Schemas that resources may name: SCHEMA in any allowed database, or DATABASE.SCHEMA. Empty or "*" means all."""
-    allowed_roles: Names | None = None
+    allowed_roles: Allowlist | None = None
     """Roles that resources may name: in useRole, and as account roles that they declare, hand out, give something to or
     make an owner. Empty means spec.role alone in useRole, and all elsewhere; "*" means all. Resources of other
     namespaces may grant spec.role, or something to it, only where it is listed."""
-    allowed_kinds: Names | None = None
+    allowed_kinds: Allowlist | None = None
     """Kinds that may use this ProviderConfig. Empty or "*" means all."""
-    allowed_ref_namespaces: Names | None = None
+    allowed_ref_namespaces: Allowlist | None = None
     """Namespaces that references of resources may point into, beside their own. Empty or "*" means all."""
     proxy: Proxy | None = None
     """HTTP proxy to Snowflake, and to the OAuth token endpoint."""
-    budget: Budget | None = None
+    budget: RateLimitSettings | None = None
     """Statements a second."""
-    deletion: Deletion | None = None
+    deletion: DeletionSettings | None = None
     """Defaults and caps of deletion."""
     resync_interval: Duration | None = None
     """Time between shallow observations, 10s to 24h; by default the installation's, 5m unless it sets another."""
@@ -205,18 +205,18 @@ class ProviderConfigStatus(Status):
 
 
 PROVIDER_CONFIG = Resource(
-    path=GroupResource(SNOWFLAKE_GROUP, VERSION, "providerconfigs", "ProviderConfig"),
+    path=ResourceType(SNOWFLAKE_GROUP, VERSION, "providerconfigs", "ProviderConfig"),
     spec=ProviderConfigSpec,
     status=ProviderConfigStatus,
     short_names=("pcfg",),
     columns=(
         READY,
-        Column("ACCOUNT", ".status.account.name"),
-        Column("USER", ".spec.user"),
-        Column("ROLE", ".status.role"),
-        Column("AUTH", ".spec.authenticationType"),
-        Column("REASON", '.status.conditions[?(@.type=="Ready")].reason'),
-        Column("MESSAGE", '.status.conditions[?(@.type=="Ready")].message', priority=1),
+        PrinterColumn("ACCOUNT", ".status.account.name"),
+        PrinterColumn("USER", ".spec.user"),
+        PrinterColumn("ROLE", ".status.role"),
+        PrinterColumn("AUTH", ".spec.authenticationType"),
+        PrinterColumn("REASON", '.status.conditions[?(@.type=="Ready")].reason'),
+        PrinterColumn("MESSAGE", '.status.conditions[?(@.type=="Ready")].message', priority=1),
         AGE,
     ),
     rules=(
@@ -225,15 +225,15 @@ PROVIDER_CONFIG = Resource(
             "has(self.organizationName) == has(self.accountName)",
             "set exactly one of account, or organizationName with accountName",
         ),
-        *authentication.RULES,
+        *authentication.AUTHENTICATION_RULES,
         Rule(
             "!has(self.sessionParameters) || self.sessionParameters.all(name, name.matches('^[A-Z][A-Z0-9_]*$'))",
             "sessionParameters are written in capital letters: as in LOCK_TIMEOUT",
             "sessionParameters",
         ),
         Rule(
-            f"!has(self.sessionParameters) || !self.sessionParameters.exists(name, name in {sorted(RESERVED)})",
-            f"sessionParameters must not set {', '.join(sorted(RESERVED))}: Freehold sets them or relies on them",
+            f"!has(self.sessionParameters) || !self.sessionParameters.exists(name, name in {sorted(RESERVED_PARAMETERS)})",
+            f"sessionParameters must not set {', '.join(sorted(RESERVED_PARAMETERS))}: Freehold sets them or relies on them",
             "sessionParameters",
         ),
         Rule("!(has(self.host) && has(self.region))", "set host or region, not both", "host"),

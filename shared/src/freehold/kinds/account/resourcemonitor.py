@@ -11,26 +11,26 @@ from pydantic import Field
 
 from freehold import sql
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.fields import own_name, prop, ref
+from freehold.kinds.fields import object_name, prop, ref
 from freehold.kinds.kind import Domain, Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.property import KEEP, TO_NULL, set_to
-from freehold.kinds.resource import Rule, exclusive, only_when
-from freehold.kinds.values import Codec, Number, Word
+from freehold.kinds.resource import Rule, at_most_one, only_when
+from freehold.kinds.values import Choice, Codec, Number
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 IMMEDIATELY = "IMMEDIATELY"
 
 TriggerAction = Literal["NOTIFY", "SUSPEND", "SUSPEND_IMMEDIATE"]
-_COLUMNS: Mapping[TriggerAction, str] = {
+_THRESHOLD_COLUMNS: Mapping[TriggerAction, str] = {
     "NOTIFY": "notify_at",
     "SUSPEND": "suspend_at",
     "SUSPEND_IMMEDIATE": "suspend_immediately_at",
 }
 """The SHOW column that lists the thresholds of each action."""
-_TIME = r"[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}"
+_TIMESTAMP_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}"
 
 
 class Trigger(Model):
@@ -45,7 +45,7 @@ class Trigger(Model):
         return f"{self.action} at {self.threshold}%"
 
 
-class _Triggers(Codec):
+class _TriggersCodec(Codec):
     """Codec for an unordered set of triggers."""
 
     def render(self, value: Sequence[Trigger]) -> Sql:
@@ -53,7 +53,7 @@ class _Triggers(Codec):
             sql.sql(
                 "ON {threshold} PERCENT DO {action}",
                 threshold=sql.number(each.threshold),
-                action=sql.words(each.action),
+                action=sql.keywords(each.action),
             )
             for each in value
         )
@@ -65,58 +65,58 @@ class _Triggers(Codec):
         return raw
 
 
-def _triggers(observation: Observation) -> object:
-    if not observation.row.keys() >= set(_COLUMNS.values()):
+def _observe_triggers(observation: Observation) -> object:
+    if not observation.row.keys() >= set(_THRESHOLD_COLUMNS.values()):
         return UNKNOWN
-    return _Triggers().canonical(
+    return _TriggersCodec().canonical(
         [
             Trigger(threshold=int(each.strip(" %")), action=action)
-            for action, column in _COLUMNS.items()
+            for action, column in _THRESHOLD_COLUMNS.items()
             for each in str(observation.row[column] or "").split(",")
             if each.strip()
         ]
     )
 
 
-class _Credits(Number):
+class _CreditsCodec(Number):
     """Codec for a credit quota. SHOW prints two decimals, or NULL if there is no limit."""
 
     def read(self, raw: object) -> float | None:
         return float(str(raw)) if raw not in (None, "") else None
 
 
-class _Time(Codec):
+class _TimestampCodec(Codec):
     """Codec for IMMEDIATELY or a UTC timestamp with minute precision. SHOW prints it in the session time zone."""
 
     def render(self, value: Any) -> Sql:
         if value == IMMEDIATELY:
-            return sql.words(IMMEDIATELY)
+            return sql.keywords(IMMEDIATELY)
         return sql.literal(f"{value:%Y-%m-%d %H:%M}" if isinstance(value, datetime) else str(value))
 
     def canonical(self, value: str) -> object:
-        return value if value == IMMEDIATELY else _minute(value)
+        return value if value == IMMEDIATELY else _parse_timestamp(value)
 
     def read(self, raw: object) -> object:
         if raw in (None, ""):
             return None
         try:
-            return _minute(re.sub(r" (?=[Z+-])", "", str(raw)))
+            return _parse_timestamp(re.sub(r" (?=[Z+-])", "", str(raw)))
         except ValueError:
             return UNKNOWN
 
 
-def _minute(text: str) -> datetime:
+def _parse_timestamp(text: str) -> datetime:
     """Parse a timestamp into UTC, truncated to the minute. A timestamp without a time zone is UTC.
 
     Raises:
         ValueError: The timestamp is invalid.
     """
-    found = datetime.fromisoformat(text)
-    found = found.astimezone(UTC) if found.tzinfo else found.replace(tzinfo=UTC)
-    return found.replace(second=0, microsecond=0)
+    parsed = datetime.fromisoformat(text)
+    parsed = parsed.astimezone(UTC) if parsed.tzinfo else parsed.replace(tzinfo=UTC)
+    return parsed.replace(second=0, microsecond=0)
 
 
-class _Users(Codec):
+class _UsersCodec(Codec):
     """Codec for a set of exact user names, which SHOW separates with a comma and a space."""
 
     def render(self, value: Sequence[str]) -> Sql:
@@ -129,7 +129,7 @@ class _Users(Codec):
         return self.canonical(str(raw).split(", ") if raw else ())
 
 
-def _listable(name: str) -> None:
+def _check_no_comma(name: str) -> None:
     if "," in name:
         raise ValueError(f"{name!r} has a comma, by which Snowflake separates the users that it lists: rename the user")
 
@@ -137,23 +137,23 @@ def _listable(name: str) -> None:
 class ResourceMonitorSpec(SnowflakeSpec):
     """A limit of the credits that warehouses or the account use, and what is done when it is reached."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The monitor's name as it is stored: case kept, never folded."""
-    credit_quota: int | None = prop("CREDIT_QUOTA", show="credit_quota", codec=_Credits(), reset=TO_NULL, ge=1)
+    credit_quota: int | None = prop("CREDIT_QUOTA", show="credit_quota", codec=_CreditsCodec(), reset=TO_NULL, ge=1)
     """Credits of an interval. Without it there is no limit."""
     frequency: Literal["MONTHLY", "DAILY", "WEEKLY", "YEARLY", "NEVER"] | None = prop(
-        "FREQUENCY", show="frequency", codec=Word(quoted=False), reset=KEEP
+        "FREQUENCY", show="frequency", codec=Choice(quoted=False), reset=KEEP
     )
     """How often the used credits go back to 0, which is at 00:00 UTC; by itself at the start of each month. Removed,
     the live schedule stays."""
     start_timestamp: str | None = prop(
         "START_TIMESTAMP",
         show="start_time",
-        codec=_Time(),
+        codec=_TimestampCodec(),
         reset=KEEP,
         on_change=True,
-        check=_Time().canonical,
-        pattern=rf"^({IMMEDIATELY}|{_TIME})$",
+        check=_TimestampCodec().canonical,
+        pattern=rf"^({IMMEDIATELY}|{_TIMESTAMP_PATTERN})$",
         max_length=16,
     )
     """When the first interval begins: YYYY-MM-DD HH:MI in UTC, a time to come, or IMMEDIATELY. It is sent when it or
@@ -161,32 +161,32 @@ class ResourceMonitorSpec(SnowflakeSpec):
     end_timestamp: str | None = prop(
         "END_TIMESTAMP",
         show="end_time",
-        codec=_Time(),
+        codec=_TimestampCodec(),
         reset=TO_NULL,
-        check=_Time().canonical,
-        pattern=f"^{_TIME}$",
+        check=_TimestampCodec().canonical,
+        pattern=f"^{_TIMESTAMP_PATTERN}$",
         max_length=16,
     )
     """When the warehouses are suspended, whatever they have used: YYYY-MM-DD HH:MI in UTC."""
     notify_users: list[Name] | None = prop(
         "NOTIFY_USERS",
         show="notify_users",
-        codec=_Users(),
+        codec=_UsersCodec(),
         reset=set_to(()),
         # One user without a verified email address fails the whole statement, which must not block the limits.
-        own_statement=True,
-        check=_listable,
+        separate_statement=True,
+        check=_check_no_comma,
         max_length=100,
     )
     """Users that are told by e-mail, at an address that they have verified; at most 5 that are no administrators. For
     warehouses only: a monitor of the account tells administrators alone."""
-    notify_user_refs: list[Reference] | None = ref("User", instead_of="notify_users", max_length=100)
+    notify_user_refs: list[Reference] | None = ref("User", resolves_to="notify_users", max_length=100)
     """The Users to tell, in place of their names."""
     triggers: list[Trigger] | None = prop(
         "TRIGGERS",
-        joint=" ",
-        observe=_triggers,
-        codec=_Triggers(),
+        operator=" ",
+        observe=_observe_triggers,
+        codec=_TriggersCodec(),
         # Snowflake cannot remove all triggers from a monitor.
         recreate_when=lambda _old, new: not new,
         min_length=1,
@@ -195,7 +195,7 @@ class ResourceMonitorSpec(SnowflakeSpec):
     """What is done at which part of creditQuota: at most 5 times NOTIFY, once SUSPEND and once SUSPEND_IMMEDIATE."""
 
 
-def _advice(spec: ResourceMonitorSpec) -> tuple[str, ...]:
+def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:
     if spec.triggers or spec.credit_quota is None:
         return ()
     return ("spec.triggers: without them nothing happens when creditQuota is used up",)
@@ -205,7 +205,7 @@ RESOURCE_MONITOR = Kind(
     spec=ResourceMonitorSpec,
     domain=Domain.ACCOUNT,
     object_type="RESOURCE MONITOR",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     shown_in_pages=False,
     created_by="ACCOUNTADMIN",
@@ -229,7 +229,7 @@ RESOURCE_MONITOR = Kind(
             "endTimestamp must be later than startTimestamp",
             "endTimestamp",
         ),
-        exclusive("notifyUsers", "notifyUserRefs"),
+        at_most_one("notifyUsers", "notifyUserRefs"),
         only_when(("triggers",), "has(self.creditQuota)", "triggers are percentages of creditQuota: set it, too"),
         *(
             Rule(
@@ -245,5 +245,5 @@ RESOURCE_MONITOR = Kind(
             "triggers",
         ),
     ),
-    advice=_advice,
+    advice=_warnings,
 )

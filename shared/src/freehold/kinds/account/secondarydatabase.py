@@ -8,74 +8,74 @@ from freehold import sql
 from freehold.identifiers import InvalidName, split
 from freehold.kinds.account import database
 from freehold.kinds.common import Name
-from freehold.kinds.containers import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec, telemetry_advice
-from freehold.kinds.fields import comment, custom, keyword, own_name, prop
+from freehold.kinds.containers import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec, telemetry_warnings
+from freehold.kinds.fields import comment, custom, keyword, object_name, prop
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
-from freehold.kinds.property import KEEP, Place
-from freehold.kinds.replication import REPLICATION, is_primary, own_row
+from freehold.kinds.names import Scope
+from freehold.kinds.property import KEEP, ClausePosition
+from freehold.kinds.replication import REPLICATION_QUERIES, find_local_row, is_primary
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation, Unknown
 from freehold.sql import Sql
 
-_PARTS = 3
+_PRIMARY_NAME_PARTS = 3
 
 
-def _primary(text: str) -> tuple[str, ...]:
+def _parse_primary(text: str) -> tuple[str, ...]:
     """Parse ORGANIZATION.ACCOUNT.DATABASE.
 
     Raises:
         InvalidName: The string is not a valid three-part name.
     """
     parts = split(text)
-    if len(parts) != _PARTS:
+    if len(parts) != _PRIMARY_NAME_PARTS:
         raise InvalidName(f"a primary database is named as ORGANIZATION.ACCOUNT.DATABASE: {text!r}")
     # Organization and account names are case-insensitive even when quoted.
     organization, account, name = parts
     return organization.upper(), account.upper(), name
 
 
-class _Primary(Codec):
+class _PrimaryCodec(Codec):
     """Codec for the name of the primary database."""
 
     def canonical(self, value: str) -> tuple[str, ...]:
-        return _primary(value)
+        return _parse_primary(value)
 
     def read(self, raw: object) -> object:
         try:
-            return UNKNOWN if raw is None else _primary(str(raw))
+            return UNKNOWN if raw is None else _parse_primary(str(raw))
         except InvalidName:
             return UNKNOWN
 
 
-def _replicated_from(observation: Observation) -> object:
-    row = own_row(observation)
+def _observe_primary(observation: Observation) -> object:
+    row = find_local_row(observation)
     # The primary is unknown if the role cannot see the row.
     return UNKNOWN if row is None or isinstance(row, Unknown) or is_primary(row) else row.get("primary")
 
 
-def _as_replica_of(value: str) -> Sql:
-    return sql.sql("AS REPLICA OF {name}", name=sql.identifier(*_primary(value)))
+def _replica_clause(value: str) -> Sql:
+    return sql.sql("AS REPLICA OF {name}", name=sql.identifier(*_parse_primary(value)))
 
 
 class SecondaryDatabaseSpec(ContainerSpec):
     """A replica of another account's database, which can only be read. It has what the primary had when it was last
     refreshed, and nothing before the first time: set refresh, or run ALTER DATABASE ... REFRESH from a task."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The database's name as it is stored: case kept, never folded. The primary's own name keeps views in it whole."""
-    transient: bool | None = keyword("TRANSIENT", place=Place.BEFORE_TYPE)
+    transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Without Fail-safe, and with at most one day of Time Travel."""
     as_replica_of: str = prop(
         "AS REPLICA OF",
-        observe=_replicated_from,
-        codec=_Primary(),
-        clause=_as_replica_of,
-        place=Place.AFTER_NAME,
-        details=tuple(REPLICATION),
+        observe=_observe_primary,
+        codec=_PrimaryCodec(),
+        clause=_replica_clause,
+        position=ClausePosition.AFTER_NAME,
+        details=tuple(REPLICATION_QUERIES),
         reset=KEEP,
         recreate_when=operator.ne,
-        check=_primary,
+        check=_parse_primary,
         required=True,
         min_length=1,
         max_length=1024,
@@ -85,7 +85,7 @@ class SecondaryDatabaseSpec(ContainerSpec):
     comment: str | None = comment()
     """A note for people."""
     refresh: str | None = custom(
-        alter=lambda replica, _desired, _observed: (replica.alter(sql.words("REFRESH")),),
+        alter=lambda replica, _desired, _observed: (replica.alter(sql.keywords("REFRESH")),),
         reset=KEEP,
         min_length=1,
         max_length=256,
@@ -94,8 +94,8 @@ class SecondaryDatabaseSpec(ContainerSpec):
     run for 60 seconds; leave what takes longer to a task."""
 
 
-def _disowned(observation: Observation) -> str | None:
-    row = own_row(observation)
+def _unmanageable_reason(observation: Observation) -> str | None:
+    row = find_local_row(observation)
     if row is None or isinstance(row, Unknown) or not is_primary(row):
         return None
     return (
@@ -104,51 +104,51 @@ def _disowned(observation: Observation) -> str | None:
     )
 
 
-def _spared(observation: Observation) -> str | None:
+def _drop_veto(observation: Observation) -> str | None:
     """Return the reason not to drop the database, or None if it is confirmed to be a replica.
 
     A database that may have been promoted could hold the only copy of its data.
     """
-    row = own_row(observation)
+    row = find_local_row(observation)
     if row is None or isinstance(row, Unknown):
         return (
             "isn't told to be a replica any more by SHOW REPLICATION DATABASES, so that it is left alone. Let the role "
             "see its row there, or set deletionPolicy to Orphan"
         )
-    return _disowned(observation)
+    return _unmanageable_reason(observation)
 
 
-def _adoptable(observation: Observation) -> str | None:
+def _adoption_blocker(observation: Observation) -> str | None:
     """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
-    row = own_row(observation)
+    row = find_local_row(observation)
     if row is None or isinstance(row, Unknown):
         return "it is no replica"
     return "it is a primary database" if is_primary(row) else None
 
 
-def _advice(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
-    primary = _Primary().read(spec.as_replica_of)
+def _warnings(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
+    primary = _PrimaryCodec().read(spec.as_replica_of)
     if isinstance(primary, tuple) and primary[-1] != spec.name:
-        return (f"views in it that name database {primary[-1]!r} won't find that here", *telemetry_advice(spec))
-    return telemetry_advice(spec)
+        return (f"views in it that name database {primary[-1]!r} won't find that here", *telemetry_warnings(spec))
+    return telemetry_warnings(spec)
 
 
 SECONDARY_DATABASE = Kind(
     spec=SecondaryDatabaseSpec,
     domain=Domain.ACCOUNT,
     object_type="DATABASE",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=True,
     history=True,
     short_names=("secdb",),
     parameters=True,
     privileges=CONTAINER_PRIVILEGES,
     rules=CONTAINER_RULES,
-    details=REPLICATION,
+    details=REPLICATION_QUERIES,
     content=database.DATABASE.content,
-    disowned=_disowned,
-    spared=_spared,
-    adoptable=_adoptable,
-    adoption_details=frozenset(REPLICATION),
-    advice=_advice,
+    disowned=_unmanageable_reason,
+    spared=_drop_veto,
+    adoptable=_adoption_blocker,
+    adoption_details=frozenset(REPLICATION_QUERIES),
+    advice=_warnings,
 )

@@ -10,22 +10,22 @@ from pydantic import Field, StringConstraints
 
 from freehold import sql
 from freehold.kinds.common import Name, SnowflakeSpec
-from freehold.kinds.content import Content
-from freehold.kinds.fields import comment, items, own_name, prop, tags
+from freehold.kinds.content import DropBlocker
+from freehold.kinds.fields import comment, items, object_name, prop, tags
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
-from freehold.kinds.property import KEEP, Action, Change, Deviation
+from freehold.kinds.names import Scope
+from freehold.kinds.property import KEEP, AlterAction, Change, ItemDiff
 from freehold.kinds.resource import only_when
 from freehold.kinds.values import Boolean, Codec
 from freehold.observation import Observation
 
 AccountIdentifier = Annotated[str, StringConstraints(pattern=r"^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$", max_length=511)]
 
-_SHOWN = 3
+_MAX_LISTED_ACCOUNTS = 3
 """Maximum number of consumer accounts that SHOW SHARES lists per share."""
 
 
-class _Accounts(Codec):
+class _AccountsCodec(Codec):
     """Codec for case-insensitive ORGANIZATION.ACCOUNT names. An observed string explains why accounts cannot be set."""
 
     def canonical(self, value: Collection[str]) -> frozenset[str]:
@@ -38,7 +38,7 @@ class _Accounts(Codec):
         return self.canonical([each for each in listed if "." in each and " " not in each])
 
 
-def _offered(observation: Observation) -> object:
+def _observe_accounts(observation: Observation) -> object:
     row = observation.row
     if row.get("listing_global_name"):
         return "are told by the listing that the share is in: leave them to that"
@@ -47,43 +47,45 @@ def _offered(observation: Observation) -> object:
     return (row.get("to"),)
 
 
-def _differ(spec: ShareSpec, observed: frozenset[str] | str, tracked: Collection[str]) -> Iterator[Deviation]:
+def _diff_accounts(spec: ShareSpec, observed: frozenset[str] | str, tracked: Collection[str]) -> Iterator[ItemDiff]:
     """Yield the accounts to add and remove. Changes are incremental so that existing consumers never lose access."""
-    wanted = {each.upper(): each for each in spec.accounts or ()}
+    desired = {each.upper(): each for each in spec.accounts or ()}
     if isinstance(observed, str):
-        if wanted:
-            what, _, remedy = observed.partition(": ")
-            yield Deviation("", frozenset(wanted), None, Change.TOLD, said=what, remedy=remedy)
+        if desired:
+            message, _, remedy = observed.partition(": ")
+            yield ItemDiff("", frozenset(desired), None, Change.REPORT_ONLY, message=message, remedy=remedy)
         return
-    sent = {name.upper(): name for name in (each[9:-1] for each in tracked if each.startswith("accounts["))}
+    applied = {name.upper(): name for name in (each[9:-1] for each in tracked if each.startswith("accounts["))}
     # If SHOW may have truncated the list, assume that previously added accounts are still present.
-    have = observed | sent.keys() if len(observed) >= _SHOWN else observed
+    current = observed | applied.keys() if len(observed) >= _MAX_LISTED_ACCOUNTS else observed
     restrictions = spec.share_restrictions
-    for account in sorted(wanted.keys() - have):
-        yield _deviation(account, "ADD ACCOUNTS =", wanted, restrictions=restrictions)
-    for account in sorted(have - wanted.keys()):
-        yield _deviation(account, "REMOVE ACCOUNTS =", {**sent, account: sent.get(account, account)})
+    for account in sorted(desired.keys() - current):
+        yield _account_diff(account, "ADD ACCOUNTS =", desired, restrictions=restrictions)
+    for account in sorted(current - desired.keys()):
+        yield _account_diff(account, "REMOVE ACCOUNTS =", {**applied, account: applied.get(account, account)})
 
 
-def _deviation(account: str, verb: str, written: Mapping[str, str], *, restrictions: bool | None = None) -> Deviation:
+def _account_diff(
+    account: str, verb: str, spellings: Mapping[str, str], *, restrictions: bool | None = None
+) -> ItemDiff:
     """Return the diff that adds or removes an account, labeled with the manifest's spelling."""
     clause = sql.identifier(*account.split("."))
     if restrictions is not None:
         clause = sql.sql("{account} SHARE_RESTRICTIONS = {on}", account=clause, on=sql.boolean(restrictions))
     added = verb.startswith("ADD")
-    return Deviation(
-        f"[{written[account]}]",
+    return ItemDiff(
+        f"[{spellings[account]}]",
         account if added else None,
         None if added else account,
-        actions=(Action(verb, clause, alone=restrictions is not None),),
-        said="is missing" if added else "is too much",
+        actions=(AlterAction(verb, clause, separate_statement=restrictions is not None),),
+        message="is missing" if added else "is too much",
     )
 
 
 class ShareSpec(SnowflakeSpec):
     """A share of this account, by which others read what is granted to it. Its objects are GrantPrivilegesToShares."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The share's name as it is stored: case kept, never folded."""
     secure_objects_only: bool | None = prop(
         "SECURE_OBJECTS_ONLY",
@@ -97,9 +99,9 @@ class ShareSpec(SnowflakeSpec):
     """A note for people."""
     accounts: list[AccountIdentifier] | None = items(
         str,
-        differ=_differ,
-        codec=_Accounts(),
-        observe=_offered,
+        diff=_diff_accounts,
+        codec=_AccountsCodec(),
+        observe=_observe_accounts,
         source="show.to",
         details=(),
         default=None,
@@ -114,17 +116,17 @@ class ShareSpec(SnowflakeSpec):
     """Tag values by tag name."""
 
 
-def _faults(spec: ShareSpec) -> Iterator[str]:
-    named = Counter(each.upper() for each in spec.accounts or ())
-    if twice := [each for each, count in named.items() if count > 1]:
-        yield f"spec.accounts: {twice[0]} is listed twice: take one out"
+def _validate(spec: ShareSpec) -> Iterator[str]:
+    counts = Counter(each.upper() for each in spec.accounts or ())
+    if duplicates := [each for each, count in counts.items() if count > 1]:
+        yield f"spec.accounts: {duplicates[0]} is listed twice: take one out"
 
 
 SHARE = Kind(
     spec=ShareSpec,
     domain=Domain.ACCOUNT,
     object_type="SHARE",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     create_or_alter=True,
     shown_to_all_seeing=False,
@@ -133,14 +135,14 @@ SHARE = Kind(
     shown_among=lambda row: row.get("kind") == "OUTBOUND",
     # SHOW SHARES does not list every consumer account.
     content=(
-        Content(
+        DropBlocker(
             lambda target: sql.sql("SHOW GRANTS OF SHARE {name}", name=target.name),
             name=lambda row: f"account {row['grantee_name']}",
             remedy="it would lose what it reads at once, so remove it from accounts first",
-            told_to_all=True,
+            complete=True,
         ),
     ),
     privileges={"MANAGE SHARE TARGET": "accounts"},
-    faults=lambda spec: tuple(_faults(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
     rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions is about accounts: add these"),),
 )

@@ -11,25 +11,25 @@ from freehold import sql
 from freehold.identifiers import InvalidName, split
 from freehold.kinds.common import Name
 from freehold.kinds.containers import CONTAINER_PRIVILEGES, ContainerSpec
-from freehold.kinds.fields import comment, own_name, prop, tags, unsupported
+from freehold.kinds.fields import comment, object_name, prop, tags, unsupported
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
-from freehold.kinds.property import Change, Place, Property
+from freehold.kinds.names import Scope
+from freehold.kinds.property import Change, ClausePosition, Property
 from freehold.kinds.resource import exactly_one
-from freehold.kinds.spec_fields import properties
+from freehold.kinds.spec_fields import spec_fields
 from freehold.kinds.values import Codec
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
-_NOT_OURS = "it has no effect on what belongs to another account: leave it out"
+_NO_EFFECT_MESSAGE = "it has no effect on what belongs to another account: leave it out"
 _REVOKED = "<revoked>"
 """The origin that SHOW DATABASES reports after the provider revokes the share."""
 
 
-_ACCOUNT = re.compile("[A-Z0-9_]+")
+_ACCOUNT_PATTERN = re.compile("[A-Z0-9_]+")
 
 
-def _share(text: str) -> tuple[str, ...]:
+def _parse_share(text: str) -> tuple[str, ...]:
     """Parse ORGANIZATION.ACCOUNT.SHARE or LOCATOR.SHARE.
 
     Raises:
@@ -38,16 +38,16 @@ def _share(text: str) -> tuple[str, ...]:
     parts = split(text)
     if len(parts) not in (2, 3):
         raise InvalidName(f"a share is named as ORGANIZATION.ACCOUNT.SHARE: {text!r}")
-    if not all(_ACCOUNT.fullmatch(part) for part in parts[:-1]):
+    if not all(_ACCOUNT_PATTERN.fullmatch(part) for part in parts[:-1]):
         raise InvalidName(f"organizations and accounts have letters, digits and underscores alone: {text!r}")
     return parts
 
 
-class _Share(Codec):
+class _ShareCodec(Codec):
     """Codec for the source share. SHOW reports it only some time after the database is created."""
 
     def canonical(self, value: str) -> tuple[str, ...]:
-        return _share(value)
+        return _parse_share(value)
 
     def read(self, raw: object) -> object:
         return UNKNOWN if raw in (None, "", _REVOKED) else split(str(raw))
@@ -59,22 +59,22 @@ class _Share(Codec):
         return desired[-1:] == observed[-1:] if len(desired) != len(observed) else desired == observed
 
 
-def _from_share(value: str) -> Sql:
-    return sql.sql("FROM SHARE {name}", name=sql.identifier(*_share(value)))
+def _from_share_clause(value: str) -> Sql:
+    return sql.sql("FROM SHARE {name}", name=sql.identifier(*_parse_share(value)))
 
 
 class SharedDatabaseSpec(ContainerSpec):
     """A database that another account offers by a share: it can only be read, and keeps all but its comment."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The database's name as it is stored: case kept, never folded."""
     from_share: str | None = prop(
         "FROM SHARE",
         show="origin",
-        codec=_Share(),
-        clause=_from_share,
-        place=Place.AFTER_NAME,
-        check=_share,
+        codec=_ShareCodec(),
+        clause=_from_share_clause,
+        position=ClausePosition.AFTER_NAME,
+        check=_parse_share,
         min_length=1,
         max_length=1024,
     )
@@ -83,18 +83,22 @@ class SharedDatabaseSpec(ContainerSpec):
     from_listing: str | None = Field(
         default=None,
         json_schema_extra=Property(
-            sql="FROM LISTING", joint=" ", place=Place.AFTER_NAME, change=Change.IDENTITY, create_only=True
+            sql="FROM LISTING",
+            operator=" ",
+            position=ClausePosition.AFTER_NAME,
+            change=Change.IDENTITY,
+            create_only=True,
         ),
         min_length=1,
         max_length=1024,
     )
     """Global name of a listing, such as GZTSZ290BVA2; no parameter or comment goes with it. Snowflake doesn't tell it
     afterwards, so that a database which is adopted may be from any share."""
-    data_retention_time_in_days: int | None = unsupported(_NOT_OURS)
+    data_retention_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
     """Has no effect here."""
-    max_data_extension_time_in_days: int | None = unsupported(_NOT_OURS)
+    max_data_extension_time_in_days: int | None = unsupported(_NO_EFFECT_MESSAGE)
     """Has no effect here."""
-    metric_level: Literal["ALL", "NONE"] | None = unsupported(_NOT_OURS)
+    metric_level: Literal["ALL", "NONE"] | None = unsupported(_NO_EFFECT_MESSAGE)
     """Has no effect here."""
     comment: str | None = comment()
     """A note for people."""
@@ -102,7 +106,7 @@ class SharedDatabaseSpec(ContainerSpec):
     """Tag values by tag name."""
 
 
-def _unready(observation: Observation) -> str | None:
+def _pending_reason(observation: Observation) -> str | None:
     """Return the reason the database is unreadable, or None. The share may be not yet attached, or revoked."""
     origin = observation.row.get("origin")
     if origin == _REVOKED:
@@ -110,7 +114,7 @@ def _unready(observation: Observation) -> str | None:
     return None if origin else "can't be read yet, since Snowflake doesn't tell its share so far"
 
 
-def _adoptable(observation: Observation) -> str | None:
+def _adoption_blocker(observation: Observation) -> str | None:
     """Return the reason the database cannot be adopted, or None. SHOW DATABASES lists all types of database."""
     # Replicas and applications also have an origin, but they hold local data that a DROP would destroy.
     if observation.row.get("origin") and observation.row.get("kind") in (None, "IMPORTED DATABASE"):
@@ -118,11 +122,11 @@ def _adoptable(observation: Observation) -> str | None:
     return "it isn't made from a share"
 
 
-def _faults(spec: SharedDatabaseSpec) -> tuple[str, ...]:
+def _validate(spec: SharedDatabaseSpec) -> tuple[str, ...]:
     return tuple(
         f"spec.{each.name}: CREATE DATABASE ... FROM LISTING takes nothing else: leave it out"
-        for each in properties(SharedDatabaseSpec)
-        if spec.from_listing and each.facts.managed and each.value(spec) is not None
+        for each in spec_fields(SharedDatabaseSpec)
+        if spec.from_listing and each.property.managed and each.value(spec) is not None
     )
 
 
@@ -130,7 +134,7 @@ SHARED_DATABASE = Kind(
     spec=SharedDatabaseSpec,
     domain=Domain.ACCOUNT,
     object_type="DATABASE",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     # The data belongs to the provider account and survives a drop.
     holds_data=False,
     short_names=("sdb",),
@@ -138,7 +142,7 @@ SHARED_DATABASE = Kind(
     privileges={"IMPORT SHARE": "", "IMPORT LISTING": "fromListing", **CONTAINER_PRIVILEGES},
     alterable=frozenset({"comment"}),
     rules=(exactly_one("fromShare", "fromListing"),),
-    faults=_faults,
-    unready=_unready,
-    adoptable=_adoptable,
+    faults=_validate,
+    unready=_pending_reason,
+    adoptable=_adoption_blocker,
 )

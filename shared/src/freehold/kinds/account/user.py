@@ -6,20 +6,25 @@ from typing import Literal
 
 from freehold import sql
 from freehold.kinds.account import public_keys, workload_identities
-from freehold.kinds.account.public_keys import PublicKey
-from freehold.kinds.account.user_values import LoginName, Namespace, SecondaryRoles, check_namespace
+from freehold.kinds.account.public_keys import PublicKeyCodec
+from freehold.kinds.account.user_values import (
+    DefaultNamespaceCodec,
+    LoginNameCodec,
+    SecondaryRolesCodec,
+    check_namespace,
+)
 from freehold.kinds.account.workload_identities import WorkloadIdentity, WorkloadIdentityCodec
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.fields import comment, own_name, prop, ref, tags
+from freehold.kinds.fields import comment, object_name, prop, ref, tags
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
-from freehold.kinds.observers import described, own_parameter
-from freehold.kinds.parameters import BOOLEAN, SESSION_PARAMETERS, WORD, known, parameters
-from freehold.kinds.property import DoneOn, Reset, Target
-from freehold.kinds.resource import Rule, exclusive, only_when
+from freehold.kinds.names import Scope
+from freehold.kinds.observers import describe_property, object_level_parameter
+from freehold.kinds.parameters import BOOLEAN, CHOICE, SESSION_PARAMETERS, known_parameters_rule, parameters
+from freehold.kinds.property import IgnoredError, Reset, Target
+from freehold.kinds.resource import Rule, at_most_one, only_when
 from freehold.kinds.secret_inputs import SecretKeyReference, from_secret, secret
-from freehold.kinds.steps import Difference
-from freehold.kinds.values import Boolean, Comment, Identifier, Word
+from freehold.kinds.steps import FieldDiff
+from freehold.kinds.values import Boolean, Choice, Comment, Identifier
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
@@ -29,49 +34,56 @@ LEGACY_SERVICE = "LEGACY_SERVICE"
 
 USER_PARAMETERS = {
     **SESSION_PARAMETERS,
-    "LOG_EVENT_LEVEL": WORD,
+    "LOG_EVENT_LEVEL": CHOICE,
     "ENABLE_UNREDACTED_QUERY_SYNTAX_ERROR": BOOLEAN,
     "ENABLE_UNREDACTED_SECURE_OBJECT_ERROR": BOOLEAN,
     "PREVENT_UNLOAD_TO_INTERNAL_STAGES": BOOLEAN,
 }
 """Parameters that can be set on a user. NETWORK_POLICY has its own field."""
 
-PRIOR_USE = DoneOn(3002, "PRIOR_USE")
+PASSWORD_REUSE_ERROR = IgnoredError(3002, "PRIOR_USE")
 """Snowflake error for setting a password that the user already has."""
-NOT_FOR_TYPE = DoneOn(511503)
+INVALID_FOR_TYPE_ERROR = IgnoredError(511503)
 """Snowflake error for a property that the user type does not have, which therefore needs no reset."""
 
 _DESCRIBE = "describe"
-_PROVISIONERS = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
+_SCIM_PROVISIONER_ROLES = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
 """Roles that identity providers use. Source: "SCIM overview" in the Snowflake documentation."""
 
 
-def _login_name(observation: Observation) -> object:
+def _observe_login_name(observation: Observation) -> object:
     return observation.row.get("login_name") or observation.row.get("name", UNKNOWN)
 
 
-def _type(observation: Observation) -> object:
+def _observe_type(observation: Observation) -> object:
     return observation.row.get("type", UNKNOWN) or "PERSON"
 
 
-def _password(observation: Observation) -> object:
+def _observe_password(observation: Observation) -> object:
     """Return None if the user has no password, and otherwise UNKNOWN, because the value cannot be read."""
     return None if Boolean().read(observation.row.get("has_password")) is False else UNKNOWN
 
 
-def _describe(target: Target) -> Sql:
+def _describe_query(target: Target) -> Sql:
     return sql.sql("DESCRIBE USER {name}", name=target.name)
 
 
 class UserSpec(SnowflakeSpec):
     """A user: a person or a program that logs in. What it may do comes with roles (AccountRoleAssignment)."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The user's name as it is stored: case kept, never folded, one part whatever dots it has."""
-    password: SecretKeyReference | None = secret("PASSWORD", observe=_password, done_on=PRIOR_USE)
+    password: SecretKeyReference | None = secret(
+        "PASSWORD", observe=_observe_password, ignored_error=PASSWORD_REUSE_ERROR
+    )
     """Where the password is. It is set again when the Secret's value changes, or when the user has none."""
     login_name: str | None = prop(
-        "LOGIN_NAME", show="login_name", observe=_login_name, codec=LoginName(), min_length=1, max_length=255
+        "LOGIN_NAME",
+        show="login_name",
+        observe=_observe_login_name,
+        codec=LoginNameCodec(),
+        min_length=1,
+        max_length=255,
     )
     """What the user logs in with, by default its name. Case doesn't matter; no two users have the same."""
     display_name: str | None = prop("DISPLAY_NAME", show="display_name", codec=Comment(), max_length=255)
@@ -80,7 +92,7 @@ class UserSpec(SnowflakeSpec):
     """First name of a person."""
     middle_name: str | None = prop(
         "MIDDLE_NAME",
-        observe=described(_DESCRIBE, "MIDDLE_NAME"),
+        observe=describe_property(_DESCRIBE, "MIDDLE_NAME"),
         codec=Comment(),
         details=(_DESCRIBE,),
         max_length=255,
@@ -91,7 +103,7 @@ class UserSpec(SnowflakeSpec):
     email: str | None = prop("EMAIL", show="email", codec=Comment(), max_length=255)
     """Address for notifications, once the user has verified it."""
     must_change_password: bool | None = prop(
-        "MUST_CHANGE_PASSWORD", own_statement=True, reset=Reset(done_on=NOT_FOR_TYPE)
+        "MUST_CHANGE_PASSWORD", separate_statement=True, reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR)
     )
     """Whether the password has to be changed at the next log-in. Sent when the manifest changes: Snowflake takes it
     back by itself once that is done."""
@@ -103,12 +115,12 @@ class UserSpec(SnowflakeSpec):
     """Minutes until a lock ends, counted likewise."""
     default_warehouse: Name | None = prop("DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier())
     """Warehouse of a new session. Snowflake doesn't check it, and it grants nothing."""
-    default_warehouse_ref: Reference | None = ref("Warehouse", instead_of="default_warehouse", by_name=True)
+    default_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="default_warehouse", weak=True)
     """Warehouse to use, in place of its name. It isn't waited for."""
     default_namespace: str | None = prop(
         "DEFAULT_NAMESPACE",
         show="default_namespace",
-        codec=Namespace(),
+        codec=DefaultNamespaceCodec(),
         check=check_namespace,
         min_length=1,
         max_length=1024,
@@ -116,66 +128,70 @@ class UserSpec(SnowflakeSpec):
     """Database of a new session, or DATABASE.SCHEMA. Snowflake doesn't check it, and it grants nothing."""
     default_role: Name | None = prop("DEFAULT_ROLE", show="default_role", codec=Identifier())
     """Role of a new session. Snowflake doesn't check it: an AccountRoleAssignment gives the user the role."""
-    default_role_ref: Reference | None = ref("AccountRole", instead_of="default_role", by_name=True)
+    default_role_ref: Reference | None = ref("AccountRole", resolves_to="default_role", weak=True)
     """AccountRole to use, in place of its name. It isn't waited for."""
     default_secondary_roles: Literal["ALL", "NONE"] | None = prop(
-        "DEFAULT_SECONDARY_ROLES", show="default_secondary_roles", codec=SecondaryRoles()
+        "DEFAULT_SECONDARY_ROLES", show="default_secondary_roles", codec=SecondaryRolesCodec()
     )
     """Whether all other roles of the user are active, too, in a new session."""
     mins_to_bypass_mfa: int | None = prop("MINS_TO_BYPASS_MFA", ge=0, le=1440, alias="minsToBypassMFA")
     """Minutes for which no second factor is asked for, counted from when the manifest says so first or anew."""
     disable_mfa: bool | None = prop(
-        "DISABLE_MFA", create=False, own_statement=True, reset=Reset(done_on=NOT_FOR_TYPE), alias="disableMFA"
+        "DISABLE_MFA",
+        create=False,
+        separate_statement=True,
+        reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR),
+        alias="disableMFA",
     )
     """Take the second factor from a person, who enrols anew. Sent when the manifest changes; Snowflake doesn't tell
     what it is."""
-    rsa_public_key: SecretKeyReference | None = from_secret(instead_of="rsa_public_key_value")
+    rsa_public_key: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key_value")
     """Where the public key for key-pair authentication is."""
     rsa_public_key_value: str | None = prop(
         "RSA_PUBLIC_KEY",
-        observe=described(_DESCRIBE, "RSA_PUBLIC_KEY"),
-        codec=PublicKey(),
-        check=public_keys.check,
+        observe=describe_property(_DESCRIBE, "RSA_PUBLIC_KEY"),
+        codec=PublicKeyCodec(),
+        check=public_keys.check_public_key,
         details=(_DESCRIBE,),
         secret=True,
         max_length=16_384,
     )
     """The public key itself, in PEM form or its body alone. It is no secret."""
-    rsa_public_key2: SecretKeyReference | None = from_secret(instead_of="rsa_public_key2_value")
+    rsa_public_key2: SecretKeyReference | None = from_secret(resolves_to="rsa_public_key2_value")
     """Where the second public key is, which serves beside the first one while keys are rotated."""
     rsa_public_key2_value: str | None = prop(
         "RSA_PUBLIC_KEY_2",
-        observe=described(_DESCRIBE, "RSA_PUBLIC_KEY_2"),
-        codec=PublicKey(),
-        check=public_keys.check,
+        observe=describe_property(_DESCRIBE, "RSA_PUBLIC_KEY_2"),
+        codec=PublicKeyCodec(),
+        check=public_keys.check_public_key,
         details=(_DESCRIBE,),
         secret=True,
         max_length=16_384,
     )
     """The second public key itself."""
     type: Literal["PERSON", "SERVICE", "LEGACY_SERVICE"] | None = prop(
-        "TYPE", observe=_type, codec=Word(quoted=False), own_statement=True
+        "TYPE", observe=_observe_type, codec=Choice(quoted=False), separate_statement=True
     )
     """What the user is; by default a PERSON. A program is a SERVICE, which has no password."""
     workload_identity: WorkloadIdentity | None = prop(
         "WORKLOAD_IDENTITY",
-        observe=workload_identities.observed,
+        observe=workload_identities.observe_workload_identity,
         codec=WorkloadIdentityCodec(),
-        details=(workload_identities.DETAIL,),
+        details=(workload_identities.WORKLOAD_IDENTITY_DETAIL,),
     )
     """Workload that logs in as this user without a secret; of a SERVICE or LEGACY_SERVICE."""
     comment: str | None = comment()
     """A note for people."""
     network_policy: Name | None = prop(
         "NETWORK_POLICY",
-        observe=own_parameter("NETWORK_POLICY", TYPE),
+        observe=object_level_parameter("NETWORK_POLICY", TYPE),
         source="parameters.NETWORK_POLICY",
         codec=Identifier(),
-        own_statement=True,
+        separate_statement=True,
         shared=True,
     )
     """Network policy of the user alone, in place of the account's."""
-    network_policy_ref: Reference | None = ref("NetworkPolicy", instead_of="network_policy")
+    network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
     """NetworkPolicy to use, in place of its name."""
     parameters: dict[str, str] | None = parameters(USER_PARAMETERS, level=TYPE)
     """Parameters by name, for example STATEMENT_TIMEOUT_IN_SECONDS: "600". All others are left alone."""
@@ -183,17 +199,17 @@ class UserSpec(SnowflakeSpec):
     """Tag values by tag name."""
 
 
-def _adoptable(observation: Observation) -> str | None:
+def _adoption_blocker(observation: Observation) -> str | None:
     # An account without the type column has only PERSON users.
     type_, owner = str(observation.row.get("type") or "PERSON"), observation.owner
     if type_ not in ("PERSON", SERVICE, LEGACY_SERVICE):
         return f"it is one of Snowflake's own users, of type {type_}"
-    if owner in _PROVISIONERS:
+    if owner in _SCIM_PROVISIONER_ROLES:
         return f"an identity provider manages it, as role {owner}"
     return None
 
 
-def _locks_out(difference: Difference, fingerprint: str | None) -> bool:
+def _locks_out(difference: FieldDiff, fingerprint: str | None) -> bool:
     """Return whether a change would block the current login. The effect of a password change cannot be determined."""
     match difference.field.name:
         case "disabled":
@@ -204,36 +220,36 @@ def _locks_out(difference: Difference, fingerprint: str | None) -> bool:
             return fingerprint is None
         case "rsaPublicKeyValue" | "rsaPublicKey2Value":
             key = difference.observed
-            return isinstance(key, str) and public_keys.fingerprint(key) == fingerprint
+            return isinstance(key, str) and public_keys.public_key_fingerprint(key) == fingerprint
     return False
 
 
-def _advice(spec: UserSpec) -> tuple[str, ...]:
+def _warnings(spec: UserSpec) -> tuple[str, ...]:
     if spec.type != LEGACY_SERVICE:
         return ()
     remedy = "have this one log in by a key pair or a workload identity"
     return (f"Snowflake turns users of type LEGACY_SERVICE into SERVICE, which have no password: {remedy}",)
 
 
-def _not_of(type_: str, *fields: str) -> Rule:
+def _forbidden_for_type(type_: str, *fields: str) -> Rule:
     condition = f"!(has(self.type) && self.type == '{type_}')"
     return only_when(fields, condition, f"users of type {type_} have none of {', '.join(fields)}")
 
 
-_OF_PERSONS = ("firstName", "middleName", "lastName", "minsToBypassMFA", "disableMFA")
+_PERSON_ONLY_FIELDS = ("firstName", "middleName", "lastName", "minsToBypassMFA", "disableMFA")
 
 USER = Kind(
     spec=UserSpec,
     domain=Domain.ACCOUNT,
     object_type=TYPE,
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=True,
     short_names=("usr",),
     parameters=True,
     separator=" ",
     rules=(
-        _not_of(SERVICE, "password", "mustChangePassword", *_OF_PERSONS),
-        _not_of(LEGACY_SERVICE, *_OF_PERSONS),
+        _forbidden_for_type(SERVICE, "password", "mustChangePassword", *_PERSON_ONLY_FIELDS),
+        _forbidden_for_type(LEGACY_SERVICE, *_PERSON_ONLY_FIELDS),
         only_when(
             ("workloadIdentity",),
             f"has(self.type) && self.type in ['{SERVICE}', '{LEGACY_SERVICE}']",
@@ -244,17 +260,17 @@ USER = Kind(
             "!self.mustChangePassword || has(self.password)",
             "mustChangePassword true needs a password: name the Secret that holds the first one",
         ),
-        exclusive("rsaPublicKey", "rsaPublicKeyValue"),
-        exclusive("rsaPublicKey2", "rsaPublicKey2Value"),
-        exclusive("defaultRole", "defaultRoleRef"),
-        exclusive("defaultWarehouse", "defaultWarehouseRef"),
-        exclusive("networkPolicy", "networkPolicyRef"),
+        at_most_one("rsaPublicKey", "rsaPublicKeyValue"),
+        at_most_one("rsaPublicKey2", "rsaPublicKey2Value"),
+        at_most_one("defaultRole", "defaultRoleRef"),
+        at_most_one("defaultWarehouse", "defaultWarehouseRef"),
+        at_most_one("networkPolicy", "networkPolicyRef"),
         Rule(
             "!has(self.parameters) || !('NETWORK_POLICY' in self.parameters)",
             "the network policy of a user is set by networkPolicy, not among the parameters",
             "parameters",
         ),
-        known("parameters", USER_PARAMETERS),
+        known_parameters_rule("parameters", USER_PARAMETERS),
     ),
     volatile=frozenset(
         {
@@ -268,11 +284,14 @@ USER = Kind(
     ),
     sensitive=frozenset({"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"}),
     always_shown=frozenset({"login_name", "owner"}),
-    details={_DESCRIBE: _describe, workload_identities.DETAIL: workload_identities.query},
+    details={
+        _DESCRIBE: _describe_query,
+        workload_identities.WORKLOAD_IDENTITY_DETAIL: workload_identities.workload_identity_query,
+    },
     # Fields of the old type are reset before the type changes. Fields of the new type are set afterward.
     discriminator="type",
-    adoptable=_adoptable,
+    adoptable=_adoption_blocker,
     also_unique=("loginName",),
     locks_out=_locks_out,
-    advice=_advice,
+    advice=_warnings,
 )

@@ -12,26 +12,26 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from freehold import sql
-from freehold.identifiers import in_list, split
+from freehold.identifiers import split, split_name_list
 from freehold.kinds.account.warehouse_rules import (
     ADAPTIVE,
     DEFAULT_CONSTRAINT,
+    INAPPLICABLE_FIELDS,
     INTERACTIVE,
-    MOST_CLUSTERS,
+    MAX_CLUSTERS,
+    MIN_SIZE_BY_CONSTRAINT,
     RULES,
-    SMALLEST,
     SNOWPARK,
-    VOID,
 )
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.fields import comment, custom, own_name, parameter, prop, ref, tags
+from freehold.kinds.fields import comment, custom, object_name, parameter, prop, ref, tags
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import column
-from freehold.kinds.property import KEEP, DoneOn, Reset, Target, set_to
+from freehold.kinds.property import KEEP, IgnoredError, Reset, Target, set_to
 from freehold.kinds.sizes import SIZE, Size, rank
-from freehold.kinds.steps import Difference, Step
-from freehold.kinds.values import Codec, Identifier, Number, Word
+from freehold.kinds.steps import FieldDiff, Step
+from freehold.kinds.values import Choice, Codec, Identifier, Number
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
@@ -39,38 +39,38 @@ ALREADY_SUSPENDED = 90064
 """Snowflake error code for suspending a warehouse that is already suspended."""
 
 
-class QualifiedNames(Codec):
+class QualifiedNamesCodec(Codec):
     """Codec for a set of fully qualified names. Order and quoting style are ignored."""
 
     def canonical(self, value: Sequence[str]) -> frozenset[tuple[str, ...]]:
         return frozenset(split(name) for name in value)
 
     def read(self, raw: object) -> frozenset[tuple[str, ...]]:
-        return self.canonical(in_list(str(raw or "")))
+        return self.canonical(split_name_list(str(raw or "")))
 
 
 def _tables_clause(names: Sequence[str]) -> Sql | None:
     if not names:
         return None
-    return sql.sql("TABLES ({names})", names=_listed(QualifiedNames().canonical(names)))
+    return sql.sql("TABLES ({names})", names=_table_list(QualifiedNamesCodec().canonical(names)))
 
 
-def _listed(tables: frozenset[tuple[str, ...]]) -> Sql:
+def _table_list(tables: frozenset[tuple[str, ...]]) -> Sql:
     return sql.join((sql.identifier(*parts) for parts in sorted(tables)), ", ")
 
 
 def _alter_tables(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
-    wanted = QualifiedNames().canonical(desired or ())
-    have = observed if isinstance(observed, frozenset) else frozenset[tuple[str, ...]]()
-    changes = (("ADD", wanted - have), ("DROP", have - wanted))
+    desired_tables = QualifiedNamesCodec().canonical(desired or ())
+    current = observed if isinstance(observed, frozenset) else frozenset[tuple[str, ...]]()
+    changes = (("ADD", desired_tables - current), ("DROP", current - desired_tables))
     return tuple(
-        target.alter(sql.sql("{verb} TABLES ({tables})", verb=sql.words(verb), tables=_listed(tables)))
+        target.alter(sql.sql("{verb} TABLES ({tables})", verb=sql.keywords(verb), tables=_table_list(tables)))
         for verb, tables in changes
         if tables
     )
 
 
-def _constraint(observation: Observation) -> object:
+def _observe_constraint(observation: Observation) -> object:
     """Observe the resource constraint of a Snowpark-optimized warehouse. Other types use the column for the generation."""
     row = observation.row
     return row.get("resource_constraint", UNKNOWN) if row.get("type") == SNOWPARK else UNKNOWN
@@ -78,17 +78,19 @@ def _constraint(observation: Observation) -> object:
 
 # Snowflake validates field combinations after each statement. A removed field that limits a field still in the spec is
 # therefore reset in the same SET statement. Otherwise it is reset with UNSET.
-_ONE_CLUSTER = Reset(
-    of=lambda spec: 1 if spec.warehouse_size or spec.min_cluster_count or spec.max_cluster_count else None
+_RESET_CLUSTER_COUNT = Reset(
+    from_spec=lambda spec: 1 if spec.warehouse_size or spec.min_cluster_count or spec.max_cluster_count else None
 )
-_USUAL_CONSTRAINT = Reset(of=lambda spec: DEFAULT_CONSTRAINT if spec.warehouse_size else None)
-_FITTING_GENERATION = Reset(of=lambda spec: "1" if rank(spec.warehouse_size or "XSMALL") > rank("X4LARGE") else None)
+_RESET_CONSTRAINT = Reset(from_spec=lambda spec: DEFAULT_CONSTRAINT if spec.warehouse_size else None)
+_RESET_GENERATION = Reset(
+    from_spec=lambda spec: "1" if rank(spec.warehouse_size or "XSMALL") > rank("X4LARGE") else None
+)
 
 
 class WarehouseSpec(SnowflakeSpec):
     """A cluster of compute that runs queries."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """The warehouse's name as it is stored: case kept, never folded."""
     warehouse_type: Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"] | None = prop(
         "WAREHOUSE_TYPE",
@@ -102,11 +104,11 @@ class WarehouseSpec(SnowflakeSpec):
     warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
     """Compute power that a query gets. All spellings of Snowflake are understood. Removed, the live size stays."""
     max_cluster_count: int | None = prop(
-        "MAX_CLUSTER_COUNT", show="max_cluster_count", missing=1, reset=_ONE_CLUSTER, ge=1, le=MOST_CLUSTERS
+        "MAX_CLUSTER_COUNT", show="max_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
     )
     """Most clusters that run at once; larger sizes have fewer. Needs Enterprise edition."""
     min_cluster_count: int | None = prop(
-        "MIN_CLUSTER_COUNT", show="min_cluster_count", missing=1, reset=_ONE_CLUSTER, ge=1, le=MOST_CLUSTERS
+        "MIN_CLUSTER_COUNT", show="min_cluster_count", missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS
     )
     """Fewest clusters that run while the warehouse does. Needs Enterprise edition."""
     scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop("SCALING_POLICY", show="scaling_policy")
@@ -120,10 +122,10 @@ class WarehouseSpec(SnowflakeSpec):
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
     """Create the warehouse suspended. Acts at creation only."""
     resource_monitor: Name | None = prop(
-        "RESOURCE_MONITOR", show="resource_monitor", codec=Identifier(absent="null"), own_statement=True
+        "RESOURCE_MONITOR", show="resource_monitor", codec=Identifier(absent="null"), separate_statement=True
     )
     """Resource monitor that watches the credits; setting it needs ACCOUNTADMIN."""
-    resource_monitor_ref: Reference | None = ref("ResourceMonitor", instead_of="resource_monitor")
+    resource_monitor_ref: Reference | None = ref("ResourceMonitor", resolves_to="resource_monitor")
     """ResourceMonitor to assign, in place of its name."""
     comment: str | None = comment()
     """A note for people."""
@@ -138,12 +140,12 @@ class WarehouseSpec(SnowflakeSpec):
     ) = prop(
         "RESOURCE_CONSTRAINT",
         show="resource_constraint",
-        observe=_constraint,
-        reset=_USUAL_CONSTRAINT,
-        codec=Word(case={f"MEMORY_{n}X_X86": f"MEMORY_{n}X_x86" for n in (1, 16, 64)}),
+        observe=_observe_constraint,
+        reset=_RESET_CONSTRAINT,
+        codec=Choice(case={f"MEMORY_{n}X_X86": f"MEMORY_{n}X_x86" for n in (1, 16, 64)}),
     )
     """Memory and processor of a Snowpark-optimized warehouse. Each is for certain sizes."""
-    generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_FITTING_GENERATION)
+    generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION)
     """Hardware generation of a standard warehouse."""
     max_concurrency_level: int | None = parameter("MAX_CONCURRENCY_LEVEL", ge=1)
     """Statements that run at once on a cluster before others queue."""
@@ -163,21 +165,21 @@ class WarehouseSpec(SnowflakeSpec):
         alter=_alter_tables,
         observe=column("tables"),
         source="show.tables",
-        codec=QualifiedNames(),
+        codec=QualifiedNamesCodec(),
         clause=_tables_clause,
         max_length=1000,
     )
     """Fully-qualified names of the tables that an interactive warehouse serves."""
     fallback_warehouse: Name | None = parameter("FALLBACK_WAREHOUSE", codec=Identifier())
     """Warehouse that takes the queries which an interactive one can't serve."""
-    fallback_warehouse_ref: Reference | None = ref("Warehouse", instead_of="fallback_warehouse")
+    fallback_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="fallback_warehouse")
     """Warehouse to fall back to, in place of its name."""
     tags: dict[str, str] | None = tags()
     """Tag values by tag name."""
 
 
-def _suspended_for_type_change(
-    target: Target, observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
+def _suspend_for_type_change(
+    target: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
     """Wrap a type change in SUSPEND and RESUME, because older accounts reject it on a running warehouse.
 
@@ -189,22 +191,24 @@ def _suspended_for_type_change(
     if old == new or ADAPTIVE in (old, new) or observation.row.get("state") == "SUSPENDED":
         return steps
     suspend = Step(
-        target.alter(sql.words("SUSPEND")), done_on=DoneOn(ALREADY_SUSPENDED), wait_for=("state", "SUSPENDED")
+        target.alter(sql.keywords("SUSPEND")),
+        ignored_error=IgnoredError(ALREADY_SUSPENDED),
+        wait_for=("state", "SUSPENDED"),
     )
     return (suspend, *steps, Step(_resume(target), resumes=target))
 
 
 def _resume(warehouse: Target) -> Sql:
-    return warehouse.alter(sql.words("RESUME IF SUSPENDED"))
+    return warehouse.alter(sql.keywords("RESUME IF SUSPENDED"))
 
 
-def _advice(spec: WarehouseSpec) -> Iterator[str]:
+def _warnings(spec: WarehouseSpec) -> Iterator[str]:
     if not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
         yield "initiallySuspended isn't true: the warehouse starts when it is created, and bills at least a minute"
     size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
-    if spec.warehouse_type == SNOWPARK and rank(size) < rank(SMALLEST[constraint]):
+    if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):
         yield (
-            f"resourceConstraint {constraint} needs warehouseSize {SMALLEST[constraint]} or more, and a new warehouse "
+            f"resourceConstraint {constraint} needs warehouseSize {MIN_SIZE_BY_CONSTRAINT[constraint]} or more, and a new warehouse "
             f"would have {size}: set both"
         )
 
@@ -213,7 +217,7 @@ WAREHOUSE = Kind(
     spec=WarehouseSpec,
     domain=Domain.ACCOUNT,
     object_type="WAREHOUSE",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("wh",),
     shown_in_pages=False,
@@ -239,11 +243,11 @@ WAREHOUSE = Kind(
             "suspended",
         }
     ),
-    create_prefix=lambda spec: sql.words(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
+    create_prefix=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
     # A type change resets size and constraint to new defaults. A larger size may allow fewer clusters.
     companions={"warehouseType": ("warehouseSize", "resourceConstraint"), "warehouseSize": ("maxClusterCount",)},
-    void=lambda spec: VOID.get(spec.warehouse_type or "STANDARD", ()),
-    around_alter=_suspended_for_type_change,
+    void=lambda spec: INAPPLICABLE_FIELDS.get(spec.warehouse_type or "STANDARD", ()),
+    around_alter=_suspend_for_type_change,
     resume=_resume,
-    advice=lambda spec: tuple(_advice(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
 )

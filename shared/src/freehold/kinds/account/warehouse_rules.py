@@ -2,15 +2,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from freehold.kinds.resource import Rule, at_most, exclusive, only_when
+from freehold.kinds.resource import Rule, at_most_one, not_greater_than, only_when
 from freehold.kinds.sizes import ORDER, spellings
 
 ADAPTIVE = "ADAPTIVE"
 INTERACTIVE = "INTERACTIVE"
 SNOWPARK = "SNOWPARK-OPTIMIZED"
 
-MOST_CLUSTERS = 300
-_CLUSTERS: Mapping[str, int] = {
+MAX_CLUSTERS = 300
+_MAX_CLUSTERS_BY_SIZE: Mapping[str, int] = {
     "LARGE": 160,
     "XLARGE": 80,
     "XXLARGE": 40,
@@ -22,7 +22,7 @@ _CLUSTERS: Mapping[str, int] = {
 """Maximum cluster count of the sizes that allow fewer than `MAX_CLUSTERS`."""
 
 DEFAULT_CONSTRAINT = "MEMORY_16X"
-SMALLEST: Mapping[str, str] = {
+MIN_SIZE_BY_CONSTRAINT: Mapping[str, str] = {
     "MEMORY_1X": "XSMALL",
     "MEMORY_1X_x86": "XSMALL",
     "MEMORY_16X": "MEDIUM",
@@ -31,12 +31,15 @@ SMALLEST: Mapping[str, str] = {
     "MEMORY_64X_x86": "LARGE",
 }
 """Smallest size that each resource constraint supports."""
-_LARGEST: Mapping[str, str] = {**dict.fromkeys(SMALLEST, "X4LARGE"), "MEMORY_16X": "X6LARGE"}
+_MAX_SIZE_BY_CONSTRAINT: Mapping[str, str] = {
+    **dict.fromkeys(MIN_SIZE_BY_CONSTRAINT, "X4LARGE"),
+    "MEMORY_16X": "X6LARGE",
+}
 
-_INTERACTIVE_CLUSTERS = 10
-_INTERACTIVE_TIMEOUT = 5
-_DAY = 86_400
-_HUGE = ("X5LARGE", "X6LARGE")
+_INTERACTIVE_MAX_CLUSTERS = 10
+_INTERACTIVE_MAX_TIMEOUT_SECONDS = 5
+_DAY_SECONDS = 86_400
+_LARGEST_SIZES = ("X5LARGE", "X6LARGE")
 
 _NOT_ADAPTIVE = (
     "warehouseSize",
@@ -53,7 +56,7 @@ _NOT_ADAPTIVE = (
     "maxConcurrencyLevel",
 )
 _ADAPTIVE_ONLY = ("maxQueryPerformanceLevel", "queryThroughputMultiplier")
-VOID: Mapping[str, tuple[str, ...]] = {
+INAPPLICABLE_FIELDS: Mapping[str, tuple[str, ...]] = {
     "STANDARD": (*_ADAPTIVE_ONLY, "resourceConstraint"),
     SNOWPARK: (*_ADAPTIVE_ONLY, "generation", "enableQueryAcceleration"),
     ADAPTIVE: _NOT_ADAPTIVE,
@@ -61,70 +64,72 @@ VOID: Mapping[str, tuple[str, ...]] = {
 """Fields that no longer apply once a warehouse changes to each type."""
 
 
-def _is(*types: str) -> str:
+def _type_is(*types: str) -> str:
     return " || ".join(f"(has(self.warehouseType) && self.warehouseType == '{each}')" for each in types)
 
 
-def _unless(type_: str, *fields: str) -> Rule:
-    return only_when(fields, f"!({_is(type_)})", f"warehouseType {type_} takes none of {', '.join(fields)}")
+def _forbidden_for_type(type_: str, *fields: str) -> Rule:
+    return only_when(fields, f"!({_type_is(type_)})", f"warehouseType {type_} takes none of {', '.join(fields)}")
 
 
-def _interactive(field: str, condition: str, message: str) -> Rule:
-    return Rule(f"!({_is(INTERACTIVE)}) || !has(self.{field}) || {condition}", message, field)
+def _interactive_rule(field: str, condition: str, message: str) -> Rule:
+    return Rule(f"!({_type_is(INTERACTIVE)}) || !has(self.{field}) || {condition}", message, field)
 
 
-def _of_sizes() -> Iterator[Rule]:
-    size = "!has(self.warehouseSize) || "
-    for each, most in _CLUSTERS.items():
+def _size_rules() -> Iterator[Rule]:
+    size_unset_or = "!has(self.warehouseSize) || "
+    for size, limit in _MAX_CLUSTERS_BY_SIZE.items():
         yield Rule(
-            f"!has(self.maxClusterCount) || self.maxClusterCount <= {most} || "
-            f"{size}!(self.warehouseSize in {spellings(each)})",
-            f"a warehouse of size {each} has at most {most} clusters",
+            f"!has(self.maxClusterCount) || self.maxClusterCount <= {limit} || "
+            f"{size_unset_or}!(self.warehouseSize in {spellings(size)})",
+            f"a warehouse of size {size} has at most {limit} clusters",
             "maxClusterCount",
         )
-    for constraint, least in SMALLEST.items():
-        largest = _LARGEST[constraint]
-        sizes = ORDER[ORDER.index(least) : ORDER.index(largest) + 1]
+    for constraint, smallest in MIN_SIZE_BY_CONSTRAINT.items():
+        largest = _MAX_SIZE_BY_CONSTRAINT[constraint]
+        sizes = ORDER[ORDER.index(smallest) : ORDER.index(largest) + 1]
         yield Rule(
             f"!has(self.resourceConstraint) || self.resourceConstraint != '{constraint}' || "
-            f"{size}self.warehouseSize in {spellings(*sizes)}",
-            f"resourceConstraint {constraint} is for sizes from {least} to {largest}",
+            f"{size_unset_or}self.warehouseSize in {spellings(*sizes)}",
+            f"resourceConstraint {constraint} is for sizes from {smallest} to {largest}",
             "warehouseSize",
         )
     yield Rule(
-        f"{size}!(self.warehouseSize in {spellings(*_HUGE)}) || "
-        f"!(has(self.generation) && self.generation == '2') && !({_is(INTERACTIVE)})",
-        f"{' and '.join(_HUGE)} go neither with generation 2 nor with warehouseType {INTERACTIVE}",
+        f"{size_unset_or}!(self.warehouseSize in {spellings(*_LARGEST_SIZES)}) || "
+        f"!(has(self.generation) && self.generation == '2') && !({_type_is(INTERACTIVE)})",
+        f"{' and '.join(_LARGEST_SIZES)} go neither with generation 2 nor with warehouseType {INTERACTIVE}",
         "warehouseSize",
     )
 
 
 RULES = (
-    at_most("minClusterCount", "maxClusterCount"),
+    not_greater_than("minClusterCount", "maxClusterCount"),
     Rule(
         "!has(self.minClusterCount) || self.minClusterCount == 1 || has(self.maxClusterCount)",
         "minClusterCount above 1 needs maxClusterCount, which is 1 by itself",
         "minClusterCount",
     ),
-    exclusive("generation", "resourceConstraint"),
-    exclusive("resourceMonitor", "resourceMonitorRef"),
-    exclusive("fallbackWarehouse", "fallbackWarehouseRef"),
+    at_most_one("generation", "resourceConstraint"),
+    at_most_one("resourceMonitor", "resourceMonitorRef"),
+    at_most_one("fallbackWarehouse", "fallbackWarehouseRef"),
     only_when(
-        ("generation",), f"!has(self.warehouseType) || {_is('STANDARD')}", "generation needs warehouseType STANDARD"
+        ("generation",),
+        f"!has(self.warehouseType) || {_type_is('STANDARD')}",
+        "generation needs warehouseType STANDARD",
     ),
-    only_when(("resourceConstraint",), _is(SNOWPARK), f"resourceConstraint needs warehouseType {SNOWPARK}"),
+    only_when(("resourceConstraint",), _type_is(SNOWPARK), f"resourceConstraint needs warehouseType {SNOWPARK}"),
     only_when(
         _ADAPTIVE_ONLY,
-        _is(ADAPTIVE),
+        _type_is(ADAPTIVE),
         "maxQueryPerformanceLevel and queryThroughputMultiplier need warehouseType ADAPTIVE",
     ),
     only_when(
         ("tables", "fallbackWarehouse", "fallbackWarehouseRef"),
-        _is(INTERACTIVE),
+        _type_is(INTERACTIVE),
         "tables and fallbackWarehouse need warehouseType INTERACTIVE",
     ),
-    _unless(ADAPTIVE, *_NOT_ADAPTIVE),
-    _unless(
+    _forbidden_for_type(ADAPTIVE, *_NOT_ADAPTIVE),
+    _forbidden_for_type(
         INTERACTIVE,
         "scalingPolicy",
         "enableQueryAcceleration",
@@ -132,27 +137,27 @@ RULES = (
         "resourceConstraint",
         "generation",
     ),
-    _unless(SNOWPARK, "enableQueryAcceleration"),
-    *_of_sizes(),
+    _forbidden_for_type(SNOWPARK, "enableQueryAcceleration"),
+    *_size_rules(),
     Rule(
         "!has(self.queryThroughputMultiplier) || self.queryThroughputMultiplier != 1",
         "queryThroughputMultiplier is 2 or more, or 0 for no limit",
         "queryThroughputMultiplier",
     ),
     # Snowflake silently adjusts out-of-range values of the next two fields.
-    _interactive(
+    _interactive_rule(
         "autoSuspend",
-        f"self.autoSuspend == 0 || self.autoSuspend >= {_DAY}",
-        f"an interactive warehouse stops after {_DAY} idle seconds at the soonest: set autoSuspend to that, or to 0",
+        f"self.autoSuspend == 0 || self.autoSuspend >= {_DAY_SECONDS}",
+        f"an interactive warehouse stops after {_DAY_SECONDS} idle seconds at the soonest: set autoSuspend to that, or to 0",
     ),
-    _interactive(
+    _interactive_rule(
         "statementTimeoutInSeconds",
-        f"(self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= {_INTERACTIVE_TIMEOUT})",
-        f"statements run for at most {_INTERACTIVE_TIMEOUT} seconds in an interactive warehouse: set that, or less",
+        f"(self.statementTimeoutInSeconds >= 1 && self.statementTimeoutInSeconds <= {_INTERACTIVE_MAX_TIMEOUT_SECONDS})",
+        f"statements run for at most {_INTERACTIVE_MAX_TIMEOUT_SECONDS} seconds in an interactive warehouse: set that, or less",
     ),
-    _interactive(
+    _interactive_rule(
         "maxClusterCount",
-        f"self.maxClusterCount <= {_INTERACTIVE_CLUSTERS}",
-        f"an interactive warehouse has at most {_INTERACTIVE_CLUSTERS} clusters",
+        f"self.maxClusterCount <= {_INTERACTIVE_MAX_CLUSTERS}",
+        f"an interactive warehouse has at most {_INTERACTIVE_MAX_CLUSTERS} clusters",
     ),
 )

@@ -10,49 +10,49 @@ from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import comment, custom, prop, ref
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import column
 from freehold.kinds.property import KEEP, Target
-from freehold.kinds.resource import exclusive
-from freehold.kinds.steps import Difference, Step
-from freehold.kinds.values import Boolean, Identifier, Schedule
+from freehold.kinds.resource import at_most_one
+from freehold.kinds.steps import FieldDiff, Step
+from freehold.kinds.values import Boolean, Identifier, ScheduleCodec
 from freehold.observation import Observation, Row
 from freehold.sql import Sql
 
-_QUERY = texts.Text()
+_QUERY_CODEC = texts.SqlFragment()
 
 
-def _in_minutes(text: str) -> None:
-    if isinstance(schedules.parse(text), schedules.Interval) and "MINUTE" not in text.upper():
+def _check_schedule(text: str) -> None:
+    if isinstance(schedules.parse_schedule(text), schedules.Interval) and "MINUTE" not in text.upper():
         raise ValueError(f"{text!r} is no interval of an alert: write '<n> MINUTE'")
 
 
-def _schedule(schedule: str) -> Sql:
+def _schedule_clause(schedule: str) -> Sql:
     return sql.sql("SCHEDULE = {schedule}", schedule=sql.literal(schedule))
 
 
-def _reschedule(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.sql("SET {it}", it=_schedule(desired))),) if desired else ()
+def _alter_schedule(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.sql("SET {it}", it=_schedule_clause(desired))),) if desired else ()
 
 
-def _finds_rows(text: str) -> None:
-    check = bodies.statement if bodies.canonical(text)[0] in ("SHOW", "CALL") else bodies.query
+def _check_condition(text: str) -> None:
+    check = bodies.check_statement if bodies.canonical_tokens(text)[0] in ("SHOW", "CALL") else bodies.check_query
     check(text)
 
 
 def _modify_condition(target: Target, desired: str, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.sql("MODIFY CONDITION EXISTS ({query})", query=_QUERY.render(desired))),)
+    return (target.alter(sql.sql("MODIFY CONDITION EXISTS ({query})", query=_QUERY_CODEC.render(desired))),)
 
 
 def _suspend(alert: Target) -> Sql:
-    return alert.alter(sql.words("SUSPEND"))
+    return alert.alter(sql.keywords("SUSPEND"))
 
 
 def _resume(alert: Target) -> Sql:
-    return alert.alter(sql.words("RESUME"))
+    return alert.alter(sql.keywords("RESUME"))
 
 
-def _started(row: Row) -> bool:
+def _is_started(row: Row) -> bool:
     return row.get("state") == "started"
 
 
@@ -60,18 +60,18 @@ class AlertSpec(InSchemaSpec):
     """A statement that Snowflake runs when a query finds rows, which it asks by a schedule or on new data."""
 
     warehouse_name: Name | None = prop(
-        "WAREHOUSE", show="warehouse", codec=Identifier(absent="null"), own_statement=True
+        "WAREHOUSE", show="warehouse", codec=Identifier(absent="null"), separate_statement=True
     )
     """Warehouse that runs it. Without one, Snowflake's own compute does (serverless)."""
-    warehouse_ref: Reference | None = ref("Warehouse", instead_of="warehouse_name")
+    warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """The Warehouse, in place of its name."""
     schedule: str | None = custom(
-        clause=_schedule,
-        alter=_reschedule,
+        clause=_schedule_clause,
+        alter=_alter_schedule,
         observe=column("schedule"),
         source="show.schedule",
-        codec=Schedule(),
-        check=_in_minutes,
+        codec=ScheduleCodec(),
+        check=_check_schedule,
         recreate_when=lambda old, new: bool(old) != bool(new),
         min_length=1,
         max_length=256,
@@ -81,21 +81,21 @@ class AlertSpec(InSchemaSpec):
     comment: str | None = comment()
     """A note for people."""
     condition: str = custom(
-        clause=lambda query: sql.sql("IF (EXISTS ({query}))", query=_QUERY.render(query)),
+        clause=lambda query: sql.sql("IF (EXISTS ({query}))", query=_QUERY_CODEC.render(query)),
         alter=_modify_condition,
         observe=column("condition"),
         source="show.condition",
-        codec=_QUERY,
-        check=_finds_rows,
+        codec=_QUERY_CODEC,
+        check=_check_condition,
         reset=KEEP,
         required=True,
         min_length=1,
-        max_length=texts.MAX_LENGTH,
+        max_length=texts.MAX_SQL_LENGTH,
     )
     """One SELECT, SHOW or CALL: the action runs when it has rows."""
-    action: str = texts.text(
+    action: str = texts.sql_fragment(
         "THEN",
-        check=bodies.statement,
+        check=bodies.check_statement,
         observe=column("action"),
         source="show.action",
         alter="MODIFY ACTION",
@@ -105,7 +105,7 @@ class AlertSpec(InSchemaSpec):
     """The statement that it runs, or one block BEGIN ... END."""
     suspend: bool | None = custom(
         alter=lambda alert, desired, _observed: (_suspend(alert) if desired else _resume(alert),),
-        observe=lambda observation: not _started(observation.row),
+        observe=lambda observation: not _is_started(observation.row),
         source="show.state",
         codec=Boolean(),
         reset=KEEP,
@@ -114,19 +114,19 @@ class AlertSpec(InSchemaSpec):
     moment while anything but its comment is changed, and its interval begins anew."""
 
 
-def _standing_still(
-    alert: Target, observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
+def _suspend_around_alter(
+    alert: Target, observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
-    if not _started(observation.row) or all(each.name == "comment" for each in differences):
+    if not _is_started(observation.row) or all(each.name == "comment" for each in differences):
         return steps
     suspend = Step(_suspend(alert))
-    again = () if suspend in steps else (Step(_resume(alert), resumes=alert),)
-    return (suspend, *(each for each in steps if each != suspend), *again)
+    resume_steps = () if suspend in steps else (Step(_resume(alert), resumes=alert),)
+    return (suspend, *(each for each in steps if each != suspend), *resume_steps)
 
 
-def _runs_with(alert: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
-    row = ALERT.row_of(alert, rows)
-    if row is None or not _started(row):
+def _owner_privileges(alert: Target, rows: tuple[Row, ...]) -> tuple[str, ...]:
+    row = ALERT.find_row(alert, rows)
+    if row is None or not _is_started(row):
         return ()
     return ("EXECUTE ALERT", "EXECUTE MANAGED ALERT") if row["warehouse"] in (None, "", "null") else ("EXECUTE ALERT",)
 
@@ -135,13 +135,13 @@ ALERT = Kind(
     spec=AlertSpec,
     domain=Domain.SCHEMA,
     object_type="ALERT",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=False,
     privileges={"EXECUTE ALERT": "suspend", "EXECUTE MANAGED ALERT": "suspend"},
     volatile=frozenset({"state"}),
-    rules=(*IN_SCHEMA_RULES, exclusive("warehouseName", "warehouseRef")),
+    rules=(*IN_SCHEMA_RULES, at_most_one("warehouseName", "warehouseRef")),
     newborn={"state": "suspended"},
-    around_alter=_standing_still,
+    around_alter=_suspend_around_alter,
     resume=_resume,
-    runs_with=_runs_with,
+    runs_with=_owner_privileges,
 )

@@ -10,54 +10,54 @@ from pydantic import ConfigDict, StringConstraints
 from freehold.kinds import arns
 from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import comment, prop, ref
-from freehold.kinds.groups import Group, described_property
+from freehold.kinds.groups import PropertyGroup, describe_group_property
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.model import Model
 from freehold.kinds.property import Reset, set_to
-from freehold.kinds.resource import Rule, exactly_one, exclusive, only_when, ruled
+from freehold.kinds.resource import Rule, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.kinds.secret_inputs import SecretKeyReference, secret
 from freehold.kinds.stages import (
     DETAIL,
     Directory,
     FileFormatUse,
-    adoptable,
+    adoption_check,
     directory,
     directory_rule,
     file_format,
-    stage,
+    stage_kind,
 )
 from freehold.kinds.values import Codec, Identifier
 from freehold.observation import UNKNOWN, Observation
 
-Text = Annotated[str, StringConstraints(min_length=1, max_length=4096)]
+NonEmptyString = Annotated[str, StringConstraints(min_length=1, max_length=4096)]
 
 
-class _Url(Codec):
+class _UrlCodec(Codec):
     """Codec for a stage URL. A trailing slash is ignored."""
 
     def matches(self, desired: Any, observed: Any) -> bool:
-        return not _elsewhere(observed, desired)
+        return not _url_changed(observed, desired)
 
 
-def _elsewhere(old: str, new: str) -> bool:
+def _url_changed(old: str, new: str) -> bool:
     return old.rstrip("/") != new.rstrip("/")
 
 
-def _needs_another(_old: object, new: object) -> bool:
+def _is_removed(_old: object, new: object) -> bool:
     """Return whether a field was removed. For fields that ALTER can change but not unset, this requires recreation."""
     return new is None
 
 
-def _credentials(observation: Observation) -> object:
+def _observe_credentials(observation: Observation) -> object:
     """Return None if the stage has no credentials, and otherwise UNKNOWN, because their values cannot be read."""
     return None if observation.row.get("has_credentials") == "N" else UNKNOWN
 
 
-class Credentials(Model):
+class StageCredentials(Model):
     """Credentials for the cloud storage service."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             Rule(
                 "has(self.awsKeyId) == has(self.awsSecretKey)", "awsKeyId and awsSecretKey go together", "awsSecretKey"
             ),
@@ -82,7 +82,7 @@ class ExternalEncryption(Model):
     """How the files are encrypted."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             only_when(
                 ("kmsKeyId",),
                 "self.type in ['AWS_SSE_KMS', 'GCS_SSE_KMS']",
@@ -102,7 +102,7 @@ class ExternalEncryption(Model):
     """Where and with whose key."""
     master_key: SecretKeyReference | None = secret("MASTER_KEY")
     """Key of a Secret that holds the key, in Base64, that files are encrypted with before they are sent."""
-    kms_key_id: Text | None = prop("KMS_KEY_ID")
+    kms_key_id: NonEmptyString | None = prop("KMS_KEY_ID")
     """The key of the cloud's key management; by default the one of the bucket."""
 
 
@@ -110,7 +110,7 @@ class ExternalDirectory(Directory):
     """Settings of the directory table of an external stage."""
 
     model_config = ConfigDict(
-        json_schema_extra=ruled(
+        json_schema_extra=with_cel_rules(
             directory_rule(
                 "autoRefresh",
                 "refreshOnCreate",
@@ -118,7 +118,7 @@ class ExternalDirectory(Directory):
                 "notificationIntegrationRef",
                 "awsSnsTopic",
             ),
-            exclusive("notificationIntegration", "notificationIntegrationRef"),
+            at_most_one("notificationIntegration", "notificationIntegrationRef"),
         )
     )
 
@@ -129,7 +129,7 @@ class ExternalDirectory(Directory):
     notification_integration: Name | None = prop("NOTIFICATION_INTEGRATION", recreate_when=operator.ne)
     """Notification integration that tells of changes, on Google Cloud and Azure, as it is stored."""
     notification_integration_ref: Reference | None = ref(
-        "QueueNotificationIntegration", instead_of="notification_integration"
+        "QueueNotificationIntegration", resolves_to="notification_integration"
     )
     """QueueNotificationIntegration, in place of its name."""
     aws_sns_topic: Annotated[str, StringConstraints(max_length=2048, pattern=arns.TOPIC)] | None = prop(
@@ -144,40 +144,40 @@ class ExternalStageSpec(InSchemaSpec):
     url: Annotated[
         str,
         StringConstraints(max_length=4096, pattern=r"^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])"),
-    ] = prop("URL", show="url", codec=_Url(), recreate_when=_elsewhere, required=True)
+    ] = prop("URL", show="url", codec=_UrlCodec(), recreate_when=_url_changed, required=True)
     """Where the files are: s3://bucket/path/, gcs://bucket/path/, azure://account.blob.core.windows.net/container/."""
-    endpoint: Text | None = prop("ENDPOINT", show="endpoint", recreate_when=operator.ne)
+    endpoint: NonEmptyString | None = prop("ENDPOINT", show="endpoint", recreate_when=operator.ne)
     """Host of a storage that speaks the protocol of S3, for s3compat:// only."""
     aws_access_point_arn: Annotated[str, StringConstraints(max_length=2048, pattern=arns.ACCESS_POINT)] | None = prop(
         "AWS_ACCESS_POINT_ARN",
-        observe=described_property(DETAIL, "AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
+        observe=describe_group_property(DETAIL, "AWS_ACCESS_POINT_ARN", "STAGE_LOCATION"),
         details=(DETAIL,),
-        recreate_when=_needs_another,
+        recreate_when=_is_removed,
     )
     """ARN of the access point of S3 that leads to the files. It can be changed, and not be taken away."""
     storage_integration: Name | None = prop(
-        "STORAGE_INTEGRATION", show="storage_integration", codec=Identifier(), recreate_when=_needs_another
+        "STORAGE_INTEGRATION", show="storage_integration", codec=Identifier(), recreate_when=_is_removed
     )
     """Storage integration that has access to the files. It can be changed, and not be taken away."""
-    storage_integration_ref: Reference | None = ref("StorageIntegrationAWS", instead_of="storage_integration")
+    storage_integration_ref: Reference | None = ref("StorageIntegrationAWS", resolves_to="storage_integration")
     """StorageIntegrationAWS, in place of its name."""
-    credentials: Credentials | None = prop(
+    credentials: StageCredentials | None = prop(
         "CREDENTIALS",
-        codec=Group(Credentials),
-        observe=_credentials,
-        recreate_when=_needs_another,
+        codec=PropertyGroup(StageCredentials),
+        observe=_observe_credentials,
+        recreate_when=_is_removed,
         secret=True,
         on_change=True,
     )
     """Credentials of the cloud, for a stage without a storage integration, which would need none. They can be changed,
     and not be taken away."""
     encryption: ExternalEncryption | None = prop(
-        "ENCRYPTION", codec=Group(ExternalEncryption), reset=Reset(of=lambda _spec: {"TYPE": "NONE"})
+        "ENCRYPTION", codec=PropertyGroup(ExternalEncryption), reset=Reset(from_spec=lambda _spec: {"TYPE": "NONE"})
     )
     """How the files are encrypted. Snowflake doesn't tell it afterwards."""
     use_privatelink_endpoint: bool | None = prop(
         "USE_PRIVATELINK_ENDPOINT",
-        observe=described_property(DETAIL, "USE_PRIVATELINK_ENDPOINT", "PRIVATELINK"),
+        observe=describe_group_property(DETAIL, "USE_PRIVATELINK_ENDPOINT", "PRIVATELINK"),
         details=(DETAIL,),
         reset=set_to(False),
     )
@@ -190,19 +190,19 @@ class ExternalStageSpec(InSchemaSpec):
     """A note for people."""
 
 
-_AT_AMAZON = "self.url.startsWith('s3') && !self.url.startsWith('s3compat://')"
-_INTEGRATED = "has(self.storageIntegration) || has(self.storageIntegrationRef)"
+_IS_AMAZON_S3 = "self.url.startsWith('s3') && !self.url.startsWith('s3compat://')"
+_HAS_INTEGRATION = "has(self.storageIntegration) || has(self.storageIntegrationRef)"
 
-EXTERNAL_STAGE = stage(
+EXTERNAL_STAGE = stage_kind(
     spec=ExternalStageSpec,
     # Dropping an external stage does not delete its files.
     holds_data=False,
     short_names=("xstg",),
     rules=(
         *IN_SCHEMA_RULES,
-        exclusive("storageIntegration", "storageIntegrationRef", "credentials"),
+        at_most_one("storageIntegration", "storageIntegrationRef", "credentials"),
         Rule(
-            f"!({_INTEGRATED}) || !has(self.usePrivatelinkEndpoint)",
+            f"!({_HAS_INTEGRATION}) || !has(self.usePrivatelinkEndpoint)",
             "a storage integration says itself whether the way is private: leave usePrivatelinkEndpoint out",
             "usePrivatelinkEndpoint",
         ),
@@ -212,13 +212,13 @@ EXTERNAL_STAGE = stage(
             "endpoint",
         ),
         Rule(
-            f"!self.url.startsWith('s3compat://') || (!({_INTEGRATED}) && !has(self.encryption))",
+            f"!self.url.startsWith('s3compat://') || (!({_HAS_INTEGRATION}) && !has(self.encryption))",
             "a stage at s3compat:// takes neither a storage integration nor encryption",
             "url",
         ),
         only_when(
             ("awsAccessPointArn",),
-            _AT_AMAZON,
+            _IS_AMAZON_S3,
             "awsAccessPointArn needs a url at Amazon S3",
         ),
         Rule(
@@ -243,7 +243,7 @@ EXTERNAL_STAGE = stage(
             "encryption",
         ),
         Rule(
-            f"!has(self.directory) || !has(self.directory.awsSnsTopic) || ({_AT_AMAZON})",
+            f"!has(self.directory) || !has(self.directory.awsSnsTopic) || ({_IS_AMAZON_S3})",
             "awsSnsTopic needs a url at Amazon S3",
             "directory",
         ),
@@ -270,5 +270,5 @@ EXTERNAL_STAGE = stage(
             None,
         )
     },
-    adoptable=adoptable("EXTERNAL", "InternalStage"),
+    adoptable=adoption_check("EXTERNAL", "InternalStage"),
 )

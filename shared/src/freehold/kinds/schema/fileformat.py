@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from freehold.kinds.fields import comment
-from freehold.kinds.file_formats import FORMAT_RULES, FormatOptions, faults
+from freehold.kinds.file_formats import FORMAT_RULES, FormatOptions, delimiter_errors
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.property import Target, set_to
-from freehold.kinds.steps import Difference, Step
+from freehold.kinds.steps import FieldDiff, Step
 from freehold.observation import Observation
 
 
@@ -19,8 +19,8 @@ class FileFormatSpec(FormatOptions, InSchemaSpec):
     """A note for people."""
 
 
-def _parsing_given_up_first(
-    _target: Target, _observation: Observation, differences: tuple[Difference, ...], steps: tuple[Step, ...]
+def _order_parse_header(
+    _target: Target, _observation: Observation, differences: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
     """Order the steps so that SKIP_HEADER and PARSE_HEADER are never active together.
 
@@ -34,13 +34,13 @@ FILE_FORMAT = Kind(
     spec=FileFormatSpec,
     domain=Domain.SCHEMA,
     object_type="FILE FORMAT",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=False,
     short_names=("ff",),
     shown_in_pages=False,
     create_or_alter=True,
     separator=" ",
     rules=(*IN_SCHEMA_RULES, *FORMAT_RULES),
-    around_alter=_parsing_given_up_first,
-    faults=faults,
+    around_alter=_order_parse_header,
+    faults=delimiter_errors,
 )

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from freehold.kinds import routines, sources
 
-_LEXEMES = re.compile(
+_TOKENS = re.compile(
     r"""
       //[^\n]* | /\*.*?\*/ | '(?:\\.|[^'\\])*' | "(?:\\.|[^"\\])*"
     | `(?P<template>(?:\\.|[^`\\])*)`
@@ -16,7 +16,7 @@ _LEXEMES = re.compile(
     """,
     re.VERBOSE | re.DOTALL,
 )
-_EMBEDDED = re.compile(r"\$\{([^}]*)\}")
+_TEMPLATE_EXPRESSION = re.compile(r"\$\{([^}]*)\}")
 
 
 class FunctionJavascriptSpec(routines.FunctionSpec):
@@ -24,44 +24,46 @@ class FunctionJavascriptSpec(routines.FunctionSpec):
 
     comment: str | None = routines.comment("user-defined function")
     """A note for people."""
-    body: str = sources.body()
+    body: str = sources.body_field()
     """The source, which sees each argument by its exact name: X of an argument X."""
 
 
-_REFUSED = frozenset({"NUMBER", "TIME", "DECFLOAT"})
+_UNSUPPORTED_TYPES = frozenset({"NUMBER", "TIME", "DECFLOAT"})
 
 
-def _faults(spec: FunctionJavascriptSpec) -> Iterator[str]:
-    yield from routines.faults(spec)
-    yield from routines.refused_types(spec, "JavaScript", _REFUSED, "use FLOAT for numbers, VARCHAR for times")
+def _validate(spec: FunctionJavascriptSpec) -> Iterator[str]:
+    yield from routines.routine_errors(spec)
+    yield from routines.unsupported_type_errors(
+        spec, "JavaScript", _UNSUPPORTED_TYPES, "use FLOAT for numbers, VARCHAR for times"
+    )
 
 
-def _names(source: str) -> Iterator[str]:
+def _identifiers(source: str) -> Iterator[str]:
     """Yield the identifiers in JavaScript source, excluding property names, string literals and comments."""
-    for found in _LEXEMES.finditer(source):
-        if found["name"]:
-            yield found["name"]
-        for embedded in _EMBEDDED.findall(found["template"] or ""):
-            yield from _names(embedded)
+    for match in _TOKENS.finditer(source):
+        if match["name"]:
+            yield match["name"]
+        for embedded in _TEMPLATE_EXPRESSION.findall(match["template"] or ""):
+            yield from _identifiers(embedded)
 
 
-def _advice(spec: FunctionJavascriptSpec) -> Iterator[str]:
-    names = set(_names(spec.body))
-    for at, each in enumerate(spec.arguments or ()):
-        alike = sorted(name for name in names if name.upper() == each.name.upper())
-        if alike and each.name not in names:
+def _warnings(spec: FunctionJavascriptSpec) -> Iterator[str]:
+    names = set(_identifiers(spec.body))
+    for index, argument in enumerate(spec.arguments or ()):
+        case_variants = sorted(name for name in names if name.upper() == argument.name.upper())
+        if case_variants and argument.name not in names:
             yield (
-                f"spec.arguments[{at}].name: the body has {alike[0]}, and JavaScript knows the argument as {each.name} "
+                f"spec.arguments[{index}].name: the body has {case_variants[0]}, and JavaScript knows the argument as {argument.name} "
                 "alone: write it so in the body"
             )
 
 
-FUNCTION_JAVASCRIPT = routines.routine(
+FUNCTION_JAVASCRIPT = routines.routine_kind(
     FunctionJavascriptSpec,
     "FUNCTION",
     "JAVASCRIPT",
-    words="LANGUAGE JAVASCRIPT",
+    language_clause="LANGUAGE JAVASCRIPT",
     short_name="fjs",
-    faults=lambda spec: tuple(_faults(spec)),
-    advice=lambda spec: tuple(_advice(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
 )

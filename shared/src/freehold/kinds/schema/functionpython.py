@@ -11,7 +11,7 @@ from freehold.kinds.clauses import clause
 from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import checked, keyword, unsupported
 from freehold.kinds.observers import column
-from freehold.kinds.property import Place
+from freehold.kinds.property import ClausePosition
 from freehold.kinds.resource import Rule
 
 
@@ -24,7 +24,7 @@ class FunctionPythonSpec(routines.FunctionSpec):
     """A function whose handler is written in Python."""
 
     is_aggregate: bool | None = keyword(
-        "AGGREGATE", place=Place.BEFORE_TYPE, observe=column("is_aggregate"), source="show.is_aggregate"
+        "AGGREGATE", position=ClausePosition.BEFORE_TYPE, observe=column("is_aggregate"), source="show.is_aggregate"
     )
     """Whether it makes one value of many rows. The handler is a class then."""
     runtime_version: str = handlers.runtime_version()
@@ -39,7 +39,9 @@ class FunctionPythonSpec(routines.FunctionSpec):
     snowpark_package: str | None = checked(_check_snowpark, default=None, min_length=1, max_length=256)
     """The package of Snowpark, which functions can do without: snowflake-snowpark-python, with or without ==VERSION. It
     takes the place of one in packages."""
-    artifact_repository: str | None = clause("ARTIFACT_REPOSITORY", write=handlers.repository, check=split_in_schema)
+    artifact_repository: str | None = clause(
+        "ARTIFACT_REPOSITORY", render=handlers.repository_clause, check=split_in_schema
+    )
     """Repository that packages come from, by its fully-qualified name. Snowflake doesn't tell it afterwards."""
     handler: str = handlers.handler()
     """Function, or class with a method, that is called: `run`, `module.run`, `Table`."""
@@ -51,17 +53,17 @@ class FunctionPythonSpec(routines.FunctionSpec):
     """ExternalAccessIntegrations, in place of their names."""
     secrets: list[handlers.SecretUse] | None = handlers.secrets()
     """Secrets that it may read, which one of the integrations must let through."""
-    body: str | None = sources.body(required=False)
+    body: str | None = sources.body_field(required=False)
     """The source; by default it is among the imports."""
 
 
-_REFUSED = frozenset({"DECFLOAT"})
+_UNSUPPORTED_TYPES = frozenset({"DECFLOAT"})
 
 
-def _faults(spec: FunctionPythonSpec) -> Iterator[str]:
-    yield from routines.faults(spec)
-    yield from routines.refused_types(spec, "Python", _REFUSED, "use NUMBER or FLOAT")
-    yield from handlers.faults(spec.secrets or ())
+def _validate(spec: FunctionPythonSpec) -> Iterator[str]:
+    yield from routines.routine_errors(spec)
+    yield from routines.unsupported_type_errors(spec, "Python", _UNSUPPORTED_TYPES, "use NUMBER or FLOAT")
+    yield from handlers.secret_errors(spec.secrets or ())
     if spec.is_aggregate and routines.returns_table(spec):
         yield (
             "spec.returns: an aggregate function returns one value, and no table: name a data type, or leave "
@@ -69,13 +71,13 @@ def _faults(spec: FunctionPythonSpec) -> Iterator[str]:
         )
 
 
-FUNCTION_PYTHON = routines.routine(
+FUNCTION_PYTHON = routines.routine_kind(
     FunctionPythonSpec,
     "FUNCTION",
     "PYTHON",
-    words="LANGUAGE PYTHON",
+    language_clause="LANGUAGE PYTHON",
     short_name="fpy",
-    faults=lambda spec: tuple(_faults(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
     rules=(
         Rule(
             "has(self.body) || (has(self.imports) && size(self.imports) > 0)",
@@ -87,5 +89,5 @@ FUNCTION_PYTHON = routines.routine(
             "volatility",
         ),
     ),
-    advice=handlers.advice,
+    advice=handlers.secret_warnings,
 )

@@ -9,54 +9,54 @@ from freehold import datatypes, returned
 from freehold.kinds import routines, sources
 from freehold.kinds.fields import keyword, unsupported
 from freehold.kinds.observers import column
-from freehold.kinds.property import Place
+from freehold.kinds.property import ClausePosition
 from freehold.kinds.resource import Rule
 
 
 class FunctionSQLSpec(routines.FunctionSpec):
     """A function whose source is an expression or a query."""
 
-    null_input_behavior: routines.Nulls | None = unsupported(
+    null_input_behavior: routines.NullInputBehavior | None = unsupported(
         "a SQL function is always called, also when an argument is NULL: leave the field out"
     )
     """Whether it is called when an argument is NULL."""
     memoizable: bool | None = keyword(
-        "MEMOIZABLE", place=Place.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
+        "MEMOIZABLE", position=ClausePosition.PROPERTIES, observe=column("is_memoizable"), source="show.is_memoizable"
     )
     """Whether results are remembered for equal arguments."""
     comment: str | None = routines.comment("user-defined function")
     """A note for people."""
-    body: str = sources.body()
+    body: str = sources.body_field()
     """The expression, or the query; of a function that returns a table always a query."""
 
 
-def _not_memoizable(spec: FunctionSQLSpec) -> Iterator[str]:
+def _memoization_blockers(spec: FunctionSQLSpec) -> Iterator[str]:
     """Yield the reasons why Snowflake would not accept the function as memoizable."""
     with suppress(datatypes.InvalidDataType):  # reported by the field check
         result = returned.parse(spec.returns).type
         if result is None or result.base in ("OBJECT", "VARIANT"):
             yield f"returns {result or 'a table'}"
         for each in spec.arguments or ():
-            if datatypes.bare(each.type).base in ("ARRAY", "OBJECT", "VARIANT"):
+            if datatypes.parse_without_collation(each.type).base in ("ARRAY", "OBJECT", "VARIANT"):
                 yield f"takes {each.type}"
 
 
-def _faults(spec: FunctionSQLSpec) -> Iterator[str]:
-    yield from routines.faults(spec)
-    for why in _not_memoizable(spec) if spec.memoizable else ():
-        yield f"spec.memoizable: the results of a function that {why} can't be remembered: leave it out"
-    words = spec.body.split(maxsplit=1)
-    if words and words[0].upper() not in ("BEGIN", "DECLARE") and spec.body.rstrip().endswith(";"):
+def _validate(spec: FunctionSQLSpec) -> Iterator[str]:
+    yield from routines.routine_errors(spec)
+    for reason in _memoization_blockers(spec) if spec.memoizable else ():
+        yield f"spec.memoizable: the results of a function that {reason} can't be remembered: leave it out"
+    tokens = spec.body.split(maxsplit=1)
+    if tokens and tokens[0].upper() not in ("BEGIN", "DECLARE") and spec.body.rstrip().endswith(";"):
         yield "spec.body: it is one expression or one query: leave out the semicolon at its end"
 
 
-FUNCTION_SQL = routines.routine(
+FUNCTION_SQL = routines.routine_kind(
     FunctionSQLSpec,
     "FUNCTION",
     "SQL",
-    words="",
+    language_clause="",
     short_name="fsql",
-    faults=lambda spec: tuple(_faults(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
     rules=(
         Rule(
             "!has(self.memoizable) || !self.memoizable || !has(self.volatility) || self.volatility == 'IMMUTABLE'",

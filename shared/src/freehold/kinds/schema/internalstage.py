@@ -8,14 +8,22 @@ from typing import Literal
 from pydantic import ConfigDict
 
 from freehold import sql
-from freehold.kinds.content import Content
+from freehold.kinds.content import DropBlocker
 from freehold.kinds.fields import comment, prop
-from freehold.kinds.groups import Group
+from freehold.kinds.groups import PropertyGroup
 from freehold.kinds.in_schema import InSchemaSpec
 from freehold.kinds.model import Model
 from freehold.kinds.property import KEEP, Target, set_to
-from freehold.kinds.resource import ruled
-from freehold.kinds.stages import Directory, FileFormatUse, adoptable, directory, directory_rule, file_format, stage
+from freehold.kinds.resource import with_cel_rules
+from freehold.kinds.stages import (
+    Directory,
+    FileFormatUse,
+    adoption_check,
+    directory,
+    directory_rule,
+    file_format,
+    stage_kind,
+)
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
@@ -28,18 +36,18 @@ class InternalEncryption(Model):
     which files need that are read by pre-signed URLs."""
 
 
-_ENCRYPTION = Group(InternalEncryption)
+_ENCRYPTION_CODEC = PropertyGroup(InternalEncryption)
 
 
-def _encrypted(observation: Observation) -> object:
-    shown = observation.row.get("type")
-    return {"TYPE": "SNOWFLAKE_SSE" if "NO CSE" in str(shown) else "SNOWFLAKE_FULL"} if shown else UNKNOWN
+def _observe_encryption(observation: Observation) -> object:
+    stage_type = observation.row.get("type")
+    return {"TYPE": "SNOWFLAKE_SSE" if "NO CSE" in str(stage_type) else "SNOWFLAKE_FULL"} if stage_type else UNKNOWN
 
 
 class InternalDirectory(Directory):
     """Settings of the directory table of an internal stage."""
 
-    model_config = ConfigDict(json_schema_extra=ruled(directory_rule("autoRefresh", "refreshOnCreate")))
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(directory_rule("autoRefresh", "refreshOnCreate")))
 
     refresh_on_create: bool | None = prop("REFRESH_ON_CREATE", create_only=True)
     """Whether it is filled at creation. Snowflake took it in the past, and may refuse it."""
@@ -51,7 +59,12 @@ class InternalStageSpec(InSchemaSpec):
     """A place for files in Snowflake's own storage."""
 
     encryption: InternalEncryption | None = prop(
-        "ENCRYPTION", show="type", observe=_encrypted, codec=_ENCRYPTION, reset=KEEP, recreate_when=_ENCRYPTION.beyond
+        "ENCRYPTION",
+        show="type",
+        observe=_observe_encryption,
+        codec=_ENCRYPTION_CODEC,
+        reset=KEEP,
+        recreate_when=_ENCRYPTION_CODEC.requires_recreate,
     )
     """How the files are encrypted. It can't be changed: another stage would be without the files."""
     directory: InternalDirectory | None = directory(InternalDirectory)
@@ -62,22 +75,22 @@ class InternalStageSpec(InSchemaSpec):
     """A note for people."""
 
 
-def _files(target: Target) -> Sql:
+def _list_files(target: Target) -> Sql:
     return sql.sql("LIST @{name}", name=target.name)
 
 
-INTERNAL_STAGE = stage(
+INTERNAL_STAGE = stage_kind(
     spec=InternalStageSpec,
     holds_data=True,
     short_names=("istg",),
     # Dropping an internal stage deletes its files immediately and irrecoverably.
     content=(
-        Content(
-            query=_files,
+        DropBlocker(
+            query=_list_files,
             name=lambda row: str(row["name"]),
             remedy="a DROP deletes the files for good, so move or remove them",
-            told_to_all=True,
+            complete=True,
         ),
     ),
-    adoptable=adoptable("INTERNAL", "ExternalStage"),
+    adoptable=adoption_check("INTERNAL", "ExternalStage"),
 )

@@ -15,17 +15,17 @@ from pydantic import StringConstraints
 from freehold.kinds.fields import comment, prop
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.property import KEEP, Target
 from freehold.kinds.resource import Rule
-from freehold.kinds.values import TextSet, Word
+from freehold.kinds.values import Choice, StringSet
 from freehold.observation import UNKNOWN, Observation
 
 _LABEL = re.compile(r"(?!-)[a-z0-9_-]{1,63}", re.IGNORECASE)
 _PORTS = re.compile(r"([0-9]{1,5})(?:-([0-9]{1,5}))?")
-_HIGHEST_PORT = 65_535
-_EVERYWHERE = "0.0.0.0"  # noqa: S104 - not a bind address
-_COMMA = re.compile(r",(?![^{]*\})")
+_MAX_PORT = 65_535
+_ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - not a bind address
+_COMMA_OUTSIDE_BRACES = re.compile(r",(?![^{]*\})")
 
 
 # --- Values ---
@@ -41,9 +41,9 @@ def _is_network(version: type[IPv4Network | IPv6Network], value: str) -> bool:
 
 def _is_endpoint(value: str) -> bool:
     host, colon, ports = value.partition(":")
-    if colon and not _are_ports(ports):
+    if colon and not _is_port_range(ports):
         return False
-    return _is_domain(host) or (host == _EVERYWHERE and ports in ("", "80", "443"))
+    return _is_domain(host) or (host == _ANY_ADDRESS and ports in ("", "80", "443"))
 
 
 def _is_domain(text: str) -> bool:
@@ -53,21 +53,21 @@ def _is_domain(text: str) -> bool:
     return bool(others) and others[-1][:1].isalpha() and all(map(_LABEL.fullmatch, labels))
 
 
-def _are_ports(text: str) -> bool:
+def _is_port_range(text: str) -> bool:
     """Return whether a string is a port or a port range. Port 0 means all ports."""
-    found = _PORTS.fullmatch(text)
-    numbers = [int(each) for each in found.groups() if each] if found else []
-    return bool(numbers) and numbers == sorted(numbers) and numbers[-1] <= _HIGHEST_PORT
+    match = _PORTS.fullmatch(text)
+    numbers = [int(each) for each in match.groups() if each] if match else []
+    return bool(numbers) and numbers == sorted(numbers) and numbers[-1] <= _MAX_PORT
 
 
 def _is_psc_connection(value: str) -> bool:
     """Return whether a string is a Private Service Connect ID, optionally in the form `{id:addresses}`."""
-    found = re.fullmatch(r"[0-9]+|\{[0-9]+:([^{}]+)\}", value)
-    return found is not None and all(_is_network(IPv4Network, each) for each in (found[1] or _EVERYWHERE).split(","))
+    match = re.fullmatch(r"[0-9]+|\{[0-9]+:([^{}]+)\}", value)
+    return match is not None and all(_is_network(IPv4Network, each) for each in (match[1] or _ANY_ADDRESS).split(","))
 
 
 @dataclass(frozen=True, slots=True)
-class _Type:
+class _IdentifierType:
     """A type of network identifier.
 
     Attributes:
@@ -77,49 +77,53 @@ class _Type:
     """
 
     modes: tuple[str, ...]
-    fits: Callable[[str], bool]
-    form: str
+    is_valid: Callable[[str], bool]
+    description: str
 
 
-_HOSTS = _Type(("EGRESS",), _is_endpoint, "a domain with a dot, perhaps with a port, such as example.com:443")
+_HOST_PORT_TYPE = _IdentifierType(
+    ("EGRESS",), _is_endpoint, "a domain with a dot, perhaps with a port, such as example.com:443"
+)
 
-_TYPES: Mapping[str, _Type] = {
-    "IPV4": _Type(
+_IDENTIFIER_TYPES: Mapping[str, _IdentifierType] = {
+    "IPV4": _IdentifierType(
         ("INGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS"),
         partial(_is_network, IPv4Network),
         "an IPv4 address or range, such as 192.0.2.0/24",
     ),
-    "IPV6": _Type(("INGRESS",), partial(_is_network, IPv6Network), "an IPv6 address or range, such as 2001:db8::/32"),
-    "AWSVPCEID": _Type(
+    "IPV6": _IdentifierType(
+        ("INGRESS",), partial(_is_network, IPv6Network), "an IPv6 address or range, such as 2001:db8::/32"
+    ),
+    "AWSVPCEID": _IdentifierType(
         ("INGRESS", "INTERNAL_STAGE", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"),
         lambda value: re.fullmatch("vpce-[0-9a-f]+", value) is not None,
         "the id of a VPC endpoint, such as vpce-0fa383eb170331202; that of a VPC doesn't do",
     ),
-    "AZURELINKID": _Type(
+    "AZURELINKID": _IdentifierType(
         ("INGRESS",),
         lambda value: re.fullmatch("[0-9]+", value) is not None,
         "the LinkID of a private endpoint, which is a number that SYSTEM$GET_PRIVATELINK_AUTHORIZED_ENDPOINTS tells",
     ),
-    "GCPPSCID": _Type(
+    "GCPPSCID": _IdentifierType(
         ("INGRESS",),
         _is_psc_connection,
         "the id of a Private Service Connect endpoint, which is a number, or {id:addresses}",
     ),
-    "HOST_PORT": _HOSTS,
-    "PRIVATE_HOST_PORT": _HOSTS,
-    "COMPUTE_POOL": _Type(("INGRESS",), lambda _value: True, "the name of a compute pool"),
+    "HOST_PORT": _HOST_PORT_TYPE,
+    "PRIVATE_HOST_PORT": _HOST_PORT_TYPE,
+    "COMPUTE_POOL": _IdentifierType(("INGRESS",), lambda _value: True, "the name of a compute pool"),
 }
 """Source: "CREATE NETWORK RULE" and "Network rules" in the Snowflake documentation."""
 
 
-class _Values(TextSet):
+class _ValuesCodec(StringSet):
     """Codec for a set of network identifiers. Google Cloud identifiers can contain commas inside braces."""
 
     def read(self, raw: object) -> tuple[str, ...]:
-        return self.canonical([each.strip() for each in _COMMA.split(str(raw or "")) if each.strip()])
+        return self.canonical([each.strip() for each in _COMMA_OUTSIDE_BRACES.split(str(raw or "")) if each.strip()])
 
 
-def _listed(observation: Observation) -> object:
+def _observe_values(observation: Observation) -> object:
     rows = (observation.details or {}).get("values")
     return UNKNOWN if rows is None else rows[0]["value_list"] if rows else ""
 
@@ -127,7 +131,7 @@ def _listed(observation: Observation) -> object:
 # --- Kind ---
 
 
-_fixed = partial(prop, codec=Word(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True)
+_fixed_prop = partial(prop, codec=Choice(quoted=False), reset=KEEP, recreate_when=operator.ne, required=True)
 """Declare a required keyword property that ALTER cannot change."""
 
 
@@ -136,35 +140,35 @@ class NetworkRuleSpec(InSchemaSpec):
 
     type: Literal[
         "IPV4", "IPV6", "AWSVPCEID", "AZURELINKID", "GCPPSCID", "HOST_PORT", "PRIVATE_HOST_PORT", "COMPUTE_POOL"
-    ] = _fixed("TYPE", show="type")
+    ] = _fixed_prop("TYPE", show="type")
     """What the values are."""
     value_list: (
         list[Annotated[str, StringConstraints(min_length=1, max_length=1024, pattern=r"^[^,{\s]+$|^\{[^{}\s]+\}$")]]
         | None
-    ) = prop("VALUE_LIST", observe=_listed, codec=_Values(), details=("values",), max_length=10_000)
+    ) = prop("VALUE_LIST", observe=_observe_values, codec=_ValuesCodec(), details=("values",), max_length=10_000)
     """The places, such as 10.0.0.0/8 or example.com:443, written as the type has them. Their order means nothing."""
     mode: Literal[
         "INGRESS", "INTERNAL_STAGE", "EGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"
-    ] = _fixed("MODE", show="mode")
+    ] = _fixed_prop("MODE", show="mode")
     """What the rule is about: requests to Snowflake, to its internal stages, or from it to the outside."""
     comment: str | None = comment()
     """A note for people."""
 
 
-def _faults(spec: NetworkRuleSpec) -> Iterator[str]:
-    type_, given = _TYPES[spec.type], spec.value_list or ()
-    for at, value in enumerate(given):
-        if not type_.fits(value):
-            yield f"spec.valueList[{at}]: {value!r} is no value of type {spec.type}, which is {type_.form}"
-    if spec.type == "PRIVATE_HOST_PORT" and len(given) > 1:
-        yield f"spec.valueList: a rule of type {spec.type} has one value, not {len(given)}: make a rule for each"
+def _validate(spec: NetworkRuleSpec) -> Iterator[str]:
+    type_, values = _IDENTIFIER_TYPES[spec.type], spec.value_list or ()
+    for index, value in enumerate(values):
+        if not type_.is_valid(value):
+            yield f"spec.valueList[{index}]: {value!r} is no value of type {spec.type}, which is {type_.description}"
+    if spec.type == "PRIVATE_HOST_PORT" and len(values) > 1:
+        yield f"spec.valueList: a rule of type {spec.type} has one value, not {len(values)}: make a rule for each"
 
 
 NETWORK_RULE = Kind(
     spec=NetworkRuleSpec,
     domain=Domain.SCHEMA,
     object_type="NETWORK RULE",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=False,
     short_names=("nr",),
     create_or_alter=True,
@@ -178,8 +182,8 @@ NETWORK_RULE = Kind(
                 f"a rule of type {name} has mode {' or '.join(each.modes)}",
                 "mode",
             )
-            for name, each in _TYPES.items()
+            for name, each in _IDENTIFIER_TYPES.items()
         ),
     ),
-    faults=lambda spec: tuple(_faults(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
 )

@@ -6,7 +6,7 @@ from freehold.kinds import signatures
 from freehold.kinds.fields import comment, tags
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.property import Target
 from freehold.kinds.signatures import Argument
 
@@ -28,12 +28,12 @@ ROW_ACCESS_POLICY = Kind(
     spec=RowAccessPolicySpec,
     domain=Domain.SCHEMA,
     object_type="ROW ACCESS POLICY",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=False,
     short_names=("rap",),
     rules=IN_SCHEMA_RULES,
     details={signatures.DETAIL: Target.describe},
-    content=(signatures.USES,),
-    faults=signatures.faults,
-    advice=signatures.advice,
+    content=(signatures.ATTACHMENT_BLOCKER,),
+    faults=signatures.signature_errors,
+    advice=signatures.signature_warnings,
 )

@@ -6,19 +6,25 @@ from collections.abc import Sequence
 
 from freehold import sql
 from freehold.kinds.common import Name, Reference
-from freehold.kinds.containers import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec, content_of, telemetry_advice
-from freehold.kinds.fields import comment, custom, immutable, keyword, own_name, parameter, ref, tags
+from freehold.kinds.containers import (
+    CONTAINER_PRIVILEGES,
+    CONTAINER_RULES,
+    ContainerSpec,
+    container_drop_blockers,
+    telemetry_warnings,
+)
+from freehold.kinds.fields import comment, custom, immutable, keyword, object_name, parameter, ref, tags
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import option
-from freehold.kinds.property import Place, Target
+from freehold.kinds.property import ClausePosition, Target
 from freehold.kinds.resource import Rule, exactly_one
 from freehold.kinds.values import Boolean
 from freehold.sql import Sql
 
 
-def _switch_managed_access(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.words("ENABLE MANAGED ACCESS" if desired else "DISABLE MANAGED ACCESS")),)
+def _alter_managed_access(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.keywords("ENABLE MANAGED ACCESS" if desired else "DISABLE MANAGED ACCESS")),)
 
 
 class SchemaSpec(ContainerSpec):
@@ -26,19 +32,19 @@ class SchemaSpec(ContainerSpec):
 
     database_name: Name | None = immutable()
     """The database's stored name. A single part: dots and quotes belong to the name."""
-    database_ref: Reference | None = ref("Database", instead_of="database_name", parent=True)
+    database_ref: Reference | None = ref("Database", resolves_to="database_name", parent=True)
     """The Database that holds the schema, in place of its name."""
-    name: Name = own_name()
+    name: Name = object_name()
     """The schema's name as it is stored: case kept, never folded."""
-    transient: bool | None = keyword("TRANSIENT", place=Place.BEFORE_TYPE)
+    transient: bool | None = keyword("TRANSIENT", position=ClausePosition.BEFORE_TYPE)
     """Without Fail-safe, and with at most one day of Time Travel."""
     managed_access: bool | None = custom(
-        alter=_switch_managed_access,
+        alter=_alter_managed_access,
         observe=option("MANAGED ACCESS"),
         source="show.options",
         codec=Boolean(),
-        clause=lambda value: sql.words("WITH MANAGED ACCESS") if value else None,
-        place=Place.AFTER_NAME,
+        clause=lambda value: sql.keywords("WITH MANAGED ACCESS") if value else None,
+        position=ClausePosition.AFTER_NAME,
     )
     """Leave all grants on objects inside to the schema's owner; owners of the objects can't grant any more."""
     pipe_execution_paused: bool | None = parameter("PIPE_EXECUTION_PAUSED")
@@ -53,7 +59,7 @@ SCHEMA = Kind(
     spec=SchemaSpec,
     domain=Domain.SCHEMA,
     object_type="SCHEMA",
-    level=Level.DATABASE,
+    level=Scope.DATABASE,
     create_or_alter=True,
     holds_data=True,
     history=True,
@@ -64,8 +70,8 @@ SCHEMA = Kind(
         Rule("self.name != 'INFORMATION_SCHEMA'", "INFORMATION_SCHEMA is reserved by Snowflake", "name"),
         *CONTAINER_RULES,
     ),
-    content=content_of("SCHEMA"),
+    content=container_drop_blockers("SCHEMA"),
     # Snowflake creates a PUBLIC schema in every new database.
     adopts=frozenset({"PUBLIC"}),
-    advice=telemetry_advice,
+    advice=telemetry_warnings,
 )

@@ -9,16 +9,16 @@ from freehold import sql
 from freehold.kinds.fields import comment, custom, prop
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import column
 from freehold.kinds.property import KEEP, Target, set_to
 from freehold.kinds.resource import Rule
-from freehold.kinds.values import Word
+from freehold.kinds.values import Choice
 from freehold.sql import Sql
 
 
-def _switch_order(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.sql("SET {order}", order=sql.words(desired))),) if desired else ()
+def _alter_ordering(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:
+    return (target.alter(sql.sql("SET {order}", order=sql.keywords(desired))),) if desired else ()
 
 
 class SequenceSpec(InSchemaSpec):
@@ -26,14 +26,14 @@ class SequenceSpec(InSchemaSpec):
 
     start: int | None = prop("START", create_only=True, recreate_when=lambda _old, _new: True)
     """The first number. Acts at creation only: nothing tells it afterwards. By default 1."""
-    increment: int | None = prop("INCREMENT", show="interval", reset=set_to(1), own_statement=True)
+    increment: int | None = prop("INCREMENT", show="interval", reset=set_to(1), separate_statement=True)
     """From one number to the next. What was handed out already to running statements is used first."""
     ordering: Literal["ORDER", "NOORDER"] | None = custom(
-        alter=_switch_order,
+        alter=_alter_ordering,
         observe=column("ordered"),
         source="show.ordered",
-        codec=Word(quoted=False, spellings={"Y": "ORDER", "N": "NOORDER"}),
-        clause=sql.words,
+        codec=Choice(quoted=False, spellings={"Y": "ORDER", "N": "NOORDER"}),
+        clause=sql.keywords,
         reset=KEEP,
         recreate_when=lambda old, new: old == "NOORDER" and new == "ORDER",
     )
@@ -47,7 +47,7 @@ SEQUENCE = Kind(
     spec=SequenceSpec,
     domain=Domain.SCHEMA,
     object_type="SEQUENCE",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=True,
     rules=(*IN_SCHEMA_RULES, Rule("!has(self.increment) || self.increment != 0", "increment can't be 0", "increment")),
     short_names=("seq",),

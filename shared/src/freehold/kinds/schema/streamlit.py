@@ -13,17 +13,17 @@ from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import comment, custom, prop, ref, unsupported
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
-from freehold.kinds.property import KEEP, Observe, Target, set_to
-from freehold.kinds.resource import Rule, exclusive, only_when
-from freehold.kinds.values import Codec, Comment, Identifier, Word
+from freehold.kinds.names import Scope
+from freehold.kinds.property import KEEP, FieldReader, Target, set_to
+from freehold.kinds.resource import Rule, at_most_one, only_when
+from freehold.kinds.values import Choice, Codec, Comment, Identifier
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
 _DETAIL = "describe"
 
 
-def _described(name: str, *, none: object = None, missing: object = UNKNOWN) -> Observe:
+def _describe_column(name: str, *, empty: object = None, missing: object = UNKNOWN) -> FieldReader:
     """Return an observer for a column of the single DESCRIBE row.
 
     Args:
@@ -34,7 +34,7 @@ def _described(name: str, *, none: object = None, missing: object = UNKNOWN) -> 
     def read(observation: Observation) -> object:
         rows = (observation.details or {}).get(_DETAIL)
         value = rows[0].get(name, missing) if rows else UNKNOWN
-        return none if value in (None, "", "null") else value
+        return empty if value in (None, "", "null") else value
 
     return read
 
@@ -42,35 +42,35 @@ def _described(name: str, *, none: object = None, missing: object = UNKNOWN) -> 
 # --- File locations ---
 
 
-def _with_sign(text: str) -> str:
+def _with_at_sign(text: str) -> str:
     """Add the leading `@`, which a resolved stage reference lacks."""
     return f"@{text.removeprefix('@')}"
 
 
-def _directory(text: str) -> handlers.Place:
+def _parse_directory(text: str) -> handlers.StagePath:
     """Parse a directory on a named stage, such as `@DB.SCHEMA.STAGE/app`.
 
     Raises:
         InvalidName: The string is not a directory on a fully qualified stage.
     """
-    found = handlers.place(_with_sign(text))
-    if found is None or len(found[0]) != Level.SCHEMA.value:
+    parsed = handlers.parse_stage_path(_with_at_sign(text))
+    if parsed is None or len(parsed[0]) != Scope.SCHEMA.value:
         raise InvalidName(f"not a directory on a named stage, @<database>.<schema>.<stage>/<path>: {text!r}")
-    stage, path = found
+    stage, path = parsed
     return stage, path.strip("/")
 
 
-class _Directory(Codec):
+class _DirectoryCodec(Codec):
     """Codec for a stage directory in any spelling."""
 
     def render(self, value: Any) -> Sql:
-        return sql.literal(handlers.placed(value) if isinstance(value, tuple) else _with_sign(value))
+        return sql.literal(handlers.format_stage_path(value) if isinstance(value, tuple) else _with_at_sign(value))
 
-    def canonical(self, value: str) -> handlers.Place:
-        return _directory(value)
+    def canonical(self, value: str) -> handlers.StagePath:
+        return _parse_directory(value)
 
 
-class _Copied(_Directory):
+class _SourceDirectoryCodec(_DirectoryCodec):
     """Codec for the FROM directory, which Snowflake does not report after creation.
 
     The observed value is False for an app without a live version, and the root location for a legacy app.
@@ -83,34 +83,34 @@ class _Copied(_Directory):
         return False
 
 
-def _root(observation: Observation) -> object:
+def _observe_root_location(observation: Observation) -> object:
     """Return the root location, or None if the app stores its own files under `snow://`."""
-    found = _described("root_location", missing=None)(observation)
-    return found if found is UNKNOWN or str(found).startswith("@") else None
+    location = _describe_column("root_location", missing=None)(observation)
+    return location if location is UNKNOWN or str(location).startswith("@") else None
 
 
-def _copied(observation: Observation) -> object:
-    root = _root(observation)
+def _observe_source(observation: Observation) -> object:
+    root = _observe_root_location(observation)
     if root is not None:
         return root
-    return False if _described("live_version_location_uri")(observation) is None else UNKNOWN
+    return False if _describe_column("live_version_location_uri")(observation) is None else UNKNOWN
 
 
 def _add_live_version(target: Target, _desired: str | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.words("ADD LIVE VERSION FROM LAST")),)
+    return (target.alter(sql.keywords("ADD LIVE VERSION FROM LAST")),)
 
 
 # --- Kind ---
 
 
-def _capitals(warehouse: str) -> None:
+def _check_uppercase(warehouse: str) -> None:
     if warehouse != warehouse.upper():
         raise ValueError(f"an app can't use a warehouse whose name has lower-case letters: {warehouse!r}")
 
 
 _WAREHOUSE_RUNTIME = "SYSTEM$WAREHOUSE_RUNTIME"
 
-_seen = partial(prop, details=(_DETAIL,))
+_described_prop = partial(prop, details=(_DETAIL,))
 """Declare a property that only DESCRIBE returns."""
 
 
@@ -119,66 +119,68 @@ class StreamlitSpec(InSchemaSpec):
 
     from_: str | None = custom(
         alter=_add_live_version,
-        observe=_copied,
+        observe=_observe_source,
         source="describe.live_version_location_uri",
-        codec=_Copied(),
-        clause=lambda value: sql.sql("FROM {directory}", directory=_Copied().render(value)),
+        codec=_SourceDirectoryCodec(),
+        clause=lambda value: sql.sql("FROM {directory}", directory=_SourceDirectoryCodec().render(value)),
         details=(_DETAIL,),
         reset=KEEP,
         # A missing live version is the only difference that ALTER can correct.
         recreate_when=lambda old, _new: old is not False,
-        check=_directory,
+        check=_parse_directory,
         alias="from",
         min_length=1,
         max_length=2048,
     )
     """Directory that the app's files are copied from, once, when it is made: @DB.SCHEMA.STAGE/app. Later changes there
     change nothing. Freehold adds the live version, without which only the app's owner can open it."""
-    stage_ref: Reference | None = ref("InternalStage", instead_of="from_", qualified=True)
+    stage_ref: Reference | None = ref("InternalStage", resolves_to="from_", qualified=True)
     """InternalStage with the files at its root, in place of from."""
-    root_location: str | None = _seen(
+    root_location: str | None = _described_prop(
         "ROOT_LOCATION",
-        observe=_root,
-        codec=_Directory(),
+        observe=_observe_root_location,
+        codec=_DirectoryCodec(),
         reset=KEEP,
         recreate_when=lambda old, _new: old is None,
-        check=_directory,
+        check=_parse_directory,
         min_length=1,
         max_length=2048,
     )
     """Directory that the app reads its files from, which is Snowflake's legacy way."""
-    main_file: str | None = _seen(
+    main_file: str | None = _described_prop(
         "MAIN_FILE",
-        observe=_described("main_file"),
+        observe=_describe_column("main_file"),
         reset=set_to("streamlit_app.py"),
         min_length=1,
         max_length=1024,
     )
     """File that the app begins with. By default streamlit_app.py."""
-    warehouse_name: Name | None = prop("QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_capitals)
+    warehouse_name: Name | None = prop(
+        "QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier(), check=_check_uppercase
+    )
     """Warehouse that it runs on. Without one the app can be made, and doesn't run. Only names in capitals work."""
-    warehouse_ref: Reference | None = ref("Warehouse", instead_of="warehouse_name")
+    warehouse_ref: Reference | None = ref("Warehouse", resolves_to="warehouse_name")
     """The Warehouse, in place of its name."""
-    runtime_name: str | None = _seen(
+    runtime_name: str | None = _described_prop(
         "RUNTIME_NAME",
-        observe=_described("runtime_name"),
-        codec=Word(spellings={"SYSTEM$ST_WAREHOUSE_RUNTIME_PY3_11": _WAREHOUSE_RUNTIME}),
+        observe=_describe_column("runtime_name"),
+        codec=Choice(spellings={"SYSTEM$ST_WAREHOUSE_RUNTIME_PY3_11": _WAREHOUSE_RUNTIME}),
         reset=set_to(_WAREHOUSE_RUNTIME),
         min_length=1,
         max_length=256,
     )
     """What it runs in: SYSTEM$WAREHOUSE_RUNTIME, as by default, or a container such as
     SYSTEM$ST_CONTAINER_RUNTIME_PY3_11."""
-    compute_pool: Name | None = _seen(
-        "COMPUTE_POOL", observe=_described("compute_pool"), codec=Identifier(), reset=KEEP
+    compute_pool: Name | None = _described_prop(
+        "COMPUTE_POOL", observe=_describe_column("compute_pool"), codec=Identifier(), reset=KEEP
     )
     """Compute pool that its container runs on."""
-    compute_pool_ref: Reference | None = ref("ComputePool", instead_of="compute_pool")
+    compute_pool_ref: Reference | None = ref("ComputePool", resolves_to="compute_pool")
     """The ComputePool, in place of its name."""
-    external_access_integrations: list[Name] | None = _seen(
+    external_access_integrations: list[Name] | None = _described_prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
-        observe=_described("external_access_integrations", none=""),
-        codec=handlers.Integrations(),
+        observe=_describe_column("external_access_integrations", empty=""),
+        codec=handlers.IntegrationsCodec(),
         max_length=100,
     )
     """Integrations that let it reach hosts outside of Snowflake."""
@@ -186,19 +188,19 @@ class StreamlitSpec(InSchemaSpec):
         "this release has no kind ExternalAccessIntegration; use externalAccessIntegrations with names"
     )
     """ExternalAccessIntegrations, in place of their names."""
-    secrets: list[handlers.SecretUse] | None = _seen(
+    secrets: list[handlers.SecretUse] | None = _described_prop(
         "SECRETS",
-        observe=_described("external_access_secrets", none=""),
-        codec=handlers.SecretUses(),
+        observe=_describe_column("external_access_secrets", empty=""),
+        codec=handlers.SecretsCodec(),
         max_length=100,
     )
     """Secrets that it may read, which one of the integrations must let through."""
-    imports: list[handlers.Import] | None = _seen(
+    imports: list[handlers.Import] | None = _described_prop(
         "IMPORTS",
-        observe=_described("import_urls", none=""),
-        codec=handlers.Locations(),
+        observe=_describe_column("import_urls", empty=""),
+        codec=handlers.StagedFilesCodec(),
         reset=set_to(()),
-        check=handlers.location,
+        check=handlers.parse_staged_file,
         max_length=500,
     )
     """Files and directories on stages that it may import, such as @DB.SCHEMA.STAGE/code.zip. Not of a container."""
@@ -208,23 +210,23 @@ class StreamlitSpec(InSchemaSpec):
     """A note for people."""
 
 
-_CONTAINER = "has(self.runtimeName) && self.runtimeName.contains('CONTAINER')"
+_IS_CONTAINER_RUNTIME = "has(self.runtimeName) && self.runtimeName.contains('CONTAINER')"
 
 
-def _advice(spec: StreamlitSpec) -> tuple[str, ...]:
-    found = list(handlers.advice(spec))
+def _warnings(spec: StreamlitSpec) -> tuple[str, ...]:
+    warnings = list(handlers.secret_warnings(spec))
     if not (spec.from_ or spec.stage_ref or spec.root_location):
-        found.append("the app is Snowflake's example, which has no live version: set from, or rootLocation")
+        warnings.append("the app is Snowflake's example, which has no live version: set from, or rootLocation")
     if not (spec.warehouse_name or spec.warehouse_ref):
-        found.append("the app can't run without a warehouse: set warehouseName, or warehouseRef")
-    return tuple(found)
+        warnings.append("the app can't run without a warehouse: set warehouseName, or warehouseRef")
+    return tuple(warnings)
 
 
 STREAMLIT = Kind(
     spec=StreamlitSpec,
     domain=Domain.SCHEMA,
     object_type="STREAMLIT",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     # Edits made in Snowsight are stored only in the app.
     holds_data=True,
     short_names=("slt",),
@@ -235,12 +237,14 @@ STREAMLIT = Kind(
     companions={"runtimeName": ("computePool",)},
     rules=(
         *IN_SCHEMA_RULES,
-        exclusive("from", "stageRef", "rootLocation"),
-        exclusive("warehouseName", "warehouseRef"),
-        exclusive("computePool", "computePoolRef"),
+        at_most_one("from", "stageRef", "rootLocation"),
+        at_most_one("warehouseName", "warehouseRef"),
+        at_most_one("computePool", "computePoolRef"),
         only_when(("rootLocation",), "has(self.mainFile)", "rootLocation needs mainFile"),
         only_when(
-            ("computePool", "computePoolRef"), _CONTAINER, "a compute pool needs a runtimeName that is a container's"
+            ("computePool", "computePoolRef"),
+            _IS_CONTAINER_RUNTIME,
+            "a compute pool needs a runtimeName that is a container's",
         ),
         only_when(
             ("rootLocation",),
@@ -248,11 +252,11 @@ STREAMLIT = Kind(
             "an app with rootLocation has neither runtimeName nor secrets: use from",
         ),
         Rule(
-            f"!has(self.mainFile) || !self.mainFile.contains('/') || has(self.rootLocation) || ({_CONTAINER})",
+            f"!has(self.mainFile) || !self.mainFile.contains('/') || has(self.rootLocation) || ({_IS_CONTAINER_RUNTIME})",
             "mainFile is a name without a path, but in a container or with rootLocation",
             "mainFile",
         ),
     ),
-    faults=lambda spec: tuple(handlers.faults(spec.secrets or ())),
-    advice=_advice,
+    faults=lambda spec: tuple(handlers.secret_errors(spec.secrets or ())),
+    advice=_warnings,
 )

@@ -8,9 +8,9 @@ from freehold.kinds.common import Name, Reference
 from freehold.kinds.fields import checked, comment, ref, tags, unsupported
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.resource import exactly_one, only_when
-from freehold.kinds.streams import Point
+from freehold.kinds.streams import TimeTravelPoint
 
 
 class StreamOnTableSpec(InSchemaSpec):
@@ -19,14 +19,14 @@ class StreamOnTableSpec(InSchemaSpec):
     table_name: Name | None = streams.source("TABLE", lambda spec: spec.table_name)
     """The table's stored name. It lies in the schema of the stream, unless sourceSchemaName says otherwise."""
     table_ref: Reference | None = ref(
-        "Table", instead_of="table_name", within=("source_database_name", "source_schema_name")
+        "Table", resolves_to="table_name", container_fields=("source_database_name", "source_schema_name")
     )
     """The Table, in place of its names."""
-    source_database_name: Name | None = checked(identifiers.check, default=None)
+    source_database_name: Name | None = checked(identifiers.validate_name, default=None)
     """Stored name of the table's database, by default that of the stream."""
-    source_schema_name: Name | None = checked(identifiers.check, default=None)
+    source_schema_name: Name | None = checked(identifiers.validate_name, default=None)
     """Stored name of the table's schema, by default that of the stream."""
-    at: Point | None = streams.point()
+    at: TimeTravelPoint | None = streams.point()
     """Where in the past it begins, as far as Time Travel reaches back. Acts at creation only. By default now."""
     append_only: bool | None = streams.mode("APPEND_ONLY")
     """Whether it tells of added rows alone. By default false."""
@@ -44,7 +44,7 @@ STREAM_ON_TABLE = Kind(
     spec=StreamOnTableSpec,
     domain=Domain.SCHEMA,
     object_type="STREAM",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=True,
     short_names=("sot",),
     rules=(
@@ -68,6 +68,6 @@ STREAM_ON_TABLE = Kind(
     ),
     unfit={"is_event": "an event table", "is_dynamic": "a dynamic table", "is_external": "an external table"},
     volatile=streams.VOLATILE,
-    adoptable=streams.adoptable("Table"),
-    ailment=streams.ailment,
+    adoptable=streams.adoption_check("Table"),
+    ailment=streams.broken_reason,
 )

@@ -14,11 +14,11 @@ from freehold import bodies, collations, datatypes, sql
 from freehold.datatypes import DataType, InvalidDataType
 from freehold.identifiers import split
 from freehold.kinds import columns, constraints, evolution, policies, search_optimization
-from freehold.kinds.columns import Column
+from freehold.kinds.columns import TableColumn
 from freehold.kinds.common import Name
 from freehold.kinds.constraints import Constraint
 from freehold.kinds.containers import TRANSIENT_RETENTION
-from freehold.kinds.content import Content
+from freehold.kinds.content import DropBlocker
 from freehold.kinds.fields import (
     comment,
     custom,
@@ -31,67 +31,71 @@ from freehold.kinds.fields import (
 )
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import column
 from freehold.kinds.policies import AggregationPolicyUse, PolicyUse, RowAccessPolicyUse, StorageLifecyclePolicyUse
-from freehold.kinds.property import Change, Place, Target
+from freehold.kinds.property import Change, ClausePosition, Target
 from freehold.kinds.resource import Rule
 from freehold.kinds.values import Codec, Collation
 from freehold.observation import UNKNOWN, Observation, Row
 from freehold.sql import Sql
 
 
-class ClusteringKey(Codec):
+class ClusteringKeyCodec(Codec):
     """Codec for clustering expressions, which SHOW prints as LINEAR(...)."""
 
     def canonical(self, value: Sequence[str]) -> str:
-        return " , ".join(" ".join(bodies.canonical(each)) for each in value)
+        return " , ".join(" ".join(bodies.canonical_tokens(each)) for each in value)
 
     def read(self, raw: object) -> str | None:
-        words = bodies.canonical(str(raw)) if raw else ()
-        inside = words[2:-1] if words[:2] == ("LINEAR", "(") else words[1:-1] if words[:1] == ("(",) else words
-        return " ".join(inside) or None
+        tokens = bodies.canonical_tokens(str(raw)) if raw else ()
+        expression_tokens = (
+            tokens[2:-1] if tokens[:2] == ("LINEAR", "(") else tokens[1:-1] if tokens[:1] == ("(",) else tokens
+        )
+        return " ".join(expression_tokens) or None
 
 
-def _clustered(expressions: Sequence[str]) -> Sql:
-    return sql.sql("CLUSTER BY ({all})", all=sql.join(map(bodies.written, expressions), ", "))
+def _cluster_by_clause(expressions: Sequence[str]) -> Sql:
+    return sql.sql("CLUSTER BY ({all})", all=sql.join(map(bodies.to_sql, expressions), ", "))
 
 
 def _alter_clustering(target: Target, desired: Sequence[str] | None, observed: object) -> Sequence[Sql]:
     if desired:
-        return (target.alter(_clustered(desired)),)
-    return (target.alter(sql.words("DROP CLUSTERING KEY")),) if observed is not None else ()
+        return (target.alter(_cluster_by_clause(desired)),)
+    return (target.alter(sql.keywords("DROP CLUSTERING KEY")),) if observed is not None else ()
 
 
-def _transient(observation: Observation) -> object:
+def _observe_transient(observation: Observation) -> object:
     kind = observation.row.get("kind")
     return UNKNOWN if kind is None else kind == "TRANSIENT"
 
 
-_GIVEN_UP = columns.GivenUp()
+_DROPPED_COLUMNS_CODEC = columns.DroppedColumns()
 
 _column_items = partial(
-    items, codec=columns.Columns(), observe=columns.observed, source="describe", details=(columns.DETAIL,)
+    items, codec=columns.ColumnsCodec(), observe=columns.observe_columns, source="describe", details=(columns.DETAIL,)
 )
 
 
 class TableSpec(InSchemaSpec):
     """A table, which is only ever added to: columns and data go when the manifest says so by name."""
 
-    transient: bool | None = keyword("TRANSIENT", place=Place.BEFORE_TYPE, observe=_transient, source="show.kind")
+    transient: bool | None = keyword(
+        "TRANSIENT", position=ClausePosition.BEFORE_TYPE, observe=_observe_transient, source="show.kind"
+    )
     """Without Fail-safe, and with at most one day of Time Travel."""
-    columns: list[Column] = _column_items(
-        Column, differ=evolution.deviations, clause=columns.definitions, min_length=1, max_length=2000
+    columns: list[TableColumn] = _column_items(
+        TableColumn, diff=evolution.diff_columns, clause=columns.column_definitions, min_length=1, max_length=2000
     )
     """The columns, in the order of their creation; further ones come last. They are added, widened, renamed by
     previousName and noted on, but a column is dropped only when droppedColumns lists it as well."""
     constraints: list[Constraint] | None = items(
         Constraint,
-        differ=constraints.deviations,
-        codec=constraints.Constraints(),
-        observe=constraints.observed,
+        diff=constraints.diff_constraints,
+        codec=constraints.ConstraintsCodec(),
+        observe=constraints.observe_constraints,
         source="show.primary_keys, show.unique_keys, show.imported_keys",
-        details=tuple(constraints.QUERIES),
+        details=tuple(constraints.KEY_QUERIES),
         clause=constraints.definitions,
         change=Change.RECREATE,
         default=None,
@@ -103,9 +107,9 @@ class TableSpec(InSchemaSpec):
         alter=_alter_clustering,
         observe=column("cluster_by"),
         source="show.cluster_by",
-        codec=ClusteringKey(),
-        clause=_clustered,
-        check=bodies.expression,
+        codec=ClusteringKeyCodec(),
+        clause=_cluster_by_clause,
+        check=bodies.check_expression,
         min_length=1,
         max_length=50,
     )
@@ -119,7 +123,11 @@ class TableSpec(InSchemaSpec):
     change_tracking: bool | None = prop("CHANGE_TRACKING", show="change_tracking")
     """Whether changes are kept for streams, which turn it on by themselves."""
     default_ddl_collation: str | None = parameter(
-        "DEFAULT_DDL_COLLATION", codec=Collation(), check=collations.check, alias="defaultDDLCollation", max_length=256
+        "DEFAULT_DDL_COLLATION",
+        codec=Collation(),
+        check=collations.check_collation,
+        alias="defaultDDLCollation",
+        max_length=256,
     )
     """Collation of columns to come. An empty text pins "no collation" against an inherited one."""
     row_access_policy: RowAccessPolicyUse | None = policies.ROW_ACCESS.field()
@@ -132,9 +140,9 @@ class TableSpec(InSchemaSpec):
     """The storage lifecycle policy that archives or expires rows."""
     search_optimization: list[Annotated[str, Field(min_length=1, max_length=1024)]] | None = custom(
         alter=search_optimization.alter,
-        observe=search_optimization.observed,
+        observe=search_optimization.observe,
         source="describe search optimization",
-        codec=search_optimization.Targets(),
+        codec=search_optimization.SearchTargetsCodec(),
         details=(search_optimization.DETAIL,),
         check=search_optimization.check,
         max_length=1000,
@@ -147,76 +155,81 @@ class TableSpec(InSchemaSpec):
     tags: dict[str, str] | None = tags()
     """Tag values by tag name."""
     dropped_columns: list[Name] | None = _column_items(
-        str, differ=evolution.dropped, codec=_GIVEN_UP, default=None, min_length=1, max_length=2000
+        str,
+        diff=evolution.diff_dropped_columns,
+        codec=_DROPPED_COLUMNS_CODEC,
+        default=None,
+        min_length=1,
+        max_length=2000,
     )
     """Columns that may be dropped, with all data in them, once columns doesn't list them any more."""
 
 
-def _faults(spec: TableSpec) -> tuple[str, ...]:
-    return (*_column_faults(spec), *_type_faults(spec), *_constraint_faults(spec))
+def _validate(spec: TableSpec) -> tuple[str, ...]:
+    return (*_column_errors(spec), *_type_errors(spec), *_constraint_errors(spec))
 
 
-def _column_faults(spec: TableSpec) -> Iterator[str]:
+def _column_errors(spec: TableSpec) -> Iterator[str]:
     names = {each.name for each in spec.columns}
     previous = Counter(each.previous_name for each in spec.columns if each.previous_name)
-    for at, each in enumerate(spec.columns):
-        place = f"spec.columns[{at}]"
+    for index, each in enumerate(spec.columns):
+        path = f"spec.columns[{index}]"
         if each.previous_name and (each.previous_name in names or previous[each.previous_name] > 1):
-            yield f"{place}.previousName: {each.previous_name} is another column's name, too"
+            yield f"{path}.previousName: {each.previous_name} is another column's name, too"
 
-    yield from policies.misused(spec.columns)
-
-
-def _type_faults(spec: TableSpec) -> Iterator[str]:
-    for place, each, found in _typed(spec):
-        whole = found.base == "NUMBER" and found.arguments[1:] == (0,)
-        if each.identity and found.known and not whole:
-            yield f"{place}.identity: only whole numbers are counted, not {found}"
-        if each.collate is not None and found.known and found.base != "VARCHAR":
-            yield f"{place}.collate: only texts have a collation, not {found}"
+    yield from policies.masking_errors(spec.columns)
 
 
-def _typed(spec: TableSpec) -> Iterator[tuple[str, Column, DataType]]:
+def _type_errors(spec: TableSpec) -> Iterator[str]:
+    for path, each, data_type in _parsed_types(spec):
+        is_integer = data_type.base == "NUMBER" and data_type.arguments[1:] == (0,)
+        if each.identity and data_type.known and not is_integer:
+            yield f"{path}.identity: only whole numbers are counted, not {data_type}"
+        if each.collate is not None and data_type.known and data_type.base != "VARCHAR":
+            yield f"{path}.collate: only texts have a collation, not {data_type}"
+
+
+def _parsed_types(spec: TableSpec) -> Iterator[tuple[str, TableColumn, DataType]]:
     """Yield the field path, column and parsed type of each column. Invalid types are reported by the field check."""
-    for at, each in enumerate(spec.columns):
+    for index, each in enumerate(spec.columns):
         with suppress(InvalidDataType):
-            yield f"spec.columns[{at}]", each, datatypes.parse(each.type)
+            yield f"spec.columns[{index}]", each, datatypes.parse(each.type)
 
 
-def _advice(spec: TableSpec) -> tuple[str, ...]:
-    unknown = [(place, found) for place, _, found in _typed(spec) if not found.known]
+def _warnings(spec: TableSpec) -> tuple[str, ...]:
+    unknown = [(path, data_type) for path, _, data_type in _parsed_types(spec) if not data_type.known]
     return tuple(
-        f"{place}.type: {found} is no data type that this release knows: see whether it is misspelt"
-        for place, found in unknown
+        f"{path}.type: {data_type} is no data type that this release knows: see whether it is misspelt"
+        for path, data_type in unknown
     )
 
 
-def _constraint_faults(spec: TableSpec) -> Iterator[str]:
+def _constraint_errors(spec: TableSpec) -> Iterator[str]:
     """Yield errors for keys and policies that name an undeclared column, and for keys that list a column twice."""
     names = {each.name for each in spec.columns}
-    named: dict[str, Sequence[str]] = {
-        f"constraints[{at}].columns": each.columns or () for at, each in enumerate(spec.constraints or ())
+    column_lists: dict[str, Sequence[str]] = {
+        f"constraints[{index}].columns": each.columns or () for index, each in enumerate(spec.constraints or ())
     }
-    yield from constraints.repeated(named)
-    yield from constraints.repeated(
+    yield from constraints.duplicate_column_errors(column_lists)
+    yield from constraints.duplicate_column_errors(
         {
-            f"constraints[{at}].foreignKey.columns": each.foreign_key.columns
-            for at, each in enumerate(spec.constraints or ())
+            f"constraints[{index}].foreignKey.columns": each.foreign_key.columns
+            for index, each in enumerate(spec.constraints or ())
             if each.foreign_key
         }
     )
     if spec.row_access_policy:
-        named["rowAccessPolicy.columns"] = spec.row_access_policy.columns
+        column_lists["rowAccessPolicy.columns"] = spec.row_access_policy.columns
     if spec.storage_lifecycle_policy:
-        named["storageLifecyclePolicy.columns"] = spec.storage_lifecycle_policy.columns
+        column_lists["storageLifecyclePolicy.columns"] = spec.storage_lifecycle_policy.columns
     if spec.aggregation_policy:
-        named["aggregationPolicy.entityKey"] = spec.aggregation_policy.entity_key or ()
-    for place, those in named.items():
-        if missing := [each for each in those if each not in names]:
-            yield f"spec.{place}: spec.columns has no {', '.join(missing)}"
+        column_lists["aggregationPolicy.entityKey"] = spec.aggregation_policy.entity_key or ()
+    for path, listed in column_lists.items():
+        if missing := [each for each in listed if each not in names]:
+            yield f"spec.{path}: spec.columns has no {', '.join(missing)}"
 
 
-_OTHER_TABLES: Mapping[str, str] = {
+_SPECIAL_TABLE_FLAGS: Mapping[str, str] = {
     "is_external": "an external",
     "is_event": "an event",
     "is_hybrid": "a hybrid",
@@ -226,14 +239,14 @@ _OTHER_TABLES: Mapping[str, str] = {
 """SHOW TABLES columns that flag special table types, with their wording in messages."""
 
 
-def _adoptable(observation: Observation) -> str | None:
-    for flag, word in _OTHER_TABLES.items():
+def _adoption_blocker(observation: Observation) -> str | None:
+    for flag, description in _SPECIAL_TABLE_FLAGS.items():
         if observation.row.get(flag) == "Y":
-            return f"it is no ordinary table but {word} one"
+            return f"it is no ordinary table but {description} one"
     return None
 
 
-def _of_another_table(row: Row) -> bool:
+def _is_from_another_table(row: Row) -> bool:
     parts = ("database", "schema", "table")
     return any(row[f"pk_{part}_name"] != row[f"fk_{part}_name"] for part in parts)
 
@@ -242,7 +255,7 @@ TABLE = Kind(
     spec=TableSpec,
     domain=Domain.SCHEMA,
     object_type="TABLE",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=True,
     history=True,
     short_names=("tbl",),
@@ -260,24 +273,24 @@ TABLE = Kind(
         {"rows", "bytes", "automatic_clustering", "search_optimization_progress", "search_optimization_bytes"}
     ),
     details={
-        columns.DETAIL: columns.describe,
-        policies.DETAIL: policies.references,
+        columns.DETAIL: columns.columns_query,
+        policies.DETAIL: policies.references_query,
         search_optimization.DETAIL: search_optimization.describe,
-        **{name: partial(constraints.show, words) for name, words in constraints.QUERIES.items()},
+        **{name: partial(constraints.show_keys, tokens) for name, tokens in constraints.KEY_QUERIES.items()},
     },
     content=(
-        Content(
-            partial(constraints.show, "EXPORTED KEYS"),
-            counts=_of_another_table,
+        DropBlocker(
+            partial(constraints.show_keys, "EXPORTED KEYS"),
+            is_blocking=_is_from_another_table,
             name=lambda row: f"foreign key {row['fk_name']} of table {row['fk_table_name']}",
             remedy="its DROP would take it along, so drop it first",
             # RESTRICT protects foreign keys in tables that the role cannot see.
-            told_to_all=True,
+            complete=True,
         ),
     ),
     needs={"Sequence": lambda spec: [split(each.sequence) for each in spec.columns if each.sequence]},
     restricts=True,
-    adoptable=_adoptable,
-    faults=_faults,
-    advice=_advice,
+    adoptable=_adoption_blocker,
+    faults=_validate,
+    advice=_warnings,
 )

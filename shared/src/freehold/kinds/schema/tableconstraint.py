@@ -12,48 +12,54 @@ from pydantic import ConfigDict, Field
 
 from freehold import slots, sql
 from freehold.identifiers import split, split_in_schema
-from freehold.identity import Slot
+from freehold.identity import Binding
 from freehold.kinds.common import Name, Reference, SnowflakeSpec
-from freehold.kinds.compared import compared
-from freehold.kinds.constraints import repeated
-from freehold.kinds.fields import attribute, checked, own_name, prop, qualified_name, ref
-from freehold.kinds.filling import Filling, Listing
+from freehold.kinds.compared import diffed
+from freehold.kinds.constraints import duplicate_column_errors
+from freehold.kinds.fields import attribute, checked, object_name, prop, qualified_name, ref
+from freehold.kinds.filling import BindingStatements, ListQuery
 from freehold.kinds.kind import Domain, Kind
 from freehold.kinds.model import Model
-from freehold.kinds.names import Level, Slots, named_in
-from freehold.kinds.property import KEEP, Deviation
-from freehold.kinds.resource import Rule, exactly_one, ruled
+from freehold.kinds.names import BindingsResolver, Scope, resolve_field
+from freehold.kinds.property import KEEP, ItemDiff
+from freehold.kinds.resource import Rule, exactly_one, with_cel_rules
 from freehold.kinds.values import Codec, Comment
 from freehold.observation import Observation, Row
 from freehold.sql import Sql
 
-_MOST_COLUMNS = 100
-_SHOWN_BY: Mapping[str, str] = {"PRIMARY KEY": "PRIMARY KEYS", "UNIQUE": "UNIQUE KEYS", "FOREIGN KEY": "IMPORTED KEYS"}
-_NOTHING = "NO ACTION"
+_MAX_COLUMNS = 100
+_SHOW_KEYWORDS: Mapping[str, str] = {
+    "PRIMARY KEY": "PRIMARY KEYS",
+    "UNIQUE": "UNIQUE KEYS",
+    "FOREIGN KEY": "IMPORTED KEYS",
+}
+_NO_ACTION = "NO ACTION"
 
-Act = Literal["CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "NO ACTION"]
+ReferentialAction = Literal["CASCADE", "SET NULL", "SET DEFAULT", "RESTRICT", "NO ACTION"]
 
 
 class ForeignKeyProperties(Model):
     """What a foreign key refers to."""
 
-    model_config = ConfigDict(json_schema_extra=ruled(exactly_one("referencesTableName", "referencesTableRef")))
+    model_config = ConfigDict(
+        json_schema_extra=with_cel_rules(exactly_one("referencesTableName", "referencesTableRef"))
+    )
 
     references_table_name: str | None = checked(split_in_schema, default=None, min_length=1, max_length=1024)
     """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
-    references_table_ref: Reference | None = ref("Table", instead_of="references_table_name", qualified=True)
+    references_table_ref: Reference | None = ref("Table", resolves_to="references_table_name", qualified=True)
     """The Table, in place of its name."""
-    references_columns: list[Name] = Field(min_length=1, max_length=_MOST_COLUMNS)
+    references_columns: list[Name] = Field(min_length=1, max_length=_MAX_COLUMNS)
     """The columns of a primary or unique key there, in its order."""
     match: Literal["FULL", "PARTIAL", "SIMPLE"] | None = None
     """What rows with NULL match, for other tools: Snowflake doesn't enforce it, and doesn't show it."""
-    on_update: Act | None = None
+    on_update: ReferentialAction | None = None
     """What becomes of rows whose key there changes. By default NO ACTION."""
-    on_delete: Act | None = None
+    on_delete: ReferentialAction | None = None
     """What becomes of rows whose key there is deleted. By default NO ACTION."""
 
 
-class Properties(Model):
+class ConstraintProperties(Model):
     """Extended constraint properties. Standard tables enforce none of them."""
 
     enforced: bool | None = None
@@ -71,16 +77,16 @@ class Properties(Model):
 
 
 @dataclass(frozen=True, slots=True)
-class _Target:
+class _ForeignKeyTarget:
     """The canonical form of a foreign key's target and referential actions."""
 
     table: tuple[str, ...]
     columns: tuple[str, ...]
-    on_update: str = _NOTHING
-    on_delete: str = _NOTHING
+    on_update: str = _NO_ACTION
+    on_delete: str = _NO_ACTION
 
 
-class _Columns(Codec):
+class _KeyColumnsCodec(Codec):
     """Codec for the ordered key columns, which `_merge_rows` stores as a JSON list."""
 
     def canonical(self, value: Any) -> tuple[str, ...]:
@@ -90,77 +96,79 @@ class _Columns(Codec):
         return tuple(orjson.loads(str(raw)))
 
 
-class _Reference(Codec):
-    def canonical(self, value: Any) -> _Target:
+class _ForeignKeyCodec(Codec):
+    def canonical(self, value: Any) -> _ForeignKeyTarget:
         table = split(value.references_table_name) if value.references_table_name else ()
-        rules = (value.on_update or _NOTHING, value.on_delete or _NOTHING)
-        return _Target(table, tuple(value.references_columns), *rules)
+        rules = (value.on_update or _NO_ACTION, value.on_delete or _NO_ACTION)
+        return _ForeignKeyTarget(table, tuple(value.references_columns), *rules)
 
-    def serialize(self, canonical: _Target, /) -> object:
+    def serialize(self, canonical: _ForeignKeyTarget, /) -> object:
         return [canonical.table, canonical.columns, canonical.on_update, canonical.on_delete]
 
     def read(self, raw: object) -> object:
         return raw
 
 
-def _referred(observation: Observation) -> object:
+def _observe_foreign_key(observation: Observation) -> object:
     row = observation.row
     if "pk_table_name" not in row:
         return None
     table = tuple(str(row[f"pk_{part}_name"]) for part in ("database", "schema", "table"))
-    return _Target(table, _Columns().read(row["referenced"]), str(row["update_rule"]), str(row["delete_rule"]))
+    return _ForeignKeyTarget(
+        table, _KeyColumnsCodec().read(row["referenced"]), str(row["update_rule"]), str(row["delete_rule"])
+    )
 
 
-def _relied(observation: Observation) -> object:
+def _observe_rely(observation: Observation) -> object:
     return str(observation.row.get("rely")).lower() == "true"
 
 
-class _Properties(Codec):
+class _PropertiesCodec(Codec):
     """Codec for constraint properties. Only `rely` is compared."""
 
     def canonical(self, value: Any) -> Any:
-        return value.rely if isinstance(value, Properties) else None
+        return value.rely if isinstance(value, ConstraintProperties) else None
 
     def read(self, raw: object) -> object:
         return raw
 
 
-def _properties_differ(spec: Any, have: bool | None, tracked: Collection[str]) -> Iterator[Deviation]:
-    wanted = spec.properties.rely if spec.properties else None
-    reset = wanted is None and "properties.rely" in tracked and have
-    if have is not None and (reset or (wanted is not None and wanted != have)):
-        yield Deviation(".rely", wanted, have)
+def _diff_properties(spec: Any, observed: bool | None, tracked: Collection[str]) -> Iterator[ItemDiff]:
+    desired = spec.properties.rely if spec.properties else None
+    reset = desired is None and "properties.rely" in tracked and observed
+    if observed is not None and (reset or (desired is not None and desired != observed)):
+        yield ItemDiff(".rely", desired, observed)
 
 
 class TableConstraintSpec(SnowflakeSpec):
     """A key of a table, for tools and the optimizer. A Table that lists it among its constraints is another way to the
     same: use one of the two."""
 
-    name: Name = own_name()
+    name: Name = object_name()
     """Its name as it is stored; the table has one name space for all of them."""
-    type: Literal["PRIMARY KEY", "UNIQUE", "FOREIGN KEY"] = own_name()
+    type: Literal["PRIMARY KEY", "UNIQUE", "FOREIGN KEY"] = object_name()
     """What it is."""
     table_name: str | None = qualified_name(split_in_schema)
     """The table by its fully-qualified name as SQL reads it: DATABASE.SCHEMA.NAME."""
-    table_ref: Reference | None = ref("Table", instead_of="table_name", parent=True, qualified=True)
+    table_ref: Reference | None = ref("Table", resolves_to="table_name", parent=True, qualified=True)
     """The Table, in place of its name."""
     columns: list[Name] = prop(
         "COLUMNS",
         show="columns",
-        codec=_Columns(),
+        codec=_KeyColumnsCodec(),
         reset=KEEP,
         recreate_when=operator.ne,
         required=True,
         min_length=1,
-        max_length=_MOST_COLUMNS,
+        max_length=_MAX_COLUMNS,
     )
     """Its columns in their order. Those of a primary key become NOT NULL, and stay so."""
     foreign_key_properties: ForeignKeyProperties | None = prop(
-        "REFERENCES", observe=_referred, codec=_Reference(), reset=KEEP, recreate_when=operator.ne
+        "REFERENCES", observe=_observe_foreign_key, codec=_ForeignKeyCodec(), reset=KEEP, recreate_when=operator.ne
     )
     """What a FOREIGN KEY refers to."""
-    properties: Properties | None = compared(
-        _properties_differ, codec=_Properties(), observe=_relied, source="show.rely"
+    properties: ConstraintProperties | None = diffed(
+        _diff_properties, codec=_PropertiesCodec(), observe=_observe_rely, source="show.rely"
     )
     """What else is said of it."""
     comment: str | None = prop(
@@ -169,106 +177,115 @@ class TableConstraintSpec(SnowflakeSpec):
     """A note for people, given when it is made."""
 
 
-def _slot(spec: TableConstraintSpec, namespace: str, kinds: Mapping[str, Kind]) -> Slots:
-    table = yield from named_in(spec, "table_name", namespace, kinds)
-    return (slots.constraint(spec.type, spec.name, slots.of("TABLE", *table)),)
+def _bindings(spec: TableConstraintSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
+    table = yield from resolve_field(spec, "table_name", namespace, kinds)
+    return (slots.constraint(spec.type, spec.name, slots.object_part("TABLE", *table)),)
 
 
-def _show(slot: Slot) -> Listing:
-    given = slots.constrained(slot)
-    words = sql.words(_SHOWN_BY[given.type])
-    query = sql.sql("SHOW {words} IN TABLE {table}", words=words, table=sql.named(given.table))
-    return Listing(query, _name_column(slot), (given.name,))
+def _list_query(binding: Binding) -> ListQuery:
+    constraint = slots.parse_constraint(binding)
+    keyword = sql.keywords(_SHOW_KEYWORDS[constraint.type])
+    query = sql.sql("SHOW {words} IN TABLE {table}", words=keyword, table=sql.name_sql(constraint.table))
+    return ListQuery(query, _name_column(binding), (constraint.name,))
 
 
-def _name_column(slot: Slot) -> str:
-    return "fk_name" if slots.constrained(slot).type == "FOREIGN KEY" else "constraint_name"
+def _name_column(binding: Binding) -> str:
+    return "fk_name" if slots.parse_constraint(binding).type == "FOREIGN KEY" else "constraint_name"
 
 
-def _fills(slot: Slot, row: Row) -> bool:
-    return row[_name_column(slot)] == slots.constrained(slot).name
+def _matches(binding: Binding, row: Row) -> bool:
+    return row[_name_column(binding)] == slots.parse_constraint(binding).name
 
 
-def _merged(rows: Sequence[Row]) -> Row:
+def _merge_rows(rows: Sequence[Row]) -> Row:
     """Merge the rows of a constraint, of which SHOW returns one per column."""
     ordered = sorted(rows, key=lambda row: int(str(row["key_sequence"])))
 
-    def listed(name: str) -> str:
+    def json_list(name: str) -> str:
         return orjson.dumps([row[name] for row in ordered]).decode()
 
     first = ordered[0]
     if "fk_name" in first:
-        return {**first, "columns": listed("fk_column_name"), "referenced": listed("pk_column_name")}
-    return {**first, "columns": listed("column_name")}
+        return {**first, "columns": json_list("fk_column_name"), "referenced": json_list("pk_column_name")}
+    return {**first, "columns": json_list("column_name")}
 
 
-def _alter(slot: Slot, clause: Sql) -> Sql:
-    table = sql.named(slots.constrained(slot).table)
+def _alter(binding: Binding, clause: Sql) -> Sql:
+    table = sql.name_sql(slots.parse_constraint(binding).table)
     return sql.sql("ALTER TABLE {table} {clause}", table=table, clause=clause)
 
 
-def _constraint(slot: Slot) -> Sql:
-    return sql.sql("CONSTRAINT {name}", name=sql.identifier(slots.constrained(slot).name))
+def _constraint_clause(binding: Binding) -> Sql:
+    return sql.sql("CONSTRAINT {name}", name=sql.identifier(slots.parse_constraint(binding).name))
 
 
-def _add(slot: Slot, spec: Any) -> Sql:
-    parts = [sql.words("ADD"), _constraint(slot), sql.words(slots.constrained(slot).type), _listed(spec.columns)]
+def _add(binding: Binding, spec: Any) -> Sql:
+    parts = [
+        sql.keywords("ADD"),
+        _constraint_clause(binding),
+        sql.keywords(slots.parse_constraint(binding).type),
+        _column_list(spec.columns),
+    ]
     if target := spec.foreign_key_properties:
         table = sql.identifier(*split(target.references_table_name))
-        parts += [sql.sql("REFERENCES {table}", table=table), _listed(target.references_columns)]
-        words = (("MATCH", target.match), ("ON UPDATE", target.on_update), ("ON DELETE", target.on_delete))
-        parts += [sql.words(f"{word} {value}") for word, value in words if value]
+        parts += [sql.sql("REFERENCES {table}", table=table), _column_list(target.references_columns)]
+        options = (("MATCH", target.match), ("ON UPDATE", target.on_update), ("ON DELETE", target.on_delete))
+        parts += [sql.keywords(f"{word} {value}") for word, value in options if value]
     if spec.properties:
-        parts += [sql.words(each) for each in _said(spec.properties)]
+        parts += [sql.keywords(each) for each in _property_keywords(spec.properties)]
     if spec.comment:
         parts.append(sql.sql("COMMENT {text}", text=sql.literal(spec.comment)))
-    return _alter(slot, sql.join(parts))
+    return _alter(binding, sql.join(parts))
 
 
-def _listed(columns: Sequence[str]) -> Sql:
+def _column_list(columns: Sequence[str]) -> Sql:
     return sql.sql("({all})", all=sql.join(map(sql.identifier, columns), ", "))
 
 
-def _said(given: Properties) -> Iterator[str]:
+def _property_keywords(properties: ConstraintProperties) -> Iterator[str]:
     """Yield the SQL keywords for the properties that are set."""
-    initially = {"DEFERRED": True, "IMMEDIATE": False}.get(given.initially or "")
+    initially = {"DEFERRED": True, "IMMEDIATE": False}.get(properties.initially or "")
     for value, on, off in (
-        (given.enforced, "ENFORCED", "NOT ENFORCED"),
-        (given.deferrable, "DEFERRABLE", "NOT DEFERRABLE"),
+        (properties.enforced, "ENFORCED", "NOT ENFORCED"),
+        (properties.deferrable, "DEFERRABLE", "NOT DEFERRABLE"),
         (initially, "INITIALLY DEFERRED", "INITIALLY IMMEDIATE"),
-        (given.enable, "ENABLE", "DISABLE"),
-        (given.validate_, "VALIDATE", "NOVALIDATE"),
+        (properties.enable, "ENABLE", "DISABLE"),
+        (properties.validate_, "VALIDATE", "NOVALIDATE"),
     ):
         if value is not None:
             yield on if value else off
-    if given.rely is not None:
-        yield _reliance(given.rely)
+    if properties.rely is not None:
+        yield _rely_keyword(properties.rely)
 
 
-def _reliance(value: bool | None) -> str:
+def _rely_keyword(value: bool | None) -> str:
     return "RELY" if value else "NORELY"
 
 
-def _change(slot: Slot, spec: Any) -> Sql:
-    words = sql.words(_reliance(spec.properties.rely if spec.properties else None))
-    return _alter(slot, sql.sql("ALTER {constraint} {words}", constraint=_constraint(slot), words=words))
+def _alter_rely(binding: Binding, spec: Any) -> Sql:
+    keyword = sql.keywords(_rely_keyword(spec.properties.rely if spec.properties else None))
+    return _alter(binding, sql.sql("ALTER {constraint} {words}", constraint=_constraint_clause(binding), words=keyword))
 
 
-def _drop(slot: Slot, force: bool) -> Sql:
-    how = sql.words("CASCADE" if force else "RESTRICT")
-    return _alter(slot, sql.sql("DROP {constraint} {how}", constraint=_constraint(slot), how=how))
+def _drop(binding: Binding, force: bool) -> Sql:
+    mode = sql.keywords("CASCADE" if force else "RESTRICT")
+    return _alter(binding, sql.sql("DROP {constraint} {how}", constraint=_constraint_clause(binding), how=mode))
 
 
-def _faults(spec: TableConstraintSpec) -> Iterator[str]:
+def _validate(spec: TableConstraintSpec) -> Iterator[str]:
     foreign = spec.foreign_key_properties
-    yield from repeated(
+    yield from duplicate_column_errors(
         {
             "columns": spec.columns,
             "foreignKeyProperties.referencesColumns": foreign.references_columns if foreign else None,
         }
     )
-    given = spec.properties or Properties()
-    for name, value in (("enforced", given.enforced), ("enable", given.enable), ("validate", given.validate_)):
+    properties = spec.properties or ConstraintProperties()
+    for name, value in (
+        ("enforced", properties.enforced),
+        ("enable", properties.enable),
+        ("validate", properties.validate_),
+    ):
         if value:
             yield (
                 f"spec.properties.{name}: Snowflake leaves out, without a word, a constraint of a standard table that "
@@ -276,7 +293,7 @@ def _faults(spec: TableConstraintSpec) -> Iterator[str]:
             )
 
 
-def _advice(spec: TableConstraintSpec) -> Iterator[str]:
+def _warnings(spec: TableConstraintSpec) -> Iterator[str]:
     if spec.properties and spec.properties.rely:
         yield "rows that break a constraint with RELY give wrong results: Snowflake doesn't check them"
 
@@ -285,18 +302,18 @@ TABLE_CONSTRAINT = Kind(
     spec=TableConstraintSpec,
     domain=Domain.SCHEMA,
     object_type="TABLE CONSTRAINT",
-    level=Level.ACCOUNT,
+    level=Scope.ACCOUNT,
     holds_data=False,
     short_names=("tc",),
-    slots=_slot,
-    filling=Filling(
-        show=_show,
-        fills=_fills,
+    slots=_bindings,
+    filling=BindingStatements(
+        show=_list_query,
+        fills=_matches,
         fill=_add,
         empty=_drop,
         value=("columns", "foreign_key_properties"),
-        refill=_change,
-        merge=_merged,
+        refill=_alter_rely,
+        merge=_merge_rows,
     ),
     rules=(
         exactly_one("tableName", "tableRef"),
@@ -319,6 +336,6 @@ TABLE_CONSTRAINT = Kind(
     },
     foundation=lambda _target, spec: ("Table", split(spec.table_name)),
     unfit={"is_hybrid": "a hybrid table, whose keys are enforced and come with its CREATE"},
-    faults=lambda spec: tuple(_faults(spec)),
-    advice=lambda spec: tuple(_advice(spec)),
+    faults=lambda spec: tuple(_validate(spec)),
+    advice=lambda spec: tuple(_warnings(spec)),
 )

@@ -10,34 +10,34 @@ from itertools import pairwise
 from freehold import bodies, sql
 from freehold.kinds import data_metrics, policies, texts, view_columns
 from freehold.kinds.clauses import clause
-from freehold.kinds.columns import DETAIL, observed
+from freehold.kinds.columns import DETAIL, observe_columns
 from freehold.kinds.fields import comment, custom, items, prop, tags, unsupported
 from freehold.kinds.in_schema import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Level
+from freehold.kinds.names import Scope
 from freehold.kinds.observers import column
 from freehold.kinds.policies import AggregationPolicyUse, PolicyUse, RowAccessPolicyUse
-from freehold.kinds.property import Change, Place, Target, set_to
+from freehold.kinds.property import Change, ClausePosition, Target, set_to
 from freehold.kinds.resource import only_when
 from freehold.kinds.values import Boolean
 from freehold.kinds.view_columns import ViewColumn
 from freehold.observation import UNKNOWN, Observation
 from freehold.sql import Sql
 
-_DOESNT_WORK = frozenset({2037, 2057})
+_BROKEN_VIEW_ERRORS = frozenset({2037, 2057})
 """Errors from DESCRIBE, which compiles the view, when a source object is missing or its columns have changed."""
 _RECURSIVE = re.compile(r"\s*CREATE\s+(?:\w+\s+){0,4}RECURSIVE\s+VIEW\b")
 
 
-def _secure(value: bool) -> Sql | None:
-    return sql.words("SECURE") if value else None
+def _secure_clause(value: bool) -> Sql | None:
+    return sql.keywords("SECURE") if value else None
 
 
-def _recursive(value: bool) -> Sql | None:
-    return sql.words("RECURSIVE") if value else None
+def _recursive_clause(value: bool) -> Sql | None:
+    return sql.keywords("RECURSIVE") if value else None
 
 
-def _is_recursive(observation: Observation) -> object:
+def _observe_recursive(observation: Observation) -> object:
     """Observe RECURSIVE in the CREATE statement that SHOW prints.
 
     The result is UNKNOWN if the keyword appears only later, where it may come from the query or from Snowflake's
@@ -50,7 +50,7 @@ def _is_recursive(observation: Observation) -> object:
 
 
 def _alter_secure(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:
-    return (target.alter(sql.words("SET SECURE" if desired else "UNSET SECURE")),)
+    return (target.alter(sql.keywords("SET SECURE" if desired else "UNSET SECURE")),)
 
 
 class ViewSpec(InSchemaSpec):
@@ -60,38 +60,38 @@ class ViewSpec(InSchemaSpec):
         alter=_alter_secure,
         observe=column("is_secure"),
         source="show.is_secure",
-        clause=_secure,
+        clause=_secure_clause,
         codec=Boolean(),
-        place=Place.BEFORE_TYPE,
+        position=ClausePosition.BEFORE_TYPE,
     )
     """Whether its query is shown to its owner alone, and nothing of what it filters out can be guessed."""
     recursive: bool | None = clause(
         "RECURSIVE",
-        write=_recursive,
-        observe=_is_recursive,
+        render=_recursive_clause,
+        observe=_observe_recursive,
         source="show.text",
         change=Change.RECREATE,
-        unset=False,
-        place=Place.BEFORE_TYPE,
+        server_default=False,
+        position=ClausePosition.BEFORE_TYPE,
     )
     """Whether its query refers to the view itself. It then needs columns."""
     columns: list[ViewColumn] | None = items(
         ViewColumn,
-        differ=view_columns.deviations,
-        codec=view_columns.ViewColumns(),
-        observe=observed,
+        diff=view_columns.diff_view_columns,
+        codec=view_columns.ViewColumnsCodec(),
+        observe=observe_columns,
         source="describe",
         details=(DETAIL,),
         clause=view_columns.definitions,
-        redefinition=partial(view_columns.definitions, governed=False),
-        unset=(),
+        create_or_alter_clause=partial(view_columns.definitions, with_policies=False),
+        server_default=(),
         default=None,
         min_length=1,
         max_length=2000,
     )
     """Names of its columns, as many as the query has. By default they are named as in the query."""
     change_tracking: bool | None = prop(
-        "CHANGE_TRACKING", show="change_tracking", reset=set_to(False), own_statement=True
+        "CHANGE_TRACKING", show="change_tracking", reset=set_to(False), separate_statement=True
     )
     """Whether changes are kept for streams, here and in the tables that it reads. The first stream turns it on by
     itself."""
@@ -103,46 +103,46 @@ class ViewSpec(InSchemaSpec):
     """The aggregation policy that says how rows must be grouped."""
     join_policy: PolicyUse | None = policies.JOIN.field()
     """The join policy that says when the view must be joined."""
-    statement: str = texts.text(
+    statement: str = texts.sql_fragment(
         "AS",
-        check=bodies.query,
-        observe=texts.in_create("text"),
+        check=bodies.check_query,
+        observe=texts.ddl_body("text"),
         source="show.text",
         # DESCRIBE reveals conditions that prevent changing the query.
         details=(DETAIL,),
-        change=Change.REDEFINE,
+        change=Change.CREATE_OR_ALTER,
         required=True,
     )
     """The query. Names that aren't qualified are looked for in the schema of the view. Another one takes its place by
     CREATE OR ALTER, which keeps privileges, policies and tags."""
     copy_grants: bool | None = unsupported("a view is never replaced, so that its grants stay: leave it out")
     """Keep privileges when the view is replaced."""
-    data_metric_schedule: str | None = data_metrics.schedule()
+    data_metric_schedule: str | None = data_metrics.data_metric_schedule_field()
     """When data metric functions run: 5, 15, 30, 60, 720 or 1440 MINUTE, or USING CRON 0 8 * * * UTC."""
-    data_metric_functions: list[data_metrics.DataMetric] | None = data_metrics.functions()
+    data_metric_functions: list[data_metrics.DataMetric] | None = data_metrics.data_metric_functions_field()
     """Data metric functions that measure it; those that others have added stay. They take Enterprise Edition, EXECUTE
     DATA METRIC FUNCTION on the account, and a warehouse for the session."""
     tags: dict[str, str] | None = tags()
     """Tag values by tag name."""
 
 
-def _faults(spec: ViewSpec) -> tuple[str, ...]:
-    return tuple(policies.misused(spec.columns or ()))
+def _validate(spec: ViewSpec) -> tuple[str, ...]:
+    return tuple(policies.masking_errors(spec.columns or ()))
 
 
-def _advice(spec: ViewSpec) -> tuple[str, ...]:
-    return tuple(_starred(spec.statement))
+def _warnings(spec: ViewSpec) -> tuple[str, ...]:
+    return tuple(_select_star_warnings(spec.statement))
 
 
-def _starred(query: str) -> Iterator[str]:
-    if ("SELECT", "*") in pairwise(bodies.canonical(query)):
+def _select_star_warnings(query: str) -> Iterator[str]:
+    if ("SELECT", "*") in pairwise(bodies.canonical_tokens(query)):
         yield (
             "spec.statement selects *: these are the columns of now, and the view stops working when a table gets "
             "another one. Name the columns"
         )
 
 
-def _adoptable(observation: Observation) -> str | None:
+def _adoption_blocker(observation: Observation) -> str | None:
     return "it is a materialized view" if observation.row.get("is_materialized") == "true" else None
 
 
@@ -150,7 +150,7 @@ VIEW = Kind(
     spec=ViewSpec,
     domain=Domain.SCHEMA,
     object_type="VIEW",
-    level=Level.SCHEMA,
+    level=Scope.SCHEMA,
     holds_data=False,
     namespace_class="TABLE",
     create_or_alter=True,
@@ -162,10 +162,10 @@ VIEW = Kind(
     privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
     # The spec already contains the query.
     volatile=frozenset({"text"}),
-    details={DETAIL: Target.describe, policies.DETAIL: policies.references, **data_metrics.DETAILS},
-    adoptable=_adoptable,
-    broken_by=_DOESNT_WORK,
+    details={DETAIL: Target.describe, policies.DETAIL: policies.references_query, **data_metrics.DATA_METRIC_QUERIES},
+    adoptable=_adoption_blocker,
+    broken_by=_BROKEN_VIEW_ERRORS,
     ailment=lambda observation: observation.broken or None,
-    faults=_faults,
-    advice=_advice,
+    faults=_validate,
+    advice=_warnings,
 )

@@ -10,14 +10,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from freehold.claims import ClaimedIdentity
-from freehold.identity import Identity, Slot
+from freehold.identity import Binding, Identity
 from freehold.kinds.kind import Domain, Kind
-from freehold.kinds.names import Requested
-from freehold.kinds.resource import GroupResource, Resource
+from freehold.kinds.names import ResourceRef
+from freehold.kinds.resource import Resource, ResourceType
 from freehold.kube.objects import Key, Object
-from freehold.script import Policy
+from freehold.script import ScriptPolicy
 
-KUBERNETES = "kubernetes"
+KUBERNETES_ACCOUNT_KEY = "kubernetes"
 """Account key for the identities of Kubernetes objects."""
 
 
@@ -29,12 +29,12 @@ class AccountReference:
         get_ref: Maps (spec, namespace) to the reference.
     """
 
-    path: GroupResource
-    of: Callable[[Any, str], Requested]
+    path: ResourceType
+    get_ref: Callable[[Any, str], ResourceRef]
 
 
 @dataclass(frozen=True)
-class Utility:
+class CustomKind:
     """A kind with its own reconciler.
 
     Attributes:
@@ -56,14 +56,14 @@ class Utility:
     domain: Domain
     account: AccountReference | None = None
     identities: Callable[[Any, Key, str], tuple[Identity, ...]] | None = None
-    faults: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
-    refusals: Callable[[Any, Policy], tuple[str, ...]] = lambda _spec, _policy: ()
-    names: Callable[[Any], tuple[Slot, ...]] = lambda _spec: ()
-    refused_change: Callable[[Object, Object], str | None] = lambda _old, _new: None
-    advice: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
-    calls: Callable[[ClaimedIdentity], str] | None = None
+    validate: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
+    denials: Callable[[Any, ScriptPolicy], tuple[str, ...]] = lambda _spec, _policy: ()
+    names: Callable[[Any], tuple[Binding, ...]] = lambda _spec: ()
+    validate_update: Callable[[Object, Object], str | None] = lambda _old, _new: None
+    warnings: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
+    format_identity: Callable[[ClaimedIdentity], str] | None = None
     privileged: bool = False
-    makes: tuple[GroupResource, ...] = ()
+    child_types: tuple[ResourceType, ...] = ()
 
     @property
     def name(self) -> str:
@@ -85,5 +85,5 @@ class Utility:
         return "provider_ref" in self.resource.spec.model_fields
 
 
-Declared = Kind | Utility
+DeclaredKind = Kind | CustomKind
 """Any kind that users declare and a controller reconciles."""

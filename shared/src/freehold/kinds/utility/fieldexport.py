@@ -12,7 +12,7 @@ from typing import Annotated, Literal
 from pydantic import Field, StringConstraints, WithJsonSchema
 
 from freehold import exports
-from freehold.identity import Identity, Name, Slot
+from freehold.identity import Binding, Identity, Name
 from freehold.kinds.account.providerconfig import Duration
 from freehold.kinds.common import ObjectName, Status
 from freehold.kinds.fields import immutable
@@ -26,21 +26,21 @@ from freehold.kinds.resource import (
     READY,
     REASON,
     VERSION,
-    Column,
-    GroupResource,
+    PrinterColumn,
     Resource,
+    ResourceType,
     duration_within,
 )
-from freehold.kinds.utility.declaration import Utility
+from freehold.kinds.utility.declaration import CustomKind
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Key
 
-TARGETS: Mapping[str, GroupResource] = {each.kind: each for each in (CONFIG_MAPS, SECRETS)}
+TARGETS: Mapping[str, ResourceType] = {each.kind: each for each in (CONFIG_MAPS, SECRETS)}
 """Resource types that a value can be exported to, by kind."""
 
 SourceKind = Annotated[str, WithJsonSchema({"type": "string", "enum": list(KINDS)})]
 
 
-class Source(Model):
+class ExportResource(Model):
     """A Freehold resource in the namespace of the FieldExport."""
 
     kind: SourceKind = immutable(required=True)
@@ -49,17 +49,17 @@ class Source(Model):
     """Name of the resource."""
 
 
-class From(Model):
+class ExportSource(Model):
     """The status field to export."""
 
-    resource: Source
+    resource: ExportResource
     """The resource."""
     path: Annotated[str, StringConstraints(max_length=255, pattern=r"^\.status\.[^.\[]+(\.[^.\[]+)*$")]
     """Field of its status, names with dots between them: `.status.showOutput.name`. What is no text is exported as
     JSON; an item of a list can't be named."""
 
 
-class To(Model):
+class ExportTarget(Model):
     """The key to write, in the namespace of the FieldExport."""
 
     kind: Literal["ConfigMap", "Secret"] = immutable(required=True)
@@ -75,9 +75,9 @@ class To(Model):
 class FieldExportSpec(Model):
     """One value of a resource's status, kept up to date in a key of a ConfigMap or Secret for those who need it."""
 
-    from_: From = Field(alias="from")
+    from_: ExportSource = Field(alias="from")
     """The value."""
-    to: To
+    to: ExportTarget
     """The place."""
     refresh_interval: Duration = "2m"
     """Time between looks at the place; the value itself is followed at once. 10s to 24h."""
@@ -94,38 +94,40 @@ class FieldExportStatus(Status):
 
 def _identities(spec: FieldExportSpec, resource: Key, account: str) -> tuple[Identity, ...]:
     """Return the identity of the target key. Claiming it ensures that the key has a single writer."""
-    to = spec.to
-    slot = Slot(("KEY", Name((to.key,)), f"OF {to.kind.upper()}", Name((resource.namespace, to.name))))
-    return (Identity(account, "KEY", slot),)
+    target = spec.to
+    binding = Binding(
+        ("KEY", Name((target.key,)), f"OF {target.kind.upper()}", Name((resource.namespace, target.name)))
+    )
+    return (Identity(account, "KEY", binding),)
 
 
-def _faults(spec: FieldExportSpec) -> tuple[str, ...]:
+def _validate(spec: FieldExportSpec) -> tuple[str, ...]:
     source = spec.from_.resource
     if source.kind not in KINDS:
         return (f"spec.from.resource.kind: this release has no kind {source.kind}",)
     try:
-        path = exports.segments(spec.from_.path)
+        path = exports.parse_status_path(spec.from_.path)
     except ValueError as error:
         return (f"spec.from.path: {error}",)
-    found = exports.sensitive(KINDS[source.kind], path)
-    if found is None or spec.to.kind == SECRETS.kind:
+    sensitive_path = exports.find_sensitive_field(KINDS[source.kind], path)
+    if sensitive_path is None or spec.to.kind == SECRETS.kind:
         return ()
-    what = "is" if found == spec.from_.path else f"shows {found}, which is"
-    return (f"spec.from.path: {spec.from_.path} of a {source.kind} {what} sensitive: set spec.to.kind to Secret",)
+    relation = "is" if sensitive_path == spec.from_.path else f"shows {sensitive_path}, which is"
+    return (f"spec.from.path: {spec.from_.path} of a {source.kind} {relation} sensitive: set spec.to.kind to Secret",)
 
 
-FIELD_EXPORT = Utility(
+FIELD_EXPORT = CustomKind(
     resource=Resource(
-        path=GroupResource(FREEHOLD_GROUP, VERSION, "fieldexports", "FieldExport"),
+        path=ResourceType(FREEHOLD_GROUP, VERSION, "fieldexports", "FieldExport"),
         spec=FieldExportSpec,
         status=FieldExportStatus,
         short_names=("fexp",),
         columns=(
             READY,
-            Column("KIND", ".spec.from.resource.kind"),
-            Column("RESOURCE", ".spec.from.resource.name"),
-            Column("PATH", ".spec.from.path", priority=1),
-            Column("TARGET", ".status.target"),
+            PrinterColumn("KIND", ".spec.from.resource.kind"),
+            PrinterColumn("RESOURCE", ".spec.from.resource.name"),
+            PrinterColumn("PATH", ".spec.from.path", priority=1),
+            PrinterColumn("TARGET", ".status.target"),
             REASON,
             MESSAGE,
             AGE,
@@ -134,5 +136,5 @@ FIELD_EXPORT = Utility(
     ),
     domain=Domain.SCHEMA,
     identities=_identities,
-    faults=_faults,
+    validate=_validate,
 )

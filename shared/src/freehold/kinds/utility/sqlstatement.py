@@ -10,7 +10,7 @@ from pydantic import Field, StringConstraints
 
 from freehold import script
 from freehold.bodies import InvalidBody
-from freehold.identity import Identity, Name, Slot, digest
+from freehold.identity import Binding, Identity, Name, digest
 from freehold.kinds.common import Name as StoredName
 from freehold.kinds.common import ObjectName, SnowflakeSpec, Status
 from freehold.kinds.fields import unsupported
@@ -26,19 +26,19 @@ from freehold.kinds.resource import (
     SNOWFLAKE_GROUP,
     SYNCED,
     VERSION,
-    Column,
-    GroupResource,
+    PrinterColumn,
     Resource,
+    ResourceType,
     Rule,
 )
-from freehold.kinds.utility.declaration import Utility
+from freehold.kinds.utility.declaration import CustomKind
 from freehold.kube.objects import Object
 from freehold.recreation import FORCE_NEW_ANNOTATION
-from freehold.script import Policy
+from freehold.script import ScriptPolicy
 
-Text = Annotated[str, StringConstraints(min_length=1, max_length=100_000)]
+SqlText = Annotated[str, StringConstraints(min_length=1, max_length=100_000)]
 
-OUTCOME = "freehold.dev/statement-outcome"
+OUTCOME_ANNOTATION = "freehold.dev/statement-outcome"
 """Annotation with which a user confirms the outcome of a statement when a condition reports it as unknown."""
 
 
@@ -51,7 +51,7 @@ class Expectation(Model):
     """Its value as text, in whatever case. Empty stands for NULL, too."""
 
 
-class Context(Model):
+class ScriptContext(Model):
     """Session context that resolves unqualified names and selects the warehouse."""
 
     database: StoredName | None = None
@@ -74,17 +74,17 @@ class SecretParameter(Model):
 class SQLStatementSpec(SnowflakeSpec):
     """SQL that is run once, with a way to undo it and to see whether its effect is there; for what no kind makes."""
 
-    execute: Text
+    execute: SqlText
     """The statements, run in their order, each once. Another text is refused once they have run, unless the annotation
     freehold.dev/force-new orders to run `revert` and then that."""
-    revert: Text | None = None
+    revert: SqlText | None = None
     """Statements that undo it: run when the resource is deleted, or before another text. Without them nothing is
     undone. They may change at any time."""
-    observe: Text | None = None
+    observe: SqlText | None = None
     """One statement that only reads, and has rows while the effect is there. It decides whether anything is run."""
     observe_expect: Annotated[list[Expectation], Field(max_length=100)] | None = None
     """What one of these rows must hold, all of it; by default any row will do."""
-    update: Text | None = None
+    update: SqlText | None = None
     """Statements that are run when `observe` has rows, but none of them holds what is expected. Without them that is
     only told."""
     idempotent: bool = False
@@ -93,7 +93,7 @@ class SQLStatementSpec(SnowflakeSpec):
     dangerous_allow_destructive: bool = False
     """Needed for statements in `execute` and `update` that may lose something: DROP, TRUNCATE, DELETE, REMOVE,
     CREATE OR REPLACE, INSERT OVERWRITE, EXECUTE IMMEDIATE."""
-    context: Context | None = None
+    context: ScriptContext | None = None
     """Database, schema and warehouse of the session."""
     timeout_seconds: int | None = Field(default=None, ge=1, le=540)
     """Time limit of each statement; by default the installation's, 60. What takes longer is a task's work."""
@@ -128,44 +128,44 @@ class SQLStatementStatus(Status):
     """What would be run if the controllers didn't run in mode ReadOnly."""
 
 
-def limit_of(spec: SQLStatementSpec) -> timedelta | None:
+def statement_timeout(spec: SQLStatementSpec) -> timedelta | None:
     """Return the timeout of each statement, or None for the default."""
     return timedelta(seconds=spec.timeout_seconds) if spec.timeout_seconds else None
 
 
-def text_hash(spec: SQLStatementSpec) -> str:
+def execute_hash(spec: SQLStatementSpec) -> str:
     """Return the hash of spec.execute, which is also the value that freehold.dev/force-new must have."""
     return digest(spec.execute)
 
 
-def objects(spec: SQLStatementSpec) -> tuple[Slot, ...]:
+def context_objects(spec: SQLStatementSpec) -> tuple[Binding, ...]:
     """Return the database or schema of the session context, for checks against the ProviderConfig's allow lists."""
-    context = spec.context or Context()
+    context = spec.context or ScriptContext()
     if context.database is None:
         return ()
     if context.schema_ is None:
-        return (Slot(("DATABASE", Name((context.database,)))),)
-    return (Slot(("SCHEMA", Name((context.database, context.schema_)))),)
+        return (Binding(("DATABASE", Name((context.database,)))),)
+    return (Binding(("SCHEMA", Name((context.database, context.schema_)))),)
 
 
-def changed_text(spec: SQLStatementSpec) -> str:
+def execute_changed_message(spec: SQLStatementSpec) -> str:
     """Return the message for a change to spec.execute after it has run."""
     return (
         "spec.execute isn't the text whose statements have run: change it back, or set the annotation "
-        f"{FORCE_NEW_ANNOTATION}: {text_hash(spec)} to have spec.revert run, where it is set, and then this text"
+        f"{FORCE_NEW_ANNOTATION}: {execute_hash(spec)} to have spec.revert run, where it is set, and then this text"
     )
 
 
-def _refused_change(old: Object, new: Object) -> str | None:
+def _update_denial(old: Object, new: Object) -> str | None:
     """Return the denial for an unconfirmed change to spec.execute after it has run, or None.
 
     The status is accurate enough for admission, because the controller relies on the claim.
     """
     before, after = old.parsed(SQLStatementSpec), new.parsed(SQLStatementSpec)
-    has_run = old.status.get("executeHash") == text_hash(before)
-    ordered = new.annotations.get(FORCE_NEW_ANNOTATION) == text_hash(after)
-    same = text_hash(before) == text_hash(after)
-    return None if same or not has_run or ordered else changed_text(after)
+    has_run = old.status.get("executeHash") == execute_hash(before)
+    confirmed = new.annotations.get(FORCE_NEW_ANNOTATION) == execute_hash(after)
+    unchanged = execute_hash(before) == execute_hash(after)
+    return None if unchanged or not has_run or confirmed else execute_changed_message(after)
 
 
 def identity(account: str, namespace: str, name: str) -> Identity:
@@ -173,40 +173,40 @@ def identity(account: str, namespace: str, name: str) -> Identity:
     return Identity(account, "SQLSTATEMENT", Name((namespace, name)))
 
 
-def _faults(spec: SQLStatementSpec) -> tuple[str, ...]:
-    return tuple(_found(spec))
+def _validate(spec: SQLStatementSpec) -> tuple[str, ...]:
+    return tuple(_iter_errors(spec))
 
 
-def _found(spec: SQLStatementSpec) -> Iterator[str]:
+def _iter_errors(spec: SQLStatementSpec) -> Iterator[str]:
     for field, text, allowed in (
         ("execute", spec.execute, spec.dangerous_allow_destructive),
         ("update", spec.update, spec.dangerous_allow_destructive),
         ("revert", spec.revert, True),
     ):
         if text is not None:
-            yield from (f"spec.{field}: {each}" for each in script.faults(text, allow_destructive=allowed))
+            yield from (f"spec.{field}: {each}" for each in script.script_errors(text, allow_destructive=allowed))
     if spec.observe is not None:
-        yield from (f"spec.observe: {each}" for each in script.reading_faults(spec.observe))
+        yield from (f"spec.observe: {each}" for each in script.read_only_errors(spec.observe))
 
 
-def _refusals(spec: SQLStatementSpec, policy: Policy) -> tuple[str, ...]:
-    texts = (("execute", spec.execute), ("update", spec.update), ("revert", spec.revert))
-    return tuple(f"spec.{field}: {each}" for field, text in texts if text for each in policy.refusals(text))
+def _denials(spec: SQLStatementSpec, policy: ScriptPolicy) -> tuple[str, ...]:
+    scripts = (("execute", spec.execute), ("update", spec.update), ("revert", spec.revert))
+    return tuple(f"spec.{field}: {each}" for field, text in scripts if text for each in policy.violations(text))
 
 
-def _advice(spec: SQLStatementSpec) -> tuple[str, ...]:
-    return tuple(_told(spec))
+def _warnings(spec: SQLStatementSpec) -> tuple[str, ...]:
+    return tuple(_iter_warnings(spec))
 
 
-def _told(spec: SQLStatementSpec) -> Iterator[str]:
+def _iter_warnings(spec: SQLStatementSpec) -> Iterator[str]:
     try:
-        found = script.statements(spec.execute)
+        statements = script.split_statements(spec.execute)
     except InvalidBody:
         return
-    for number, each in enumerate(found, 1):
-        if each.words[:1] == ("CREATE",) and (kind := _kind_of(each.words[1:])):
+    for number, statement in enumerate(statements, 1):
+        if statement.words[:1] == ("CREATE",) and (kind := _kind_created_by(statement.words[1:])):
             yield f"spec.execute: statement {number} makes what a {kind} stands for: declare one, or two fight over it"
-    if len(found) > 1 and not spec.idempotent:
+    if len(statements) > 1 and not spec.idempotent:
         yield (
             "spec.execute: of several statements the first ones stay when a later one fails: one statement a resource "
             "is easier to mend"
@@ -216,26 +216,26 @@ def _told(spec: SQLStatementSpec) -> Iterator[str]:
 _MODIFIERS = frozenset({"TRANSIENT", "TEMPORARY", "TEMP", "LOCAL", "GLOBAL", "SECURE", "OR", "REPLACE", "ALTER"})
 
 
-def _kind_of(words: tuple[str, ...]) -> str | None:
+def _kind_created_by(words: tuple[str, ...]) -> str | None:
     """Return the kind that manages the object created by `CREATE <words>`, or None."""
     stripped = [word for word in words[:6] if word not in _MODIFIERS]
     for kind in sorted(KINDS.values(), key=lambda each: -len(each.object_type)):
-        words_of_type = kind.object_type.split()
-        if kind.slots is None and stripped[: len(words_of_type)] == words_of_type:
+        type_words = kind.object_type.split()
+        if kind.slots is None and stripped[: len(type_words)] == type_words:
             return kind.name
     return None
 
 
-SQL_STATEMENT = Utility(
+SQL_STATEMENT = CustomKind(
     resource=Resource(
-        path=GroupResource(SNOWFLAKE_GROUP, VERSION, "sqlstatements", "SQLStatement"),
+        path=ResourceType(SNOWFLAKE_GROUP, VERSION, "sqlstatements", "SQLStatement"),
         spec=SQLStatementSpec,
         status=SQLStatementStatus,
         short_names=("sqlstmt",),
         columns=(
             READY,
             SYNCED,
-            Column("RUN", ".status.statementsRun"),
+            PrinterColumn("RUN", ".status.statementsRun"),
             PROVIDER,
             REASON,
             MESSAGE,
@@ -258,10 +258,10 @@ SQL_STATEMENT = Utility(
         categories=("freehold", "snowflake"),
     ),
     domain=Domain.SCHEMA,
-    faults=_faults,
-    refusals=_refusals,
-    names=objects,
-    refused_change=_refused_change,
-    advice=_advice,
+    validate=_validate,
+    denials=_denials,
+    names=context_objects,
+    validate_update=_update_denial,
+    warnings=_warnings,
     privileged=True,
 )

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class KnownError:
     """A group of Snowflake errors with the same meaning.
 
     Attributes:
@@ -23,12 +23,12 @@ class Row:
     """
 
     numbers: tuple[int, ...]
-    about: str
-    advice: str = ""
+    description: str
+    remedy: str = ""
     pattern: str = ""
-    reported: bool = False
+    unconfirmed: bool = False
 
 
-def unnumbered(pattern: str, about: str, advice: str = "") -> Row:
+def by_message(pattern: str, description: str, remedy: str = "") -> KnownError:
     """Return an entry that matches by message, for an error whose number is not publicly known."""
-    return Row((), about, advice, pattern)
+    return KnownError((), description, remedy, pattern)

@@ -6,21 +6,21 @@ from types import MappingProxyType
 
 from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.error_table import logins, specs, waits
-from freehold.snowflake.error_table.row import Row
+from freehold.snowflake.error_table.row import KnownError
 
-TABLE: Mapping[ErrorClass, tuple[Row, ...]] = MappingProxyType(
+KNOWN_ERRORS: Mapping[ErrorClass, tuple[KnownError, ...]] = MappingProxyType(
     {
-        ErrorClass.TERMINAL: specs.TERMINAL,
-        ErrorClass.SYNTAX: specs.SYNTAX,
-        ErrorClass.UNSUPPORTED: specs.UNSUPPORTED,
-        ErrorClass.PERMISSION: waits.PERMISSION,
-        ErrorClass.MISSING: waits.MISSING,
-        ErrorClass.EXISTS: waits.EXISTS,
-        ErrorClass.CONFLICT: waits.CONFLICT,
-        ErrorClass.AUTHENTICATION: logins.AUTHENTICATION,
-        ErrorClass.SESSION: logins.SESSION,
-        ErrorClass.THROTTLED: waits.THROTTLED,
-        ErrorClass.TRANSIENT: waits.TRANSIENT,
+        ErrorClass.TERMINAL: specs.TERMINAL_ERRORS,
+        ErrorClass.SYNTAX: specs.SYNTAX_ERRORS,
+        ErrorClass.UNSUPPORTED: specs.UNSUPPORTED_ERRORS,
+        ErrorClass.PERMISSION: waits.PERMISSION_ERRORS,
+        ErrorClass.MISSING: waits.MISSING_ERRORS,
+        ErrorClass.EXISTS: waits.EXISTS_ERRORS,
+        ErrorClass.CONFLICT: waits.CONFLICT_ERRORS,
+        ErrorClass.AUTHENTICATION: logins.AUTHENTICATION_ERRORS,
+        ErrorClass.SESSION: logins.SESSION_ERRORS,
+        ErrorClass.THROTTLED: waits.THROTTLED_ERRORS,
+        ErrorClass.TRANSIENT: waits.TRANSIENT_ERRORS,
     }
 )
 """All known errors, by class."""
@@ -40,12 +40,19 @@ SQLSTATES: Mapping[ErrorClass, tuple[str, ...]] = MappingProxyType(
 )
 """Fallback for errors with an unknown number and message: a full SQLSTATE or its first two characters."""
 
-_BY_NUMBER = {number: (kind, row) for kind, rows in TABLE.items() for row in rows for number in row.numbers}
-_BY_PATTERN = tuple((kind, row) for kind, rows in TABLE.items() for row in rows if row.pattern)
-_BY_SQLSTATE = {state: kind for kind, states in SQLSTATES.items() for state in states}
+_BY_NUMBER = {
+    number: (error_class, entry)
+    for error_class, entries in KNOWN_ERRORS.items()
+    for entry in entries
+    for number in entry.numbers
+}
+_BY_PATTERN = tuple(
+    (error_class, entry) for error_class, entries in KNOWN_ERRORS.items() for entry in entries if entry.pattern
+)
+_BY_SQLSTATE = {state: error_class for error_class, states in SQLSTATES.items() for state in states}
 
 
-def find(number: int | None, message: str = "") -> tuple[ErrorClass, Row] | None:
+def find_known_error(number: int | None, message: str = "") -> tuple[ErrorClass, KnownError] | None:
     """Find an error by number, then by message. Return its class and entry, or None if it is unknown."""
     if number in _BY_NUMBER:
         return _BY_NUMBER[number]
@@ -54,7 +61,7 @@ def find(number: int | None, message: str = "") -> tuple[ErrorClass, Row] | None
 
 def classify(number: int | None, sqlstate: str | None = None, message: str = "") -> ErrorClass:
     """Classify a server error by number, then by message, then by SQLSTATE."""
-    if found := find(number, message):
-        return found[0]
+    if known := find_known_error(number, message):
+        return known[0]
     state = sqlstate or ""
     return _BY_SQLSTATE.get(state) or _BY_SQLSTATE.get(state[:2], ErrorClass.UNKNOWN)

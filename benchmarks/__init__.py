@@ -1,1 +1,4 @@
-"""Benchmarks: counts and ratios, never seconds alone. Each is `python -m benchmarks.NAME`; its last line is JSON."""
+"""Benchmarks. Run one with `python -m benchmarks.NAME`; the last line of its output is JSON.
+
+They report counts and ratios, never only wall-clock times.
+"""

@@ -1,15 +1,16 @@
-"""What admission costs while objects and their claims become many; beside it, what listing them by label costs.
+"""Admission latency as the number of objects and claims grows, compared with listing by label.
 
-The comparison, `admission_go`, does what a webhook of controller-runtime does that looks for owners by a label: at each
-admission, one list from the API server, as unstructured objects and with a consistent read. It asks as an
-administrator, whom the API server never makes wait, and is not rate limited. Both webhooks are asked in turns, run by
-run, by the same client about the same new warehouses, in front of the same API server, in two ways: one review at a
-time, and APPLIES at a time as when several people or GitOps controllers apply. The latter is what the figures without
-`alone` in their name tell: while nothing else happens, an answer of ours takes two requests to the API server, and how
-long these take is the API server's affair; but a list of everything keeps a core of it busy, which others wait for.
+The baseline, `admission_go`, works like a controller-runtime webhook that finds owners by label: each admission is one
+consistent list of unstructured objects. It runs as an administrator, so neither the client nor the API server throttles
+it.
 
-A second API server stays at the smallest number of objects, so that both extremes are measured in turns, whatever else
-the machine does meanwhile.
+One client sends reviews of new warehouses to both webhooks in alternating runs, against the same API server. Reviews
+are sent one at a time (metrics named `alone`) and CONCURRENT_APPLIES at a time, as with several users or GitOps
+controllers. The concurrent case is the main result. On an idle cluster, Freehold's latency is mostly that of two API
+requests, whereas a full list occupies a core of the API server and delays other requests.
+
+A second API server keeps the smallest number of objects. Both extremes are measured alternately, which cancels out
+other load on the machine.
 """
 
 from __future__ import annotations
@@ -40,21 +41,21 @@ from freehold_devstack.ports import free_ports
 from tests.integration.webhook.harness import WebhookProcess, eventually
 
 APPLIES = 8
-"""Reviews at a time, where it isn't one."""
+"""Number of reviews in flight in the concurrent measurement."""
 IN_FLIGHT = 32
-"""Reviews at a time that keep our webhook's processor busy."""
+"""Number of reviews in flight that saturates the webhook's CPU."""
 
 
 @dataclass(frozen=True)
 class Extent:
-    """How much is measured.
+    """Size of a benchmark run.
 
     Attributes:
-        sizes: numbers of objects, and as many claims, in ascending order.
-        runs: of everything that is done in turns.
-        reviews: of each run and handler.
-        updates: decisions without a claim.
-        starts: of a further replica.
+        sizes: Numbers of objects, ascending. Each object has one claim.
+        runs: Repetitions of each alternating measurement.
+        reviews: Reviews per run and webhook.
+        updates: Number of reviews that need no claim.
+        starts: Number of times an extra replica is started.
     """
 
     sizes: tuple[int, ...]
@@ -70,7 +71,7 @@ QUICK = Extent(sizes=(1_000, 10_000), runs=2, reviews=32, updates=4_000, starts=
 
 @dataclass(frozen=True)
 class Latency:
-    """Seconds that answers took."""
+    """Latency percentiles, in seconds."""
 
     p50: float
     p99: float
@@ -82,12 +83,7 @@ class Latency:
 
 @dataclass(frozen=True)
 class Comparison:
-    """The same reviews, answered by both webhooks.
-
-    Attributes:
-        ours: how long our webhook takes.
-        listing: how long the one takes that lists.
-    """
+    """Latencies of Freehold's webhook and of the listing baseline for the same reviews."""
 
     ours: Latency
     listing: Latency
@@ -103,12 +99,12 @@ class Comparison:
 
 @dataclass(frozen=True)
 class Admission:
-    """What the admission of a new object costs.
+    """Cost of admitting a new object.
 
     Attributes:
-        calls: requests to the API server that our webhook makes for one.
-        alone: one review at a time.
-        together: APPLIES at a time.
+        calls: API requests that Freehold's webhook sends per admission.
+        sequential: Latencies with one review at a time.
+        concurrent: Latencies with CONCURRENT_APPLIES reviews at a time.
     """
 
     calls: float
@@ -118,14 +114,14 @@ class Admission:
 
 @dataclass(frozen=True)
 class Figures:
-    """What was measured.
+    """Results of the benchmark.
 
     Attributes:
-        admissions: by number of objects, in ascending order.
-        growth: median at the largest number by that at the smallest, one review at a time.
-        decisions: decisions without a claim by second of processor time.
-        mib: most resident memory that our webhook had.
-        start: seconds from its start until it is ready.
+        admissions: Cost by number of objects, ascending.
+        growth: Median sequential latency at the largest size, divided by that at the smallest.
+        decisions: Reviews that need no claim, per CPU second.
+        mib: Peak resident memory of the webhook.
+        start: Seconds from process start to readiness.
     """
 
     admissions: Mapping[int, Admission]
@@ -163,7 +159,7 @@ async def _admission(place: Place, listing: Handler, extent: Extent) -> Admissio
 
 
 async def _compare(place: Place, listing: Handler, extent: Extent, at_once: int) -> Comparison:
-    """Ask both handlers in turns, run by run: what ours writes must not slow the other's lists."""
+    """Measure both webhooks in alternating runs, so that Freehold's writes do not slow the baseline's lists."""
     times: dict[Handler, list[float]] = {place.ours: [], listing: []}
     for _ in range(extent.runs):
         for handler, had in times.items():
@@ -173,7 +169,7 @@ async def _compare(place: Place, listing: Handler, extent: Extent, at_once: int)
 
 
 async def _growth(small: Place, large: Place, extent: Extent) -> float:
-    """Median at the large place by that at the small one, both asked by turns; the median of the runs."""
+    """Return the ratio of the median latencies of `large` and `small`, as the median over all runs."""
     ratios = []
     for _ in range(extent.runs):
         times: tuple[list[float], list[float]] = [], []
@@ -187,7 +183,7 @@ async def _growth(small: Place, large: Place, extent: Extent) -> float:
 
 
 async def _decisions(place: Place, updates: int) -> float:
-    """Decisions that claim nothing, by second of the webhook's processor time."""
+    """Return the number of reviews that need no claim, per CPU second of the webhook."""
     reviews = itertools.repeat(await place.updated(), updates)
     before = Usage.of(place.webhook.process.pid).seconds
     await place.ours.seconds(reviews, at_once=IN_FLIGHT)
@@ -195,7 +191,7 @@ async def _decisions(place: Place, updates: int) -> float:
 
 
 async def _start(webhook: WebhookProcess) -> float:
-    """Seconds until another replica is ready."""
+    """Return the seconds that a new replica takes to become ready."""
     another = replace(webhook)
     started = time.monotonic()
     another.start()
@@ -208,7 +204,7 @@ async def _start(webhook: WebhookProcess) -> float:
 
 
 def _most_mib(pid: int) -> float:
-    """The most resident memory that a process had so far."""
+    """Return the peak resident memory of a process."""
     status = Path(f"/proc/{pid}/status").read_text()
     found = re.search(r"VmHWM:\s+(\d+) kB", status)
     return int(found[1]) / 1024 if found else 0.0
@@ -238,7 +234,7 @@ async def _measure(
 
 
 async def _listing(place: Place, program: Path) -> Handler:
-    """The comparison, started; as an administrator, whom the API server never has wait."""
+    """Start the baseline webhook as an administrator, whom the API server never throttles."""
     (port,) = free_ports(1)
     place.control_plane.spawn(
         [str(program), f"--port={port}", f"--certificate-dir={place.webhook.folder}"],
@@ -275,7 +271,7 @@ def run(
     quick: Annotated[bool, typer.Option("--quick", help="Fewer objects and runs: some two minutes.")] = False,
     record: results.Record = False,
 ) -> None:
-    """Measure, and print a table, and the figures as JSON in the last line. Takes some ten minutes."""
+    """Run the benchmark, and print a table and a final line of JSON. Takes about ten minutes."""
     console = Console()
     program = go.built("admission_go")
     with ExitStack() as stack:

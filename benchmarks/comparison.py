@@ -1,8 +1,9 @@
-"""Freehold's schema controller beside the least that an operator in Go does (`comparison_go`), in one run.
+"""Compare Freehold's schema controller with a minimal operator in Go (`comparison_go`).
 
-One after the other, each starts, looks at the same resources, does so again five minutes later, and creates some more.
-The one in Go sends a SHOW for each object, and a DESCRIBE for each table. The endpoint answers at once and no budget
-holds, which favours many statements; the table also tells how long they would take within an account's default budget.
+Each in turn starts, reconciles the same resources, resyncs them five minutes later, and creates more. The Go operator
+sends one SHOW per object and one DESCRIBE per table. The emulator has no latency and no rate limit applies, which
+favors sending many statements. The table therefore also shows how long they would take under the default rate limit of
+an account.
 """
 
 from __future__ import annotations
@@ -50,7 +51,7 @@ def _statements(original: Original) -> dict[str, str]:
 def _manager(
     program: Path, installation: Installation, estate: Estate
 ) -> tuple[subprocess.Popen[bytes], Callable[[], float]]:
-    """Start the one in Go: its process, and the count of its reconciles."""
+    """Start the Go operator, and return its process and a function that counts its reconciles."""
     (port,) = free_ports(1)
     endpoint, control_plane = installation.endpoint, installation.control_plane
     login = {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK", "LOGIN_NAME": USER, "PASSWORD": PASSWORD}
@@ -84,7 +85,7 @@ def _two_passes(course: Course, resources: int) -> dict[str, float]:
 
 
 def _creates_per_second(estate: Estate, prefix: str, count: int) -> float:
-    """From the first CREATE to the last, while the resources are being applied."""
+    """Apply new resources, and return the create rate between the first and the last CREATE."""
     endpoint = estate.tenant.endpoint
     creates = partial(endpoint.statements, "^CREATE", since=endpoint.sequence, outcome="ok")
     estate.declare(estate.items(prefix, count))
@@ -94,7 +95,7 @@ def _creates_per_second(estate: Estate, prefix: str, count: int) -> float:
 
 
 def run(*, resources: int = 10_000, creates: int = 300, record: Record = False) -> None:
-    """Measure memory, first pass, resync and creation of both."""
+    """Measure memory, initial sync, resync and create rate of both operators."""
     program = go.built("comparison_go")
     with Installation.open() as installation:
         estate = Estate(installation)

@@ -1,8 +1,7 @@
-"""How fast the Snowflake endpoint is, and what a large schema takes it: benchmarks are to measure Freehold, not it.
+"""Throughput and memory of the Snowflake emulator, which must not be the bottleneck of other benchmarks.
 
-The endpoint is a process of its own, pinned to one core; a plain HTTP client on the others sends statements as the
-driver does. A busy machine slows the clock, not the endpoint, so the figure to compare is statements by second of its
-processor time.
+The emulator runs in its own process, pinned to one core. An HTTP client on the other cores sends statements as the
+driver does. Other load on the machine affects wall-clock time, so compare statements per CPU second.
 """
 
 from __future__ import annotations
@@ -31,7 +30,7 @@ IN_FLIGHT = 16
 TARGET_RATE = 1000
 TARGET_MIB = 300
 
-PASSWORD = "correct horse"  # noqa: S105  # of an account that lives as long as the benchmark
+PASSWORD = "correct horse"  # noqa: S105  # the account exists only during the benchmark
 SEED = {
     "accounts": [
         {"users": {"BENCH": {"password": PASSWORD, "default_role": "SYSADMIN", "roles": ["SYSADMIN"]}}},
@@ -40,7 +39,7 @@ SEED = {
 
 
 class Client:
-    """Speaks the driver's protocol, and nothing more than it takes."""
+    """Minimal client for the driver's HTTP protocol."""
 
     def __init__(self, http: aiohttp.ClientSession, token: str) -> None:
         self._http = http
@@ -53,7 +52,7 @@ class Client:
             return cls(http, (await response.json())["data"]["token"])
 
     async def run(self, sql: str) -> None:
-        """Run a statement, which must succeed."""
+        """Run a statement, and raise RuntimeError if it fails."""
         body = orjson.dumps({"sqlText": sql, "asyncExec": False, "sequenceId": 1})
         async with self._http.post("/queries/v1/query-request", data=body, headers=self._headers) as response:
             answer = orjson.loads(await response.read())
@@ -61,7 +60,7 @@ class Client:
             raise RuntimeError(f"{sql}: {answer['message']}")
 
     async def run_all(self, statements: Sequence[str], progress: Progress, title: str) -> None:
-        """Run statements, several at a time."""
+        """Run statements concurrently."""
         waiting = iter(progress.track(statements, description=title))
         await asyncio.gather(*(self._work(waiting) for _ in range(IN_FLIGHT)))
 
@@ -72,12 +71,7 @@ class Client:
 
 @dataclass(frozen=True)
 class Figures:
-    """What was measured.
-
-    Attributes:
-        per_second: statements by second on the clock.
-        per_cpu_second: statements by second of the endpoint's processor time.
-    """
+    """Statements per wall-clock second, and per CPU second of the emulator."""
 
     per_second: float
     per_cpu_second: float
@@ -109,7 +103,7 @@ async def _measure(endpoint: Endpoint, progress: Progress) -> tuple[dict[str, Fi
 
 
 def main() -> None:
-    """Run it and print a table, and the same as JSON in the last line."""
+    """Run the benchmark, and print a table and a final line of JSON."""
     console = Console()
     with tempfile.TemporaryDirectory() as folder:
         endpoint = Endpoint(Path(folder), SEED)

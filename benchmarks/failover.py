@@ -1,8 +1,8 @@
-"""How long a member's partitions go unattended when it ends: killed, and asked to end.
+"""Shard failover time after a replica receives SIGKILL or SIGTERM.
 
-One of three idle members of the schema domain gets the signal, and at that moment a resource in each of its partitions
-is edited. The time runs until the endpoint has received a statement from the next holder of every one of them. What was
-being created or dropped at a kill waits longer, by the time limit of a statement; there is none of that here.
+One of three idle replicas of the schema controller gets the signal, and one resource in each of its shards is edited at
+the same time. The clock stops when the emulator receives a statement from the shard's next owner. A CREATE or DROP in
+flight at a SIGKILL would add the statement timeout; this benchmark has none.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ MEMBERS = 3
 
 
 def _held(control_plane: ControlPlane, identity: str) -> dict[int, int]:
-    """The partitions of a member, with their epochs."""
+    """Return the epoch of each shard that a replica owns."""
     assignment = ShardAssignment.from_lease(
         Object(control_plane.api.get(build_url(LEASES, chart.NAMESPACE, "freehold-schema")) or {})
     )
@@ -51,13 +51,10 @@ async def _edit(control_plane: ControlPlane, names: Iterable[str]) -> None:
 
 
 def _end(installation: Installation, member: Controller, signal: Signals, probes: Mapping[int, str]) -> list[float]:
-    """Seconds that each partition of a member has gone unattended, in rising order.
+    """Send a signal to a replica, and return the failover time of each of its shards in seconds, ascending.
 
     Args:
-        installation: of the member.
-        member: who gets the signal.
-        signal: which.
-        probes: the name of a resource, by partition.
+        probes: Name of a resource in each shard.
     """
     control_plane, endpoint = installation.control_plane, installation.endpoint
     held = _held(control_plane, installation.identities[member])
@@ -78,7 +75,7 @@ def _end(installation: Installation, member: Controller, signal: Signals, probes
 
 
 def run(*, rounds: int = 2, schemas: int = 128, lease_duration: int = 15, record: Record = False) -> None:
-    """Measure the take-over of partitions; the figures are those of the slowest partition of all rounds."""
+    """Measure shard failover. The metrics are those of the slowest shard of all rounds."""
     times: dict[Signals, list[float]] = {SIGTERM: [], SIGKILL: []}
     with Installation.open(f"--lease-duration={lease_duration}") as installation:
         endpoint, estate = installation.endpoint, Estate(installation)

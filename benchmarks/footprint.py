@@ -1,8 +1,8 @@
-"""Memory and start of one schema controller that knows 90 kinds and finds 10,000 resources in sync.
+"""Memory and startup time of a schema controller with 90 kinds and 10,000 resources in sync.
 
-Memory is what is resident after a pass over all of them, above that of the same process with one resource of each kind.
-Times count from the start of the process, imports included. That to the first reconcile is a few seconds of one
-processor, which a busy machine stretches: it is the median of several starts. The budget is the default one.
+Memory is the resident size after all resources are reconciled, minus that of the same process with one resource per
+kind. Times are measured from process start and include imports. The time to the first reconcile is CPU-bound and
+sensitive to other load, so it is the median of several starts. The default rate limit applies.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ class _WithStubs(Controller):
 
 
 def _serve_stubs(control_plane: ControlPlane) -> None:
-    """Define the stub kinds, without the schemas that no resource needs, and let the controller watch them."""
+    """Install schemaless CRDs for the stub kinds, and allow the controller to watch them."""
     definitions = [build_crd(kind.resource) for kind in stubs.STUBS]
     for each in definitions:
         each["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object"}}
@@ -47,7 +47,7 @@ def _serve_stubs(control_plane: ControlPlane) -> None:
 
 
 def _start(installation: Installation, reconciles: int) -> tuple[float, Course]:
-    """Seconds until a new process has ended a reconcile, and its course until it has ended so many."""
+    """Start a replica, and return the seconds to its first reconcile and its timeline up to `reconciles`."""
     member = installation.member(made_by=_WithStubs)
     course = Course(member.pid, partial(reconciled, member), installation.endpoint)
     first = course.until(1, every=0.1)
@@ -58,7 +58,7 @@ def _start(installation: Installation, reconciles: int) -> tuple[float, Course]:
 
 
 def run(*, resources: int = 10_000, starts: int = 5, record: Record = False) -> None:
-    """Measure memory and start. With another number of resources, mib_10000_resources is scaled to 10,000."""
+    """Measure memory and startup time. mib_10000_resources is scaled to 10,000 resources."""
     with Installation.open() as installation:
         _serve_stubs(installation.control_plane)
         estate = Estate(installation)

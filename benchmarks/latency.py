@@ -1,9 +1,10 @@
-"""From apply to the first statement and to Ready, through the webhook: while nothing else happens, and under load.
+"""Latency from apply to the first statement and to Ready, through the webhook, idle and under load.
 
-One after the other, resources of mixed kinds are applied and then edited, and a watch tells when each is Ready. The
-endpoint answers at once, so this is Freehold's own part; Snowflake adds its time for each statement. The loads are a
-resync of 10,000 resources that never pauses, and another tenant who applies 5,000: the first half within the default
-budget, which lets them pile up, and the second without any, which keeps all processors busy.
+Resources of mixed kinds are applied and then edited one at a time, and a watch detects when each is Ready. The emulator
+has no latency, so Snowflake would add its own time per statement.
+
+The loads are a continuous resync of 10,000 resources, and another tenant that applies 5,000. The first half of these
+run under the default rate limit and queue up. The second half are not limited and saturate the CPUs.
 """
 
 from __future__ import annotations
@@ -31,21 +32,21 @@ from tests.integration.controllers.tenant import AMPLE
 from tests.integration.webhook.harness import Site, eventually
 
 HEAD_START = 5
-"""Seconds that a load has before anything is measured."""
+"""Time that a load runs before the measurement starts."""
 PAUSE = 0.3
-"""Seconds between applies, so that they meet more than one moment of the load."""
+"""Pause between applies, so that samples cover different phases of the load."""
 MOST = 1000
-"""Resources that are applied and edited while one load lasts."""
+"""Maximum number of resources that are applied and edited during one load."""
 
 
 @dataclass(frozen=True)
 class Sample:
-    """One apply.
+    """Timing of one apply.
 
     Attributes:
-        name: of the resource.
-        sent: time of day at which the request went to the API server, in seconds.
-        ready: seconds from then until it was Ready.
+        name: Name of the resource.
+        sent: Unix time at which the request was sent.
+        ready: Seconds from the request until the resource was Ready.
     """
 
     name: str
@@ -55,13 +56,13 @@ class Sample:
 
 @dataclass(frozen=True)
 class Times:
-    """Seconds from each apply, under one load; by what was applied, `new` or `edit`.
+    """Latencies under one load, in seconds, by operation (`new` or `edit`).
 
     Attributes:
-        acted: until the first statement for the resource.
-        ready: until it was Ready.
-        others: reconciles a second of other resources meanwhile.
-        waiting: keys in the controller's queue at the end.
+        first_statement: Time until the first statement for the resource.
+        ready: Time until the resource was Ready.
+        background_rate: Reconciles per second of other resources.
+        queue_depth: Keys in the controller's queue at the end.
     """
 
     acted: dict[str, Sequence[float]]
@@ -71,7 +72,7 @@ class Times:
 
 
 async def _sample(kube: KubeClient, item: Item, request: Awaitable[Object]) -> Sample:
-    """Send a request, and wait until the resource is Ready for what that has made of it."""
+    """Send a request, and wait until the resource is Ready at the resulting generation."""
     await asyncio.sleep(PAUSE)
     sent, applied = time.time(), await request
     path, selector = item.kind.resource.path, f"metadata.name={item.name}"
@@ -137,7 +138,7 @@ async def _measure(
         member = installation.member()
         wait(lambda: member.why_not() is None, "the lists")
         for load, prefix, budget in (("flood_within_budget", "slow", None), ("flood", "fast", AMPLE)):
-            # The default holds only where no ProviderConfig of the account sets a budget.
+            # The default rate limit applies only if no ProviderConfig of the account sets one.
             for tenant in (estate.tenant, neighbour):
                 tenant.provider(USER, budget=budget)
                 tenant.ready("ProviderConfig", "default")

@@ -1,7 +1,7 @@
-"""What an object costs in each phase of its life: statements at Snowflake, and requests at the API server.
+"""Snowflake statements and API requests per object in each phase of its lifecycle.
 
-On a real API server, with the real driver, one account and one schema controller. Counts are exact; they don't depend
-on how busy the machine is.
+Uses a real API server, the real driver, one account controller and one schema controller. The counts are exact and do
+not depend on the machine's load.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from tests.integration.controllers.conftest import PASSWORD, SEED
 from tests.integration.controllers.tenant import API, Tenant
 
 OBJECTS = 20
-"""Warehouses, and as many schemas in one database."""
+"""Number of warehouses, and of schemas in one database."""
 
 RESYNC_SECONDS = 5.0
 
@@ -38,13 +38,13 @@ _RESOURCES = ("claims", "warehouses", "databases", "schemas")
 
 @dataclass(frozen=True)
 class Cost:
-    """What was counted during one phase.
+    """Counts for one phase.
 
     Attributes:
-        reads: statements that only read.
-        changes: statements that change something.
-        api_reads: GET requests for our resources; lists and watches don't count.
-        api_writes: requests that write our resources, those of this benchmark not counted.
+        reads: Read-only statements.
+        changes: All other statements.
+        api_reads: GET requests for Freehold's resources, excluding lists and watches.
+        api_writes: Write requests for Freehold's resources, excluding the benchmark's own.
     """
 
     reads: int
@@ -54,18 +54,18 @@ class Cost:
 
 
 class Counted:
-    """Counts statements and requests of a phase."""
+    """Counts the statements and API requests of a phase."""
 
     def __init__(self, control_plane: ControlPlane, endpoint: Endpoint) -> None:
         self._control_plane = control_plane
         self._endpoint = endpoint
 
     def phase(self, act: Callable[[], None], own_writes: int) -> Cost:
-        """Run a phase.
+        """Run a phase and return its cost.
 
         Args:
-            act: makes it happen and waits for its end.
-            own_writes: requests of its own that write our resources.
+            action: Triggers the phase and waits for it to finish.
+            own_writes: Number of write requests that `action` itself sends.
         """
         since, before = self._endpoint.sequence, requests(self._control_plane, _RESOURCES)
         act()
@@ -82,7 +82,7 @@ class Counted:
 
 @contextmanager
 def _freehold() -> Iterator[tuple[ControlPlane, Endpoint, Controller]]:
-    """A control plane, a Snowflake endpoint and both controllers, of which that of schemas."""
+    """Start a control plane, the emulator and both controllers. The yielded controller is the schema controller."""
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         control_plane = stack.enter_context(ControlPlane(from_source=True))
@@ -113,7 +113,7 @@ def _manifests(size: str) -> str:
 
 
 def _story(control_plane: ControlPlane, endpoint: Endpoint, schemas: Controller) -> Iterator[tuple[str, int, Cost]]:
-    """(phase, number of objects, cost) of each phase."""
+    """Yield the name, number of objects and cost of each phase."""
     control_plane.kubectl("create", "namespace", "bench")
     tenant = Tenant(control_plane, endpoint, "bench")
     tenant.provide("ANNA", PASSWORD)
@@ -132,7 +132,7 @@ def _story(control_plane: ControlPlane, endpoint: Endpoint, schemas: Controller)
 
 
 def _one_resync(schemas: Controller) -> None:
-    """Wait until the schemas have been looked at again, once on the average."""
+    """Wait until each schema has been reconciled once more, on average."""
     before = schemas.reconciles("Schema")
     until(
         lambda: schemas.reconciles("Schema") >= before + OBJECTS, 10 * RESYNC_SECONDS, "schemas to be looked at again"
@@ -145,14 +145,14 @@ def _delete(tenant: Tenant) -> None:
 
 
 def _states(tenant: Tenant) -> list[str]:
-    """generation:observedGeneration:Ready of all warehouses and schemas, by a request that isn't counted."""
+    """Return generation:observedGeneration:Ready of each warehouse and schema. Lists are not counted."""
     facts = '{.metadata.generation}:{.status.observedGeneration}:{.status.conditions[?(@.type=="Ready")].status}'
     output = f"--output=jsonpath={{range .items[*]}}{facts} {{end}}"
     return tenant.kubectl("get", "warehouses,schemas", output).stdout.split()
 
 
 def main() -> None:
-    """Run it and print a table, and the same as JSON in the last line."""
+    """Run the benchmark, and print a table and a final line of JSON."""
     console = Console()
     columns = ("phase", "objects", "reads", "changes", "GETs", "API writes")
     table = Table(*columns, title="Cost an object, by phase of its life")

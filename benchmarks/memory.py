@@ -1,7 +1,7 @@
-"""What a controller's memory is spent on: sessions that are open, and rows that are kept of what SHOW answers.
+"""Memory that a controller uses for open sessions and for cached SHOW rows.
 
-A session is measured by the resident memory of the process that holds it, with the real driver and the endpoint as a
-process of its own; rows by what Python's allocator gives out for them.
+Sessions are measured as resident memory, with the real driver and the emulator in a separate process. Rows are measured
+with tracemalloc.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from freehold.snowflake.settings import ConnectionSettings
 from tests.harness.endpoint import Endpoint
 
 FIRST = 20
-"""Sessions before anything is measured: they bring what all of them share."""
+"""Sessions that are opened before measuring, to exclude memory that all sessions share."""
 MORE = 200
 AT_ONCE = 8
 
@@ -66,7 +66,7 @@ async def _mib_per_connection(endpoint: Endpoint) -> float:
 
 
 def run(*, record: results.Record = False) -> None:
-    """Measure, and print a table, and the figures as JSON in the last line. Takes half a minute."""
+    """Run the benchmark, and print a table and a final line of JSON. Takes about 30 seconds."""
     with tempfile.TemporaryDirectory() as folder:
         endpoint = Endpoint(Path(folder), SEED)
         try:

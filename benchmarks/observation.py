@@ -1,9 +1,8 @@
-"""What it costs to look at objects that nobody changes: statements an interval, writes to the API server, memory.
+"""Cost of observing unchanged objects: statements per resync interval, API writes and memory.
 
-The objects of the first part are looked at as a controller does it, in a time of their own: each at its own instants,
-through the client layer, with the real driver, at the endpoint. In the second part, both controllers look after real
-resources in a real API server. Counts come from the endpoint's journal and the API server's own metrics; they don't
-depend on how busy the machine is.
+The first part observes objects on a simulated clock, each on its own schedule as in a controller. It uses the Snowflake
+client, the real driver and the emulator. The second part runs both controllers against a real API server. Counts are
+taken from the emulator's journal and the API server's metrics, and do not depend on the machine's load.
 """
 
 from __future__ import annotations
@@ -58,7 +57,7 @@ from tests.integration.controllers.tenant import API, Tenant
 
 RESYNC = timedelta(minutes=5)
 INTERVALS = 4
-"""How many are counted, of the time of its own."""
+"""Number of simulated resync intervals that are measured."""
 LIVE_RESYNC = timedelta(seconds=60)
 LIVE_TABLES = 1_000
 
@@ -72,7 +71,7 @@ WRITTEN = ("claims", "tables", "schemas", "databases", "providerconfigs", "event
 
 @dataclass
 class Clock:
-    """A time of its own, in seconds."""
+    """Simulated clock, in seconds."""
 
     now: float = 0.0
 
@@ -81,14 +80,14 @@ class Clock:
 
 
 Look = Callable[[float], Awaitable[object]]
-"""Looks at an object, or at how others have seen it after an instant."""
+"""Observes an object. It may use a cached observation that is newer than the given time."""
 
 
-# --- through the client layer ----------------------------------------------------------------------------------------
+# --- Snowflake client ---
 
 
 class Account:
-    """An account with many objects, and a client of it."""
+    """Observes the objects of an account through the Snowflake client, and counts the statements."""
 
     def __init__(self, endpoint: Endpoint, clock: Clock, snowflake: SnowflakeClient) -> None:
         self._endpoint = endpoint
@@ -101,7 +100,7 @@ class Account:
         )
 
     def look(self, kind: Kind, target: Target, depth: Depth = "shallow", details: Collection[str] = ()) -> Look:
-        """A look at an object or a slot."""
+        """Return a function that observes an object or a binding."""
 
         async def look(not_before: float) -> None:
             found = await self._snowflake.observe(
@@ -113,13 +112,13 @@ class Account:
         return look
 
     async def statements(self, looks: Sequence[Look]) -> float:
-        """Statements an interval of objects that are all looked at once in it, each at its own time."""
+        """Return the statements per interval if each object is observed once per interval, with jitter."""
         waiting = [(0.0, number, 0.0) for number in range(len(looks))]
         begun, sequence = self._clock.now, 0
         while True:
             due, number, interval = heapq.heappop(waiting)
             if sequence == 0 and due >= RESYNC.total_seconds():
-                # What began together has drifted apart, and each scope is known.
+                # After the first interval, the schedules are spread out and every scope is known.
                 sequence = self._endpoint.sequence
             if due >= (1 + INTERVALS) * RESYNC.total_seconds():
                 break
@@ -130,7 +129,7 @@ class Account:
         return len(self._endpoint.statements(since=sequence)) / INTERVALS
 
     async def once(self, looks: Sequence[Look]) -> int:
-        """Statements of looks that come all at once."""
+        """Return the number of statements if all objects are observed at the same time."""
         self._clock.now += RESYNC.total_seconds()
         sequence, now = self._endpoint.sequence, self._clock.now
         await asyncio.gather(*(look(now) for look in looks))
@@ -138,7 +137,7 @@ class Account:
 
 
 async def _fill(endpoint: Endpoint, progress: Progress) -> None:
-    """Ten schemas of a thousand tables, and a thousand grants on their database."""
+    """Create ten schemas of 1,000 tables each, and 1,000 grants on their database."""
     connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cadata=endpoint.ca), limit=IN_FLIGHT)
     async with aiohttp.ClientSession(f"https://{endpoint.host}:{endpoint.port}", connector=connector) as http:
         client = await Client.log_in(http)
@@ -152,7 +151,6 @@ async def _fill(endpoint: Endpoint, progress: Progress) -> None:
 
 
 async def _layer(endpoint: Endpoint, progress: Progress) -> dict[str, float]:
-    """The figures of the client layer."""
     await _fill(endpoint, progress)
     clock = Clock()
     tables = [TABLE.target(("D", f"S{number % 10}", f"T{number // 10}")) for number in range(10_000)]
@@ -173,11 +171,11 @@ async def _layer(endpoint: Endpoint, progress: Progress) -> dict[str, float]:
         }
 
 
-# --- memory ----------------------------------------------------------------------------------------------------------
+# --- Memory ---
 
 
 def mib_per_10000_rows() -> float:
-    """Memory that 10,000 rows of SHOW TABLES take as a snapshot keeps them."""
+    """Return the memory that 10,000 rows of SHOW TABLES take in the SHOW cache."""
     return asyncio.run(_mib_per_10000_rows())
 
 
@@ -204,7 +202,7 @@ async def _mib_per_10000_rows() -> float:
 
 
 def _row(number: int) -> Row:
-    """A row as the driver brings it: texts are new each time, even where they are equal."""
+    """Return a row as the driver does, with new string objects even for equal values."""
     same = {
         "database_name": "SALES",
         "schema_name": "NIGHTLY",
@@ -228,11 +226,11 @@ def _row(number: int) -> Row:
     }
 
 
-# --- with controllers ------------------------------------------------------------------------------------------------
+# --- Controllers ---
 
 
 class Live:
-    """Both controllers, and the tables that they look after."""
+    """Both controllers and the tables that they manage."""
 
     def __init__(self, stack: ExitStack) -> None:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -254,7 +252,7 @@ class Live:
         self._tenant.ready("ProviderConfig", "default")
 
     def create(self) -> None:
-        """Declare the tables, and wait until all are there."""
+        """Create the Table resources, and wait until all are Ready."""
         parents = {"databaseRef": {"name": "bench"}, "schemaRef": {"name": "bench"}}
         columns = [{"name": "ID", "type": "NUMBER(38,0)"}]
         manifests = [
@@ -272,7 +270,7 @@ class Live:
         until(all_ready, 1800, "all tables to be ready")
 
     def idle(self) -> dict[str, float]:
-        """Statements about tables for each time that all of them are looked at, and what is written meanwhile."""
+        """Measure the statements per resync of all tables, and the API writes during that time."""
         self._await_looks(1)
         sequence, before = self._endpoint.sequence, requests(self._control_plane, WRITTEN)
         looks = self._await_looks(2)
@@ -284,7 +282,7 @@ class Live:
         }
 
     def _await_looks(self, times: int) -> float:
-        """Wait until the tables have been looked at so many times on the average; returns how many looks that were."""
+        """Wait until each table has been reconciled `times` times on average, and return the reconcile count."""
         begun = self._schema.reconciles("Table")
 
         def looks() -> float:
@@ -299,7 +297,7 @@ class Live:
         return {"apiVersion": API, "kind": kind, "metadata": {"name": name}, "spec": stored}
 
 
-# --- the whole -------------------------------------------------------------------------------------------------------
+# --- Report ---
 
 TARGETS = {
     "statements_1000_tables": 2,
@@ -317,7 +315,7 @@ def _print(figures: Mapping[str, float], console: Console) -> None:
 
 
 def run(*, record: results.Record = False) -> None:
-    """Measure, and print a table, and the figures as JSON in the last line. Takes some five minutes."""
+    """Run the benchmark, and print a table and a final line of JSON. Takes about five minutes."""
     console = Console()
     with ExitStack() as stack:
         endpoint = Endpoint(Path(stack.enter_context(tempfile.TemporaryDirectory())), SEED)

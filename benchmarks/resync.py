@@ -1,8 +1,8 @@
-"""What 10,000 resources of mixed kinds cost while nobody changes them.
+"""Cost of resyncing 10,000 unchanged resources of mixed kinds.
 
-A resync is as many reconciles as there are resources; those after the first pass count. Statements come from the
-endpoint's journal, requests from the API server's own metrics. The budget is the default one. Deep looks are not
-among them: a process makes none in the first tenth of their interval. `observation` counts those.
+A resync is one reconcile per resource; the initial sync is not counted. Statements are taken from the emulator's
+journal, and requests from the API server's metrics. The default rate limit applies. Deep observations are excluded,
+because a process starts none in the first tenth of their interval. The `observation` benchmark counts them.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from freehold.kinds.resources import RESOURCES
 from tests.harness.apiserver import WRITES, requests
 
 _COUNTED = ("events", "secrets", "configmaps", "rolebindings", *(each.path.plural for each in RESOURCES))
-"""All that a controller may write but Leases, which it renews however many resources there are."""
+"""All resource types that a controller may write, except Leases, whose renewals do not depend on the load."""
 
 
 def run(
@@ -31,7 +31,7 @@ def run(
     resyncs: int = 2,
     record: Record = False,
 ) -> None:
-    """Count statements, requests and processor time of a resync."""
+    """Count the statements, API requests and CPU time of a resync."""
     with Installation.open() as installation:
         endpoint, estate = installation.endpoint, Estate(installation)
         estate.tenant.provider(USER, budget=None, resyncInterval=f"{interval}s")

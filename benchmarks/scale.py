@@ -1,8 +1,8 @@
-"""How much faster replicas make a domain, and how much of an account's budget they use together.
+"""Speedup from controller replicas, and their combined use of an account's rate limit.
 
-A backlog of new resources is worked off by one, two and three members of the schema domain. A statement takes 500 ms on
-average and a member has few in flight, so that the machine's processors are not the limit. Then a budget is set that is
-less than the three want, while the account domain wants a little of it, too.
+One, two and three replicas of the schema controller work through a backlog of new resources. Statements take 500 ms on
+average and each replica has few in flight, so CPU is not the limit. Then the rate limit is set below the demand of the
+three, while the account controller also uses a little of it.
 """
 
 from __future__ import annotations
@@ -29,18 +29,19 @@ from tests.integration.controllers.tenant import AMPLE, Tenant
 STATEMENT_SECONDS = 0.5
 REPLICAS = (1, 2, 3)
 WARM_UP = 5
-"""Seconds for a new member's log-in and first looks."""
+"""Time for a new replica's login and first observations."""
 SHARING = 20
-"""Seconds for shares of a budget to follow demand: some renewals of the Leases."""
+"""Time for rate shares to adjust to demand, which takes several Lease renewals."""
 
 
 @dataclass(frozen=True)
 class Window:
-    """What the endpoint has received in a stretch of time.
+    """Rates measured over one time window.
 
     Attributes:
-        creates: a second; `statements` likewise.
-        busy: part of the time of all the machine's processors.
+        creates: CREATE statements per second.
+        statements: All statements per second.
+        cpu_utilization: Busy fraction of all the machine's CPUs.
     """
 
     creates: float
@@ -49,7 +50,7 @@ class Window:
 
 
 def _ticks() -> tuple[int, int]:
-    """Idle and all time of the machine's processors (proc_stat(5))."""
+    """Return the idle and total ticks of all CPUs (proc_stat(5))."""
     ticks = [int(each) for each in Path("/proc/stat").read_text().split()[1:9]]
     return ticks[3] + ticks[4], sum(ticks)
 
@@ -64,7 +65,7 @@ def _window(endpoint: Endpoint, seconds: float, *, after: float) -> Window:
 
 
 def _trickle(tenant: Tenant, ended: Event) -> None:
-    """Give the account domain a role to create every other second."""
+    """Apply a new role every two seconds, as a light load for the account controller."""
     for number in itertools.count():
         tenant.apply("AccountRole", f"r{number}", spec={"name": f"R{number}"})
         if ended.wait(2):
@@ -79,20 +80,20 @@ def run(
     schemas: int = 256,
     record: Record = False,
 ) -> None:
-    """Measure creates a second by the number of replicas, and the use of a budget."""
+    """Measure creates per second by number of replicas, and the utilization of a rate limit."""
     budget = math.ceil(2 * workers / STATEMENT_SECONDS)
     with Installation.open(f"--workers={workers}") as installation:
         endpoint, estate = installation.endpoint, Estate(installation)
         estate.seed(0, schemas)
         estate.declare(estate.items("new", backlog, [SEQUENCE]))
-        # Spread, or the workers would move in step, and a window would catch a whole round more or less.
+        # Without jitter the workers run in lockstep, and a window may gain or lose a whole batch.
         endpoint.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, distribution="uniform", spread=0.2)
         members, windows, held = [], [], []
         for _ in REPLICAS:
             members.append(installation.member())
             held.append("/".join(map(str, settled(members))))
             windows.append(_window(endpoint, seconds, after=WARM_UP))
-        # With a burst of one second's worth, next to nothing that was saved before counts for the window.
+        # A burst of one second keeps previously saved tokens from distorting the window.
         estate.tenant.provider(USER, budget=AMPLE | {"perAccount": {"rate": budget, "burst": budget}})
         ended = Event()
         with ThreadPoolExecutor() as threads:

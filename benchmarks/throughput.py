@@ -1,10 +1,12 @@
-"""How much of an account's budget is used while there is always something to send, and what accounts that don't answer
-cost the others. Snowflake, which is the endpoint, answers each statement after 50 ms.
+"""Rate limit utilization under constant demand, and isolation from unresponsive accounts.
 
-In the first part, two processes do nothing but send: both want all, or one of them wants little. They share the budget
-by their Leases in a real API server; the endpoint's journal tells what was sent. In the second
-part, the account controller has twenty ProviderConfigs; the time from a change of a warehouse to its being ready is
-measured at one of them, before and while the other nineteen hang.
+The emulator delays each statement by 50 ms.
+
+In the first part, two processes only send statements. Either both send as fast as allowed, or one has low demand. They
+share the rate limit through Leases in a real API server, and the emulator's journal provides the counts.
+
+In the second part, the account controller has twenty ProviderConfigs. The time from a warehouse change to Ready is
+measured for one of them, before and while the other nineteen hang.
 """
 
 from __future__ import annotations
@@ -44,19 +46,19 @@ from tests.integration.controllers.tenant import API, Tenant
 
 LATENCY = 0.05
 BUDGET = 40
-"""Statements a second that the account is to get; few enough for a machine that is busy."""
+"""Rate limit of the account in statements per second. Low enough for a busy machine."""
 SETTLING = 10.0
-"""Seconds until shares have followed demand: several renewals of the Leases."""
+"""Time for rate shares to adjust to demand, which takes several Lease renewals."""
 MEASURED = 20.0
 
 SITUATIONS: dict[str, tuple[int | None, ...]] = {"two that want all": (None, None), "one that wants little": (None, 4)}
-"""Statements a second that each process wants; None for as many as it may."""
+"""Statements per second of each sender. None means as many as the rate limit allows."""
 
 SENDERS = ("sender-0", "sender-1")
 
 HANGING = 19
 WAREHOUSES = 10
-"""Of each provider that hangs."""
+"""Number of warehouses per hanging provider."""
 CHANGES = 31
 WAREHOUSE = KINDS["Warehouse"].resource.path
 
@@ -64,7 +66,7 @@ TARGETS = {"share_of_budget": ">= 0.95", "twentieth_provider_p50_ratio": "<= 1.2
 
 
 class Site:
-    """An API server with the chart's objects, and a Snowflake that takes its time."""
+    """An API server with the chart's objects, and an emulator with latency."""
 
     def __init__(self, stack: ExitStack) -> None:
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -74,11 +76,11 @@ class Site:
         stack.callback(self.endpoint.stop)
         self.endpoint.fault(".*", "delay", seconds=LATENCY, times=None)
 
-    # --- senders -----------------------------------------------------------------------------------------------------
+    # --- Senders ---
 
     @contextmanager
     def senders(self, rates: Sequence[int | None]) -> Iterator[list[float]]:
-        """Processes that send; in the end, the milliseconds for which their loops stood still."""
+        """Run the senders. On exit, the yielded list holds the longest loop stall of each, in milliseconds."""
         stalls: list[float] = []
         processes = [self._sender(name, rate) for name, rate in zip(SENDERS, rates, strict=True)]
         try:
@@ -108,7 +110,7 @@ class Site:
         return subprocess.Popen(command, stdout=subprocess.PIPE)
 
     def share(self, rates: Sequence[int | None]) -> tuple[float, float]:
-        """The part of the budget that is used, and the milliseconds for which a loop stood still at most."""
+        """Return the fraction of the rate limit that is used, and the longest loop stall in milliseconds."""
         with self.senders(rates) as stalls:
             before = self.endpoint.sequence
             until(lambda: all(self._sent(before, name) for name in SENDERS), 120, "statements to be sent")
@@ -119,14 +121,14 @@ class Site:
         return sent / (BUDGET * MEASURED), max(stalls)
 
     def _sent(self, sequence: int, by: str, begin: float = 0, end: float = math.inf) -> int:
-        """Statements whose query tag has a word in it, of a period in milliseconds since 1970."""
+        """Count the statements whose query tag contains `tag`, between two Unix times in milliseconds."""
         entries = self.endpoint.since(sequence)
         return sum(by in entry.query_tag and begin <= entry.time < end for entry in entries)
 
-    # --- providers ---------------------------------------------------------------------------------------------------
+    # --- Providers ---
 
     async def ratio(self) -> tuple[float, float]:
-        """Median seconds that a change takes, while everything answers and while nineteen providers hang."""
+        """Return the median seconds of a change, before and while nineteen providers hang."""
         controller = Controller(
             *(self.control_plane, "account", self.folder),
             f"--allowed-hosts={self.endpoint.host}:{self.endpoint.port}",
@@ -146,7 +148,7 @@ class Site:
         return before, during
 
     def _declare(self, tenant: Tenant) -> None:
-        """The providers, and warehouses of all of them."""
+        """Create the providers and their warehouses."""
         tenant.provide("ANNA", conftest.PASSWORD)
         silent = [f"silent{number}" for number in range(HANGING)]
         secret = {"secretRef": {"name": "default", "key": "password"}}
@@ -164,7 +166,7 @@ class Site:
         tenant.ready("warehouse", "well")
 
     def _touch(self, tenant: Tenant) -> None:
-        """Have all of them looked at again."""
+        """Request a reconcile of all warehouses."""
         tenant.kubectl("annotate", "warehouses", "--all", "--overwrite", "freehold.dev/reconcile-now=1")
         tenant.ready("warehouse", "well")
 
@@ -174,7 +176,7 @@ def _warehouse(resource: str, **spec: object) -> dict[str, object]:
 
 
 async def _change(kube: KubeClient, seconds: Sequence[int]) -> float:
-    """Change the warehouse of the provider that answers again and again; answers with the median time that it takes."""
+    """Change the healthy provider's warehouse repeatedly, and return the median seconds until it is Ready."""
     took = []
     for each in seconds:
         begun = time.monotonic()
@@ -209,7 +211,7 @@ def _print(shares: dict[str, float], medians: tuple[float, float], figures: dict
 def run(
     *, record: Annotated[bool, typer.Option("--record", help="Keep the figures in benchmarks/results.")] = False
 ) -> None:
-    """Measure, and print a table, and the figures as JSON in the last line. Takes some two minutes."""
+    """Run the benchmark, and print a table and a final line of JSON. Takes about two minutes."""
     console = Console()
     with ExitStack() as stack:
         site = Site(stack)

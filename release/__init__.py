@@ -1,4 +1,4 @@
-"""Release tools: the version, the files of a release, its bill of materials, and the compatibility check of CRDs."""
+"""Release tools: versioning, release artifacts, the bill of materials, and the CRD compatibility check."""
 
 from pathlib import Path
 

@@ -34,7 +34,7 @@ def check(root: Path) -> None:
     """Compare the CRDs of a checkout with its baseline.
 
     Raises:
-        SystemExit: there is no baseline, or an incompatible change is not accepted.
+        SystemExit: There is no baseline, or an incompatible change is not accepted.
     """
     if not any((root / BASELINE).glob("*.yaml")):
         raise SystemExit(f"{BASELINE}/ has no CRDs. Restore it, or write it from the current CRDs: {_REFRESH}")
@@ -52,7 +52,7 @@ def refresh_baseline(root: Path) -> None:
     shutil.rmtree(root / BASELINE, ignore_errors=True)
     (root / BASELINE).mkdir()
     for file in (root / CRDS).glob("*.yaml"):
-        # Flow style for the innermost collections and no wrapping: most fields take one line of a diff.
+        # With flow style for leaf collections and no wrapping, most fields take one line of a diff.
         text = yaml.safe_dump(_reduced(_load(file)), default_flow_style=None, width=math.inf, allow_unicode=True)
         (root / BASELINE / file.name).write_text(f"# Written by `{_REFRESH}`; never edited by hand.\n{text}")
     lines = (root / ACCEPTED).read_text().splitlines(keepends=True)

@@ -1,4 +1,4 @@
-"""`python -m release.dist`: the files of a release."""
+"""`python -m release.dist`: build the release artifacts."""
 
 import hashlib
 import shutil

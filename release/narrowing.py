@@ -1,7 +1,7 @@
-"""What a later CustomResourceDefinition refuses, prunes or reads otherwise than an earlier one did.
+"""Finds CRD changes that reject, prune or reinterpret previously valid resources.
 
-Whether one pattern or CEL rule admits all that another did can't be decided, so such a change is told, for a person to
-judge. Source: "Changing the API" of Kubernetes' SIG Architecture, on compatibility.
+It is not decidable whether a new pattern or CEL rule accepts everything that the old one did, so any such change is
+reported for review. Source: the compatibility rules in "Changing the API" by Kubernetes SIG Architecture.
 """
 
 import re
@@ -14,20 +14,20 @@ LOWER_BOUNDS = ("minimum", "minLength", "minItems", "minProperties")
 UPPER_BOUNDS = ("maximum", "maxLength", "maxItems", "maxProperties")
 
 FIXED = ("type", "default", "x-kubernetes-list-type", "x-kubernetes-list-map-keys", "x-kubernetes-map-type")
-"""Keywords that say what a value means, and how it is merged."""
+"""Keywords that define a value's meaning or merge behavior. They must not change."""
 
 RESTRICTIONS = (
     *("pattern", "format", "multipleOf", "exclusiveMinimum", "exclusiveMaximum"),
     *("allOf", "anyOf", "oneOf", "not"),
 )
-"""Keywords that may go, but neither come nor change."""
+"""Keywords that may be removed, but not added or changed."""
 
 LIBERTIES = ("nullable", "x-kubernetes-preserve-unknown-fields", "x-kubernetes-int-or-string")
-"""Keywords that may come, but not go."""
+"""Keywords that may be added, but not removed."""
 
 
 def of_definition(old: Document, new: Document | None) -> Iterator[str]:
-    """One line for each break, beginning with the kind; `new` is None where the definition is gone."""
+    """Yield one line per breaking change, starting with the kind. `new` is None if the CRD was removed."""
     before, kind = old["spec"], old["spec"]["names"]["kind"]
     if new is None:
         yield f"{kind}: removed"
@@ -48,7 +48,7 @@ def of_definition(old: Document, new: Document | None) -> Iterator[str]:
 
 
 def of_schema(old: Document, new: Document, path: str) -> Iterator[str]:
-    """One line for each break in a schema and those within it, beginning with the field's path."""
+    """Yield one line per breaking change in a schema and its subschemas, starting with the field path."""
     yield from (f"{path}: {each}" for each in (*_keywords(old, new), *_bounds(old, new), *_rules(old, new)))
     parts = _parts(new)
     for step, schema in _parts(old).items():
@@ -78,7 +78,7 @@ def _bounds(old: Document, new: Document) -> Iterator[str]:
 
 
 def _rules(old: Document, new: Document) -> Iterator[str]:
-    """Rules that are new; one that speaks of a new field is taken to be about that, which no older resource has."""
+    """Yield new CEL rules. A rule that mentions a new field is assumed not to affect existing resources."""
     known = {each["rule"] for each in old.get("x-kubernetes-validations", ())}
     for each in new.get("x-kubernetes-validations", ()):
         if each["rule"] not in known and set(_added(old, new)).isdisjoint(re.findall(r"\.\??(\w+)", each["rule"])):
@@ -86,7 +86,7 @@ def _rules(old: Document, new: Document) -> Iterator[str]:
 
 
 def _added(old: Document, new: Document) -> Iterator[str]:
-    """Names of new fields, at any depth."""
+    """Yield the names of new fields at any depth."""
     parts = _parts(old)
     for step, schema in _parts(new).items():
         yield from _added(parts[step], schema) if step in parts else (step.removeprefix("."),)

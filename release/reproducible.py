@@ -12,7 +12,7 @@ _NOT_COPIED = shutil.ignore_patterns(".*", "__pycache__", "dist", "site")
 
 
 def check() -> None:
-    """The second build has no layer of the first one but the base, and its sources have other times and modes."""
+    """Compare two builds that share only the base layer, from sources with different times and modes."""
     with tempfile.TemporaryDirectory(prefix="freehold-copy-") as folder:
         copy = Path(folder)
         shutil.copytree(REPOSITORY, copy, symlinks=True, ignore=_NOT_COPIED, copy_function=_copy, dirs_exist_ok=True)

@@ -1,7 +1,7 @@
-"""Prints the software bill of materials of an image, as CycloneDX 1.6: `python sbom.py DISTRIBUTION`.
+"""`python sbom.py DISTRIBUTION`: print an image's software bill of materials as CycloneDX 1.6.
 
-Run while the image is built, with the image's own interpreter and nothing but the standard library. It has neither time
-nor serial number, so that the same image has the same bill.
+Runs during the image build, with the image's interpreter and only the standard library. The output has no timestamp or
+serial number, so it is reproducible.
 """
 
 import json
@@ -18,7 +18,7 @@ Component = dict[str, object]
 
 
 def bill(application: str) -> dict[str, object]:
-    """The interpreter, its distributions and the system's packages; `application` is the distribution at the top."""
+    """List the interpreter, Python distributions and system packages. `application` is the top-level distribution."""
     interpreter = _component("generic", "python", platform.python_version()) | {"type": "platform"}
     libraries = [_distribution(each) for each in metadata.distributions() if each.name != application]
     return {

@@ -1,4 +1,4 @@
-"""`python -m release.version [--check]`: the version is set in shared/pyproject.toml, and copied from there."""
+"""`python -m release.version [--check]`: copy the version from shared/pyproject.toml to the other files."""
 
 import re
 import tomllib
@@ -22,11 +22,11 @@ COPIES = {
     "devstack/pyproject.toml": _IN_PROJECT,
     "webhook/pyproject.toml": _IN_PROJECT,
 }
-"""Files whose formats can't refer to it, and how it is found in them: the group is what stands before it."""
+"""Files that repeat the version, and a pattern for each. The first group is the text before the version."""
 
 
 def current(root: Path = REPOSITORY) -> str:
-    """The version of a checkout."""
+    """Return the version of a checkout."""
     return str(tomllib.loads((root / SOURCE).read_text())["project"]["version"])
 
 

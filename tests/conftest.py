@@ -15,14 +15,14 @@ from xdist.remote import Producer
 from freehold_devstack.gomodule import GoModule
 from tests.harness.scheduling import LongestFirst
 
-# The machines that run the tests are shared: how long an example takes tells of their other users.
+# No deadline: on a shared machine, an example's duration depends on other load.
 hypothesis.settings.register_profile("freehold", deadline=None)
 hypothesis.settings.load_profile("freehold")
 
-# With the default of 700 allocations, a tenth of the CPU time goes to garbage collection.
+# With the default of 700 allocations, garbage collection takes a tenth of the CPU time.
 gc.set_threshold(50_000)
 
-# Snowflake's driver imports numpy, whose idle threads cost each process that tests start a tenth of its start-up time.
+# Snowflake's driver imports numpy, whose idle threads add a tenth to the startup time of each subprocess.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 
@@ -42,7 +42,7 @@ WITH_GO = Path(__file__).with_name("chaos_postgres")
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
-    """Fail a test without the marker `go` if it or one of its fixtures needs Go, even where the build is cached."""
+    """Fail a test without the marker `go` if it or one of its fixtures needs Go, even if the build is cached."""
 
     def refuse(module: GoModule) -> NoReturn:
         pytest.fail(

@@ -1,1 +1,1 @@
-"""What benchmarks have in common."""
+"""Code shared by the benchmarks."""

@@ -1,4 +1,4 @@
-"""The course of a controller's process: what it has done and used, moment by moment."""
+"""Samples of a controller's progress and resource usage over time."""
 
 from __future__ import annotations
 
@@ -13,13 +13,12 @@ from tests.harness.endpoint import Endpoint
 
 @dataclass(frozen=True, slots=True)
 class Moment:
-    """How it was at one moment.
+    """One sample of a controller process.
 
     Attributes:
-        seconds: since the process was started.
-        reconciles: that it had ended.
-        statements: that the endpoint had received since then, log-ins included.
-        usage: of the process.
+        seconds: Time since the process started.
+        reconciles: Completed reconciles.
+        statements: Statements that the emulator has received since the start, including logins.
     """
 
     seconds: float
@@ -29,11 +28,7 @@ class Moment:
 
 
 class Course:
-    """Follows a process that was started just now.
-
-    Attributes:
-        moments: all so far.
-    """
+    """Samples a process that has just started."""
 
     def __init__(self, pid: int, reconciles: Callable[[], float], endpoint: Endpoint) -> None:
         self._begun, self._sequence = time.monotonic(), endpoint.sequence
@@ -41,12 +36,12 @@ class Course:
         self.moments: list[Moment] = []
 
     def until(self, reconciles: float, every: float = 1.0) -> Moment:
-        """The first moment with so many reconciles, looking every so many seconds."""
+        """Sample every `interval` seconds, and return the first point with at least `reconciles`."""
         wait(lambda: self.now().reconciles >= reconciles, f"{reconciles:,.0f} reconciles", every)
         return self.moments[-1]
 
     def now(self) -> Moment:
-        """Look once."""
+        """Record and return a new point."""
         done, sent = self._reconciles(), self._endpoint.sequence - self._sequence
         self.moments.append(Moment(time.monotonic() - self._begun, done, sent, Usage.of(self._pid)))
         return self.moments[-1]

@@ -1,8 +1,8 @@
-"""Many resources that are in sync, in seconds.
+"""Fast seeding of many resources that are in sync.
 
-Freehold itself creates one original of each kind, from the kind's sample. The others are copies under other names: the
-original's CREATE is sent again, and its resource and claim are put into etcd with all that they have there, managed
-fields included. `require_untouched` proves that a controller has taken them for its own work.
+Freehold creates one template resource per kind from the kind's sample. All others are renamed copies: the template's
+CREATE is replayed, and its resource and claim are written directly to etcd, including managed fields.
+`require_no_writes` verifies that a controller accepts the copies as its own.
 """
 
 from __future__ import annotations
@@ -34,27 +34,26 @@ from tests.harness.controllers import Controller
 from tests.harness.etcd import Etcd, key
 
 MIX = tuple(KINDS[name] for name in ("Table", "View", "Sequence", "FileFormat", "Tag"))
-"""In equal parts. All are the schema controller's, so that one process bears them all."""
+"""Kinds that are seeded, in equal parts. All belong to the schema controller, so one process has the whole load."""
 
 PER_SCHEMA = 500
 NAMESPACE = "bench"
 DATABASE = "sales"
 ORIGINAL = "original"
-"""Name of the originals, before their kind."""
+"""Name prefix of the template resources; the kind follows."""
 HOME = "homeschema"
-"""The schema of the originals, and itself the original of schemas."""
+"""Schema that contains the templates. It is also the template for schemas."""
 
 _SAMPLES = Path(__file__).parents[2] / "docs/samples"
 
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """A resource. Names are those in Kubernetes; in Snowflake they are in upper case.
+    """A resource of the dataset. Names are Kubernetes names; the names in Snowflake are in upper case.
 
     Attributes:
-        kind: of the mix, or Schema.
-        name: its own.
-        schema: the one that it is in, or that it is.
+        kind: One of SEEDED_KINDS, or Schema.
+        schema: The containing schema. For a Schema, its own name.
     """
 
     kind: Kind
@@ -67,7 +66,7 @@ class Item:
         return self.kind.target(tuple(map(str.upper, parts)))
 
     def manifest(self, namespace: str = NAMESPACE) -> dict[str, Any]:
-        """The kind's sample under this name, as `kubectl apply` sends it."""
+        """Return the kind's sample with this name, as `kubectl apply` would send it."""
         sample = _sample(self.kind.name)
         parents = {"databaseRef": DATABASE, "schemaRef": self.schema}
         spec = sample["spec"] | {"name": self.name.upper()}
@@ -84,12 +83,12 @@ def _sample(kind: str) -> dict[str, Any]:
 
 @dataclass(frozen=True, slots=True)
 class Original:
-    """What Freehold has made of a resource.
+    """A resource that Freehold has reconciled, from which copies are derived.
 
     Attributes:
-        item: the resource.
-        create: the statement.
-        resource: its JSON in etcd; `claim` likewise.
+        create: The CREATE statement that Freehold sent.
+        resource: JSON of the resource in etcd.
+        claim: JSON of its claim in etcd.
     """
 
     item: Item
@@ -98,13 +97,13 @@ class Original:
     claim: str
 
     def renamed(self, text: str, item: Item) -> str:
-        """A text with another's names."""
+        """Replace the template's name and schema in `text` with those of `item`."""
         for old, new in ((self.item.name, item.name), (HOME, item.schema)):
             text = text.replace(old, new).replace(old.upper(), new.upper())
         return text
 
     def copy(self, item: Item, created_on: datetime) -> Iterator[tuple[str, str]]:
-        """Keys and values in etcd of another resource and its claim."""
+        """Yield the etcd keys and values of a copy and its claim."""
         resource, claim = (orjson.loads(self.renamed(each, item)) for each in (self.resource, self.claim))
         resource["metadata"]["uid"] = claim["spec"]["holder"]["uid"] = str(uuid.uuid4())
         resource["status"]["showOutput"]["created_on"] = str(created_on)
@@ -118,14 +117,13 @@ class Original:
 
 
 class Estate:
-    """A tenant's database. No schema controller runs once it is set up.
+    """A tenant's database and its resources. No schema controller is running after setup.
 
     Attributes:
-        tenant: its namespace.
-        originals: by kind.
-        schemas: their names.
-        size: resources of the schema domain that are in sync, schemas and originals included.
-        stored_bytes: of the copies and their claims in etcd.
+        templates: Template resources by kind.
+        schemas: Names of the schemas.
+        size: Number of the schema controller's resources that are in sync, including schemas and templates.
+        stored_bytes: Size of the copies and their claims in etcd.
     """
 
     def __init__(self, installation: Installation) -> None:
@@ -144,31 +142,31 @@ class Estate:
         self.stored_bytes = 0
 
     def seed(self, resources: int, schemas: int | None = None) -> None:
-        """Add resources of the mix that are in sync, in new schemas: by default one for every 500. Once only."""
+        """Add resources that are in sync, in new schemas (by default one per 500 resources). Call only once."""
         self.schemas = [f"s{number}" for number in range(schemas or math.ceil(resources / PER_SCHEMA))]
         with progress.task(f"{resources:,} resources in {len(self.schemas)} schemas"):
             self._copy([Item(SCHEMA, name, name) for name in self.schemas])
             self._copy(self.items("synced", resources))
 
     def items(self, prefix: str, count: int, kinds: Sequence[Kind] = MIX) -> list[Item]:
-        """Resources that are spread evenly over kinds and schemas."""
+        """Return items that are spread evenly over kinds and schemas."""
         return [
             Item(kinds[n % len(kinds)], f"{prefix}{n}", self.schemas[n // len(kinds) % len(self.schemas)])
             for n in range(count)
         ]
 
     def declare(self, items: Iterable[Item]) -> None:
-        """Apply new resources, and leave the rest to the controllers."""
+        """Create new resources without waiting for the controllers."""
         asyncio.run(self.declaring(items))
 
     async def declaring(self, items: Iterable[Item], namespace: str = NAMESPACE) -> None:
-        """The same in a running loop: one after the other, as kubectl does it."""
+        """Create new resources sequentially, as kubectl does."""
         async with KubeClient.from_kubeconfig(self._control_plane.kubeconfig) as kube:
             for item in items:
                 await kube.create(item.kind.resource.path, item.manifest(namespace), namespace)
 
     def forget(self, prefix: str) -> None:
-        """Remove the resources whose names begin so; their objects stay."""
+        """Delete resources from etcd by name prefix. Their objects remain in Snowflake."""
         for kind in MIX:
             self._etcd.delete(key(kind.resource.path, NAMESPACE, prefix))
 
@@ -192,7 +190,7 @@ class Estate:
         self._etcd.put(values)
         self.size += len(items)
         self.stored_bytes += sum(map(len, values.values()))
-        # Version 0 is answered from the API server's cache, which has yet to read all this.
+        # resourceVersion=0 reads from the API server's watch cache, which must catch up first.
         last = [
             f"{build_url(each.kind.resource.path, NAMESPACE, each.name)}?resourceVersion=0"
             for each in items[-len(MIX) :]
@@ -201,10 +199,10 @@ class Estate:
 
 
 def require_untouched(controller: Controller) -> None:
-    """Check that a controller has found nothing to tell or mend in the copies.
+    """Check that a controller has written neither to the seeded resources nor to their claims.
 
     Raises:
-        RuntimeError: it has, so the figures would be of something else.
+        RuntimeError: The copies were not in sync, so the measurement is invalid.
     """
     for path in (CLAIM.path, *(kind.resource.path for kind in MIX)):
         sent = partial(total, controller.metrics, "freehold_kubernetes_requests_total", resource=path.plural)

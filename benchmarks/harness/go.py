@@ -1,4 +1,4 @@
-"""Programs in Go that Freehold is compared with, built with the go.mod of the devstack's control plane."""
+"""Builds the Go baselines with the go.mod of the devstack's control plane."""
 
 from __future__ import annotations
 
@@ -9,10 +9,12 @@ from freehold_devstack.gomodule import FOLDER, GoModule
 
 
 def built(name: str) -> Path:
-    """The program of a folder of benchmarks/, from the cache; Go has compiled most of it for the control plane.
+    """Return the cached program for a folder of benchmarks/, building it if necessary.
+
+    The build shares most compiled packages with the control plane.
 
     Raises:
-        BuildError: the build failed.
+        BuildError: The build failed.
     """
     folder = Path(__file__).parents[1] / name
     sources = sorted(folder.glob("*.go"))
@@ -21,7 +23,7 @@ def built(name: str) -> Path:
         title=f"{name} on controller-runtime",
         main="sigs.k8s.io/controller-runtime",
         packages=tuple(map(str, sources)),
-        # Part of the key in the cache, which otherwise knows the module's own folder alone.
+        # Adds the sources to the cache key, which otherwise covers only the module's folder.
         variables=(("main.sources", cache.key(folder)),),
     )
     return module.ensure(lambda _: None) / sources[0].stem

@@ -1,4 +1,4 @@
-"""Freehold as processes, with the chart's permissions, between a real API server and the Snowflake endpoint."""
+"""Freehold's controllers as processes, with the chart's RBAC, a real API server and the emulator."""
 
 from __future__ import annotations
 
@@ -22,18 +22,16 @@ USER = "ANNA"
 ROLE = "FREEHOLD"
 
 PATIENCE = 1800.0
-"""Seconds after which a benchmark stops waiting for anything."""
+"""Timeout of every wait."""
 
 
 class Installation:
-    """The account controller, and as many members of the schema domain as a benchmark starts.
+    """The account controller, and any replicas of the schema controller that a benchmark starts.
 
     Attributes:
-        folder: for logs and certificates.
-        control_plane: the API server.
-        endpoint: Snowflake.
-        account: the account controller.
-        identities: of all that were started.
+        folder: Holds logs and certificates.
+        account: The account controller.
+        identities: The identity of each controller that was started.
     """
 
     def __init__(self, stack: ExitStack, *options: str) -> None:
@@ -41,7 +39,7 @@ class Installation:
         self.identities: dict[Controller, str] = {}
         self.folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.control_plane = stack.enter_context(ControlPlane(from_source=True))
-        # On a cluster they have processors of their own; nothing here needs them.
+        # Unused here, and they would compete with the controllers for CPU.
         for component in ("cert-manager", "kube-controller-manager"):
             self.control_plane.stop_component(component)
         install_without_pods(self.control_plane)
@@ -53,16 +51,16 @@ class Installation:
     @classmethod
     @contextmanager
     def open(cls, *options: str) -> Iterator[Installation]:
-        """Start one, and end all its processes afterwards.
+        """Start an installation, and stop all its processes on exit.
 
         Args:
-            options: of every controller's command line.
+            options: Command-line options for every controller.
         """
         with ExitStack() as stack:
             yield cls(stack, *options)
 
     def member(self, *options: str, domain: str = "schema", made_by: type[Controller] = Controller) -> Controller:
-        """Start a controller with further options, without waiting for it."""
+        """Start a controller with extra options, without waiting for readiness."""
         identity = f"{domain}-{len(self.identities)}"
         controller = made_by(
             self.control_plane, domain, self.folder, f"--identity={identity}", *self._options, *options
@@ -73,7 +71,7 @@ class Installation:
         return controller
 
     def tenant(self, namespace: str) -> Tenant:
-        """A new namespace with a verified ProviderConfig, whose budget holds nothing up."""
+        """Create a namespace with a verified ProviderConfig whose rate limit is never reached."""
         self.control_plane.kubectl("create", "namespace", namespace)
         tenant = Tenant(self.control_plane, self.endpoint, namespace)
         tenant.provide(USER, PASSWORD)
@@ -83,10 +81,10 @@ class Installation:
 
 
 def wait(condition: Callable[[], bool], what: str, every: float = 0.5) -> None:
-    """Wait for a condition, asking at a steady pace (in seconds), since the answers cost what is being measured.
+    """Poll a condition every `interval` seconds. The rate is fixed because polling loads the measured processes.
 
     Raises:
-        TimeoutError: it didn't come.
+        TimeoutError: The condition did not hold within TIMEOUT_SECONDS.
     """
     deadline = time.monotonic() + PATIENCE
     while not condition():
@@ -96,7 +94,7 @@ def wait(condition: Callable[[], bool], what: str, every: float = 0.5) -> None:
 
 
 def total(metrics: Callable[[], str], name: str, **labels: str) -> float:
-    """The sum of a metric's series with these labels; 0 while the process doesn't answer yet."""
+    """Return the sum of a metric's series with these labels, or 0 if the process does not respond yet."""
     try:
         lines = [line for line in metrics().splitlines() if line.startswith((f"{name}{{", f"{name} "))]
     except OSError:
@@ -106,12 +104,12 @@ def total(metrics: Callable[[], str], name: str, **labels: str) -> float:
 
 
 def reconciled(controller: Controller) -> float:
-    """Reconciles of a process that have come to their end."""
+    """Return the number of reconciles that a controller has completed."""
     return total(controller.metrics, "freehold_reconciles_total", result="done")
 
 
 def settled(members: Sequence[Controller]) -> list[int]:
-    """Wait until members have divided all partitions evenly; returns how many each holds."""
+    """Wait until the shards are balanced, and return how many each replica owns."""
 
     def held() -> list[int]:
         return [int(total(each.metrics, "freehold_partitions")) for each in members]

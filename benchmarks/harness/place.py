@@ -1,6 +1,6 @@
-"""An API server with a webhook in front of it, and as many warehouses and claims as a benchmark wants.
+"""An API server with Freehold's webhook and a configurable number of warehouses and claims.
 
-Reviews go straight to the handlers over connections that stay open, as an API server sends them.
+Reviews are sent directly to the webhooks over persistent connections, as an API server sends them.
 """
 
 from __future__ import annotations
@@ -34,31 +34,31 @@ from tests.harness.chart import install_without_pods
 from tests.integration.webhook.harness import Account, Site, eventually, manifest
 
 SEEDERS = 32
-"""Objects that are stored at a time."""
+"""Number of objects that are created concurrently."""
 
 NAMESPACE = "benchmark"
-"""Of the stored objects; the API server asks no webhook about it."""
+"""Namespace of the stored objects. The API server calls no webhook for it."""
 HASH_LABEL = "benchmark.freehold.dev/name-hash"
-"""What a webhook that lists does so by."""
+"""Label by which the baseline webhook lists objects."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-"""Stored objects are as large as real ones: with this, and with the managedFields that the API server adds."""
+"""With this annotation and the API server's managedFields, stored objects have a realistic size."""
 
 _PATH = WAREHOUSE.resource.path
 _PLURALS = frozenset(resource.path.plural for resource in RESOURCES)
 
 
 class Handler:
-    """An admission webhook as an API server calls it."""
+    """Client that calls an admission webhook as an API server does."""
 
     def __init__(self, http: aiohttp.ClientSession, url: str) -> None:
         self._http = http
         self._url = url
 
     async def admits(self, review: bytes) -> bool:
-        """Whether it admits a request.
+        """Return whether the webhook admits a request.
 
         Raises:
-            RuntimeError: it answers with reservations, so the figures would be of something else.
+            RuntimeError: The response has warnings, so the measurement is invalid.
         """
         headers = {"Content-Type": "application/json"}
         async with self._http.post(self._url, data=review, headers=headers) as http:
@@ -68,19 +68,14 @@ class Handler:
         return bool(answer["allowed"])
 
     async def answers(self) -> bool:
-        """Whether there is somebody who answers."""
+        """Return whether the webhook accepts connections."""
         with suppress(aiohttp.ClientConnectionError):
             async with self._http.get(self._url):
                 return True
         return False
 
     async def seconds(self, reviews: Iterable[bytes], *, at_once: int = 1) -> list[float]:
-        """How long each of these takes; all must be admitted.
-
-        Args:
-            reviews: in the order of asking.
-            at_once: how many are asked about at a time.
-        """
+        """Send reviews in order, and return their latencies in seconds. All must be admitted."""
         waiting, times = iter(reviews), list[float]()
 
         async def ask() -> None:
@@ -95,13 +90,12 @@ class Handler:
 
 
 class Place:
-    """An API server with a webhook, and as many warehouses and claims as are wanted.
+    """An API server with Freehold's webhook, and stored warehouses and claims.
 
     Attributes:
-        control_plane: the API server.
-        webhook: the process.
-        ours: the webhook, to be asked.
-        http: connections to it, and to others with the same certificate.
+        webhook: The webhook process.
+        client: Client for the webhook.
+        http: Session that trusts the webhook's certificate, which the baseline also uses.
     """
 
     def __init__(
@@ -119,11 +113,11 @@ class Place:
     @classmethod
     @asynccontextmanager
     async def open(cls, control_plane: ControlPlane, folder: Path) -> AsyncIterator[Place]:
-        """Install what the webhook needs, start it, and verify an account.
+        """Install and start the webhook, and verify an account.
 
         Args:
-            control_plane: a new one.
-            folder: for the webhook's certificate and log.
+            control_plane: A new control plane.
+            folder: Holds the webhook's certificate and log.
         """
         install_without_pods(control_plane)
         control_plane.kubectl("create", "namespace", NAMESPACE)
@@ -142,7 +136,7 @@ class Place:
             yield cls(control_plane, kube, account, http)
 
     async def grow(self, size: int, progress: Progress) -> None:
-        """Store more warehouses with their claims."""
+        """Create warehouses and their claims until there are `size` of each."""
         numbers = iter(progress.track(range(self._size, size), description=f"{size:,} objects and claims"))
         self._size = size
         async with self._account.site.as_component("webhook") as kube:
@@ -157,7 +151,7 @@ class Place:
 
     @asynccontextmanager
     async def created(self, count: int) -> AsyncIterator[list[bytes]]:
-        """Reviews of the creation of warehouses that there aren't; the claims they may end in are removed."""
+        """Yield CREATE reviews for new warehouses, and delete any resulting claims afterwards."""
         bodies = [self._warehouse(f"new-{next(self._serial)}") for _ in range(count)]
         yield [_review("CREATE", body) for body in bodies]
         for body in bodies:
@@ -165,17 +159,17 @@ class Place:
                 await self._kube.delete(CLAIM.path, self._claim(Object(body)).name)
 
     def taken(self) -> bytes:
-        """A review of the creation of one whose name in Snowflake another one has."""
+        """Return a CREATE review for a warehouse whose name in Snowflake is already claimed."""
         body = self._warehouse("stored-0")
         return _review("CREATE", {**body, "metadata": {**body["metadata"], "name": "second"}})
 
     async def updated(self) -> bytes:
-        """A review of a change to what is stored that leaves its identity."""
+        """Return an UPDATE review that does not change the warehouse's identity."""
         old = (await self._kube.get(_PATH, "stored-0", NAMESPACE)).raw
         return _review("UPDATE", {**old, "spec": {**old["spec"], "autoSuspend": 120}}, old)
 
     def requests(self) -> int:
-        """What the API server was asked about Freehold's resources so far; watches don't count."""
+        """Return the number of API requests for Freehold's resources so far, excluding watches."""
         counted = requests(self.control_plane, _PLURALS)
         return counted.total() - counted["WATCH"]
 
@@ -202,7 +196,7 @@ class Place:
 
 
 def _review(operation: str, new: Mapping[str, Any], old: Mapping[str, Any] | None = None) -> bytes:
-    """An AdmissionReview as an API server sends it."""
+    """Return a serialized AdmissionReview."""
     request = {
         "uid": "7d0c1a5e-0f5b-4a1c-9a56-0f6f0c1b2a3d",
         "kind": {"group": _PATH.group, "version": _PATH.version, "kind": _PATH.kind},

@@ -1,4 +1,4 @@
-"""How a benchmark ends: a table, a plot, and its figures as JSON in the last line."""
+"""Benchmark output: a table, a plot, and a final line of JSON."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from benchmarks.harness import results
 
 @dataclass(frozen=True, slots=True)
 class Goal:
-    """The bound that a figure is to keep.
+    """Bounds for a metric.
 
     Attributes:
-        figure: its name in the JSON.
+        metric: Its name in the JSON output.
     """
 
     figure: str
@@ -28,22 +28,17 @@ class Goal:
     most: float = math.inf
 
     def verdict(self, value: float) -> str:
-        """Whether a value meets it, in the markup of rich."""
+        """Return whether a value meets the goal, as rich markup."""
         word = "[green]met[/]" if self.least <= value <= self.most else "[bold red]MISSED[/]"
         bound = f"at most {self.most:g}" if math.isfinite(self.most) else f"at least {self.least:g}"
         return f"goal {word}: {self.figure} is {value:.3g}, and should be {bound}"
 
 
 class Report:
-    """Collects rows and panels."""
+    """Collects table rows and plot panels."""
 
     def __init__(self, benchmark: str, title: str, *columns: str) -> None:
-        """
-        Args:
-            benchmark: name of its module.
-            title: of table and plot.
-            columns: of the table.
-        """
+        """Create an empty report. `benchmark` is the name of the benchmark's module."""
         self._benchmark = benchmark
         self._columns = columns
         self._rows: list[dict[str, str]] = []
@@ -52,21 +47,24 @@ class Report:
         self._figure.suptitle(title)
 
     def row(self, *cells: str | float) -> None:
-        """Add a row; numbers get three digits, or all that they have before the point."""
+        """Add a row. Numbers are rounded to three significant digits, or to an integer from 100 up."""
         texts = [each if isinstance(each, str) else format(each, ",.0f" if each >= 100 else ".3g") for each in cells]
         self._table.add_row(*texts)
         self._rows.append(dict(zip(self._columns, texts, strict=False)))
 
     def panels(self, across: str, *upwards: str) -> list[Axes]:
-        """Panels side by side, by what their axes tell."""
+        """Add one panel per y-axis label, side by side."""
         return [
             self._figure.add_subplot(1, len(upwards), place, xlabel=across, ylabel=label)
             for place, label in enumerate(upwards, 1)
         ]
 
     def end(self, figures: Mapping[str, float], *goals: Goal, record: bool) -> None:
-        """Print and draw. Unless the run is recorded, its plot goes to results/latest, which is not kept. A goal that
-        is missed is told, and fails nothing: it may be the machine that has missed it."""
+        """Print the table and save the plot.
+
+        Without `record`, the plot is written to results/latest, which is not committed. A missed goal is reported but
+        does not fail the run, because the machine may be the cause.
+        """
         for panel in self._figure.axes:
             panel.set_ylim(bottom=0)
             panel.spines[["top", "right"]].set_visible(False)

@@ -1,4 +1,4 @@
-"""Results that are kept: when, where and how they were measured, and the figures."""
+"""Recorded benchmark results, with their date, machine and command."""
 
 from __future__ import annotations
 
@@ -20,15 +20,11 @@ Record = Annotated[bool, typer.Option("--record", help="Keep the figures in benc
 
 
 def record(benchmark: str, figures: Mapping[str, object], **details: object) -> Path:
-    """Write what a benchmark found, in place of what it found before.
+    """Overwrite the recorded result of a benchmark, and return the file.
 
     Args:
-        benchmark: name of its module.
-        figures: by name.
-        details: what else is kept.
-
-    Returns:
-        The file.
+        benchmark: Name of the benchmark's module.
+        details: Extra top-level entries.
     """
     result = {
         "date": datetime.now(UTC).date().isoformat(),
@@ -44,7 +40,7 @@ def record(benchmark: str, figures: Mapping[str, object], **details: object) -> 
 
 
 def _machine() -> str:
-    """Processors, memory, kernel and Python."""
+    """Describe the CPUs, memory, kernel and Python version."""
     model = re.search(r"^model name\s*: (.*)$", Path("/proc/cpuinfo").read_text(), re.MULTILINE)
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
     processors = f"{os.cpu_count()} x {model[1] if model else platform.machine()}"

@@ -1,5 +1,6 @@
-"""A member of an installation that does nothing but send statements to an account, as many as it may or so many a
-second. Its settings are JSON, the only argument; when it is asked to stop, it prints how long its loop stood still.
+"""A replica that only sends statements to an account, at a fixed rate or as fast as the rate limit allows.
+
+Its only argument is its settings as JSON. On SIGTERM it prints the longest event loop stall in milliseconds.
 """
 
 from __future__ import annotations
@@ -32,23 +33,21 @@ from freehold_controllers.runtime.work import Forget
 from freehold_controllers.sharing import RateLimitSharing
 
 IN_FLIGHT = 16
-"""Statements at a time of who sends as many as it may."""
+"""Concurrent statements of a sender without a fixed rate."""
 
 _UNLIMITED = RateLimit(rate=10_000, burst=10_000)
 _QUERY = sql.keywords("SHOW WAREHOUSES")
 
 
 class Sender(BaseModel, frozen=True):
-    """What to send, and where.
+    """Settings of a sender.
 
     Attributes:
-        name: of its Lease; part of every query tag.
-        namespace: of that.
-        kubeconfig: of the API server.
-        host: of the endpoint; `port`, `ca`, `account`, `user` and `password` likewise.
-        budget: of the account, in statements a second and at once.
-        rate: statements a second; None for as many as it may.
-        health_port: of the process.
+        name: Name of its Lease. Also part of every query tag.
+        namespace: Namespace of the Lease.
+        host: Host of the emulator. `port`, `ca`, `account`, `user` and `password` also refer to the emulator.
+        budget: Rate limit of the account, used as both statements per second and burst.
+        rate: Statements per second, or None for as many as the rate limit allows.
     """
 
     name: str
@@ -84,10 +83,10 @@ class Sender(BaseModel, frozen=True):
 
 
 class Stalls:
-    """How long a loop is kept by what runs in it: processor time alone, for on a busy machine others have the rest.
+    """Measures event loop stalls in CPU time, so that other load on the machine does not count.
 
     Attributes:
-        longest: seconds.
+        longest: The longest stall, in seconds.
     """
 
     def __init__(self) -> None:
@@ -125,7 +124,7 @@ async def _nothing(*_: object) -> Forget:
 
 
 async def main(sender: Sender) -> None:
-    """Send until SIGTERM."""
+    """Send statements until SIGTERM."""
     sharing, stalls = RateLimitSharing(), Stalls()
     process_settings = ManagerSettings(
         name=sender.name,

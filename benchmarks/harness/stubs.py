@@ -1,4 +1,4 @@
-"""The schema controller with 90 declared kinds: those that there are, and again some of them under other names."""
+"""Runs the schema controller with 90 kinds: the real kinds, plus renamed copies of them."""
 
 from __future__ import annotations
 
@@ -24,6 +24,6 @@ def _stub(number: int, kind: Kind) -> Kind:
 STUBS = tuple(map(_stub, range(DECLARED - len(registry.KINDS)), cycle(registry.KINDS.values())))
 
 if __name__ == "__main__":
-    # Before the controller's modules take their own reference to it.
+    # Must run before the controller's modules import KINDS.
     registry.KINDS = {**registry.KINDS, **{kind.name: kind for kind in STUBS}}
     importlib.import_module("freehold_controllers.schema.main").schema_main()

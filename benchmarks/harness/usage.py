@@ -1,4 +1,4 @@
-"""Processor time and memory of a process, as the kernel counts them."""
+"""CPU time and memory of a process, read from /proc."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from pathlib import Path
 
 @dataclass(frozen=True)
 class Usage:
-    """What a process has used so far.
+    """Resource usage of a process.
 
     Attributes:
-        seconds: of processor time.
-        mib: resident memory now.
+        cpu_seconds: CPU time used so far.
+        mib: Current resident memory.
     """
 
     seconds: float

@@ -1,2 +1,1 @@
-"""The crash test: a real controller is killed at each of its requests, and the next one has to end where one that lives
-would have ended."""
+"""Crash test: kill a real controller at each request and check that its successor reaches the same final state."""

@@ -1,4 +1,4 @@
-"""`make chaos`: tell all stories of a shard, show what comes of them, and end with one line of JSON."""
+"""Entry point of `make chaos`. Runs the scenarios of one shard and ends with a one-line JSON summary."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def main(
     lanes: Annotated[int, typer.Option(help="Controllers side by side.")] = 3,
     only: Annotated[list[str] | None, typer.Option(help="Only the runs whose name begins so; may be repeated.")] = None,
 ) -> None:
-    """Kill a controller before and after each of its requests, and see where the next one ends."""
+    """Kill a controller before and after each of its requests, and check that its successor recovers."""
     end_on_sigterm()
     number, count = map(int, shard.split("/"))
     begun, whole = time.monotonic(), True
@@ -36,7 +36,7 @@ def main(
     def wanted(story: Story, death: Death) -> bool:
         return name(story, death).startswith(asked)
 
-    # A story whose name alone tells that none of its runs is asked for needs no recording either.
+    # A scenario whose name matches no requested prefix needs no baseline run.
     beginnings = tuple(each.partition(":")[0] for each in asked)
     told = [each for each in stories()[number - 1 :: count] if str(each).startswith(beginnings)]
     with task(f"crash test {shard}") as show:
@@ -52,13 +52,13 @@ def main(
         except KeyboardInterrupt:
             whole = False
             console.print("interrupted: what follows is what came of it until then")
-    Console(stderr=True, width=120).print(_table(run.tallies))  # in a log, 80 columns would cut the kinds' names
+    Console(stderr=True, width=120).print(_table(run.tallies))  # the default of 80 columns truncates kind names
     typer.echo(json.dumps(_summary(run.tallies, time.monotonic() - begun)))
     sys.exit(not whole or any(tally.violations for tally in run.tallies))
 
 
 def name(story: Story, death: Death | None) -> str:
-    """What a run is called."""
+    """Return the name of a run, as accepted by `--only`."""
     return f"{story}: {death or 'undisturbed'}"
 
 
@@ -79,7 +79,7 @@ def _progress(tallies: Sequence[Tally]) -> str:
 
 
 def _table(tallies: Sequence[Tally]) -> Table:
-    """Runs by kind and operation, all variants together."""
+    """Build a table of run counts by kind and operation, summed over all variants."""
     table = Table(
         "kind",
         *(each.name for each in OPERATIONS),

@@ -1,4 +1,4 @@
-"""What there is in the Snowflake account, as an administrator sees it."""
+"""Administrator access to the emulated Snowflake account."""
 
 from __future__ import annotations
 
@@ -13,29 +13,29 @@ from tests.chaos.samples import OTHERS, container
 from tests.harness.endpoint import Endpoint
 
 USER, ROLE = "ANNA", "FREEHOLD"
-"""Whom the controllers log in as."""
+"""User and role of the controllers."""
 
 BLIND_USER, BLIND_ROLE = "BERT", "SHORTSIGHTED"
-"""Whom they log in as where the role is not to see everything."""
+"""User and role of the controllers in runs where the role cannot see all objects."""
 
 STRANGER = "ACCOUNTADMIN"
-"""Role of whoever makes objects beside ours."""
+"""Role that creates and changes foreign objects."""
 
 STRANGERS = frozenset({"NotVisible", "OwnedByOther", "Replaced", "ResourceAlreadyExists"})
-"""Reasons that leave a stranger's object alone."""
+"""Condition reasons that report a foreign object, which Freehold must not change."""
 
 Row = Mapping[str, Any]
-"""Of SHOW, by column."""
+"""A SHOW row, keyed by column."""
 
 Parts = tuple[str, ...]
-"""An object's stored name, with what it lies in."""
+"""Parts of an object's fully qualified name in Snowflake."""
 
 
 async def send(endpoint: Endpoint, statement: str, role: str = STRANGER) -> list[dict[str, Any]]:
-    """Send a statement as somebody else.
+    """Execute a statement as another user.
 
     Raises:
-        RefusedError: it is refused.
+        RefusedError: The statement failed.
     """
     return await asyncio.to_thread(endpoint.sql, statement, role)
 
@@ -43,14 +43,11 @@ async def send(endpoint: Endpoint, statement: str, role: str = STRANGER) -> list
 async def rows(
     endpoint: Endpoint, kind: Kind, pattern: str, databases: Collection[str] | None = None
 ) -> dict[Parts, Row]:
-    """The rows of SHOW whose names match a pattern of LIKE, by name, without what changes by itself.
+    """Return the SHOW rows that match a LIKE pattern, keyed by name and without volatile columns.
 
     Args:
-        endpoint: Snowflake.
-        kind: of the objects.
-        pattern: of their names.
-        databases: where those that lie in databases are looked for; by default where runs may leave them, for
-            databases of other runs come and go.
+        databases: Databases to search for database-level kinds. Defaults to those where runs create such objects,
+            because other databases may be dropped concurrently.
     """
     found: dict[Parts, Row] = {}
     types = kind.shown_as or plural(kind.object_type)
@@ -63,7 +60,7 @@ async def rows(
 
 
 def _scopes(kind: Kind, databases: Collection[str] | None) -> list[tuple[str, Parts]]:
-    """Where objects of a kind are looked for, each with what SHOW doesn't print of it."""
+    """Return each IN clause to query, with the name parts that its SHOW rows omit."""
     if kind.level is not Scope.DATABASE:
         return [(" IN ACCOUNT" if kind.level is Scope.SCHEMA else "", ())]
     wanted = (container(kind)[0], OTHERS) if databases is None else databases

@@ -1,4 +1,4 @@
-"""One object and what is told of it: by the API server, by its claims and by Snowflake."""
+"""The object under test in one run, and its state in the API server, its claims and Snowflake."""
 
 from __future__ import annotations
 
@@ -22,21 +22,18 @@ from tests.chaos.world import World
 
 _MANAGER = "people"
 _OWN = frozenset({"created_on", "id", "resumed_on", "updated_on", "uuid"})
-"""Columns of SHOW that each object has a value of its own in."""
+"""SHOW columns whose values are unique to each object instance."""
 
 Rows = Mapping[Parts, Sequence[Row]]
 
 
 @dataclass(frozen=True)
 class Case:
-    """One object or slot, under names that no other run uses.
+    """One object or binding, with names that are unique to its run.
 
     Attributes:
-        world: API server and Snowflake.
-        lane: where.
-        specimen: what it is.
-        number: of the run.
-        blind: whether the role doesn't see everything.
+        number: Number of the run.
+        limited_role: True if the controller's role cannot see all objects.
     """
 
     world: World
@@ -47,12 +44,12 @@ class Case:
 
     @cached_property
     def token(self) -> str:
-        """What its names have in common."""
+        """Substring shared by all names of this run."""
         return gate.token(self.number)
 
     @property
     def role(self) -> str:
-        """Of the controller's session."""
+        """Role of the controller's session."""
         return BLIND_ROLE if self.blind else ROLE
 
     @cached_property
@@ -60,19 +57,19 @@ class Case:
         return self.specimen.parts(self.token)
 
     def name(self, resource: str) -> str:
-        """What one of its resources, a or b, is called."""
+        """Return the name of resource "a" or "b"."""
         return f"{self.token.lower()}-{resource}"
 
     def told(self, text: str) -> str:
-        """A text without what differs from run to run."""
+        """Replace the run's token and the lane's name with placeholders."""
         for own, common in ((self.token, "…"), (self.token.lower(), "…"), (self.lane.name, "here")):
             text = text.replace(own, common)
         return text
 
-    # --- what people do ------------------------------------------------------------------------------------------
+    # --- User actions ---
 
     async def apply(self, resource: str = "a", *, bare: bool = False, **changes: Any) -> None:
-        """Apply the specimen under this name, with some fields changed, and wait until `get` shows it."""
+        """Apply the template with the given field changes, and wait until the cache has the new generation."""
         path, name, namespace = self._place(resource)
         provider = {"name": self.lane.provider(self.number, blind=self.blind), "namespace": PLATFORM}
         manifest = {
@@ -93,29 +90,29 @@ class Case:
             await self.world.kube.delete(*self._place(resource))
 
     async def send(self, statements: Iterable[str], role: str = STRANGER) -> None:
-        """Send statements as somebody else."""
+        """Execute statements as another user."""
         for each in statements:
             await account.send(self.world.endpoint, each, role)
 
     async def discard(self) -> None:
-        """Take the resources away by hand."""
+        """Remove the finalizers of the resources and delete them."""
         for resource in self.standing():
             with suppress(NotFound):
                 await self.world.kube.patch(*self._place(resource), {"metadata": {"finalizers": None}})
             await self.delete(resource)
 
-    # --- what there is -------------------------------------------------------------------------------------------
+    # --- Observed state ---
 
     def get(self, resource: str = "a") -> Object | None:
-        """The live copy of a resource."""
+        """Return the cached resource, or None."""
         return self.world.reflectors[self.specimen.kind.name].store.get((self.lane.name, self.name(resource)))
 
     def standing(self) -> dict[str, Object]:
-        """The resources that are there."""
+        """Return the resources that exist."""
         return {each: found for each in ("a", "b") if (found := self.get(each))}
 
     def ready(self, resource: str = "a") -> tuple[str, str]:
-        """Reason and message of the condition Ready for the present generation; nothing where there is none."""
+        """Return the reason and message of Ready for the current generation, or empty strings."""
         found = self.get(resource)
         for each in (found.status.get("conditions") or ()) if found else ():
             if found and each["type"] == "Ready" and each["observedGeneration"] == found.generation:
@@ -123,15 +120,15 @@ class Case:
         return "", ""
 
     def resources(self) -> object:
-        """What the resources say, without what differs from run to run."""
+        """Return the normalized state of the resources."""
         return self._comparable({name: _of_resource(each) for name, each in self.standing().items()})
 
     async def rows(self) -> Rows:
-        """What Snowflake shows of it and of its lookalikes."""
+        """Return Snowflake's rows for the object and its lookalikes."""
         return await self.specimen.rows(self.world.endpoint, self.token)
 
     def state(self, claims: Iterable[Object], rows: Rows) -> dict[str, Any]:
-        """All there is, without what differs from run to run: what two runs are compared by."""
+        """Return the normalized resources, claims and objects by which two runs are compared."""
         shown = {".".join(parts): sorted(map(_common, found), key=str) for parts, found in rows.items()}
         return {
             "resources": self.resources(),
@@ -157,7 +154,7 @@ def _of_resource(found: Object) -> dict[str, object]:
             {key: told[key] for key in ("type", "status", "reason", "message")}
             for told in status.get("conditions") or ()
         ],
-        # What is made of a password depends on the uid of its Secret, of which each lane has its own.
+        # A password's hash depends on the UID of its Secret, which differs between lanes.
         "applied": {**tracked, "password": bool(tracked["password"])}
         if "password" in tracked
         else [tracked, status.get("lastAppliedSpecHash")],

@@ -1,7 +1,7 @@
-"""The course of one run through the gate: the requests that serve it, and the one after which nothing more gets out.
+"""Log of one run's requests through the proxy, and the crash point after which they are blocked.
 
-To the rest of the world, a process whose requests about an object are all held back is dead as far as that object goes.
-So one SIGKILL ends many runs, each at its own point.
+A process whose requests for an object are all blocked has effectively crashed for that object. One SIGKILL can
+therefore end many runs, each at its own crash point.
 """
 
 from __future__ import annotations
@@ -12,29 +12,29 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 _READING = frozenset({"DESC", "DESCRIBE", "LOGIN", "SELECT", "SHOW", "USE"})
-"""Verbs of what changes nothing."""
+"""Verbs of requests that change nothing."""
 
 
 class Timing(StrEnum):
-    """When a process dies of a request."""
+    """Time of a crash relative to a request."""
 
     BEFORE = "before"
-    """It was about to be sent."""
+    """The request is never sent."""
     AFTER = "after"
-    """It was carried out, and the answer never arrived."""
+    """The request is executed, but the response is lost."""
     LATE = "late"
-    """It was on its way, and is carried out only after the next process has had a look, and is about to act on it."""
+    """The request is in flight. It is executed after the next process has observed the object, just before it acts."""
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """A statement to Snowflake, or a write to the API server.
+    """A Snowflake statement or a write to the API server.
 
     Attributes:
-        text: what it asks for, without what differs from run to run.
-        nth: how often the same was asked for in the run, this time included.
-        statement: whether it goes to Snowflake.
-        own: whether it serves this run alone, as a log-in doesn't.
+        text: Normalized text of the request.
+        nth: Occurrence of this text in the run, starting at 1.
+        statement: True if the request goes to Snowflake.
+        run_specific: True if the request serves only this run. False for a login, for example.
     """
 
     text: str
@@ -44,12 +44,12 @@ class Request:
 
     @property
     def event(self) -> bool:
-        """Whether it records an Event, which no pass waits for or ever reads."""
+        """True if the request records an Event. Reconciles never wait for Events or read them."""
         return not self.statement and self.text.split()[1] == "events"
 
     @property
     def writes(self) -> bool:
-        """Whether it changes what the next process finds."""
+        """True if the request changes state that the next process observes."""
         return self.text.split()[0] not in _READING and not self.event
 
     def __str__(self) -> str:
@@ -58,12 +58,7 @@ class Request:
 
 @dataclass(frozen=True, slots=True)
 class Death:
-    """The end of a process.
-
-    Attributes:
-        request: the one that it dies of.
-        timing: before or after that one.
-    """
+    """The request at which the process crashes, and the timing of the crash."""
 
     request: Request
     timing: Timing
@@ -73,21 +68,17 @@ class Death:
 
 
 class Course:
-    """What the gate knows of a run.
+    """The proxy's record of one run.
 
     Attributes:
-        death: where it is to be cut off; None for nowhere.
-        passed: its requests, in order.
-        cut: whether it has come to its death.
-        late: sends the statement that is on its way, if there is one.
+        crash: The planned crash point, or None for a baseline run.
+        requests: Requests so far, in order.
+        crashed: True once the crash point is reached.
+        in_flight: Sends the delayed statement, if there is one.
     """
 
     def __init__(self, told: Callable[[str], str], death: Death | None) -> None:
-        """
-        Args:
-            told: takes out of a text what differs from run to run.
-            death: see above.
-        """
+        """Create an empty log. `normalize` removes run-specific parts from a request's text."""
         self.death = death
         self.passed: list[Request] = []
         self.cut = False
@@ -96,19 +87,19 @@ class Course:
         self._counts: Counter[str] = Counter()
 
     def note(self, text: str, *, statement: bool, own: bool) -> Request:
-        """Take a request down; the arguments are its attributes."""
+        """Append a request to the log and return it."""
         text = self._told(text)
         self._counts[text] += 1
         self.passed.append(Request(text, self._counts[text], statement, own))
         return self.passed[-1]
 
     def strike(self, request: Request) -> None:
-        """Take a write back that has lost a race, as it needn't in another run."""
+        """Remove a write that failed with a conflict, because other runs may not repeat that race."""
         self._counts[request.text] -= 1
         self.passed.remove(request)
 
     def fate(self, request: Request) -> Timing | None:
-        """When the process dies, as a request sees it; None where it lives on."""
+        """Return the timing of the crash relative to this request, or None if the process survives it."""
         if self.cut:
             return Timing.BEFORE
         if self.death is None or request != self.death.request:
@@ -117,7 +108,7 @@ class Course:
         return self.death.timing
 
     async def deliver(self) -> None:
-        """Let the statement arrive that has been on its way, if there is one."""
+        """Send the delayed statement, if there is one."""
         late, self.late = self.late, None
         if late is not None:
             await late()

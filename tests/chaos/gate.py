@@ -1,4 +1,4 @@
-"""The gate between a controller and the world: each of its requests passes here, and may be the last of its run."""
+"""Proxy that records a controller's requests and blocks those of each run from its crash point on."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from yarl import URL
 from tests.chaos.course import Course, Request, Timing
 
 _OWN_HEADERS = frozenset({"connection", "content-length", "date", "host", "keep-alive", "server", "transfer-encoding"})
-"""Headers that each side of a proxy sets for itself."""
+"""Headers that each side of a proxy sets itself."""
 
 _RESOURCE = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/[^/]+)?/(?P<plural>[^/]+)(?:/(?P<rest>.+))?")
 _TOKEN = re.compile(r"RUN0\d{5}", re.IGNORECASE)
@@ -31,21 +31,24 @@ _LARGEST = 64 * 1024**2
 _QUIET_SECONDS = 0.3
 
 COMMON = ""
-"""In place of a token, of requests that serve no run in particular."""
+"""Token of requests that belong to no particular run."""
 
 
 def token(number: int) -> str:
-    """What all names of a run have in them, by which its requests are known; no hash of a claim has a zero."""
+    """Return the token that appears in all names of a run and identifies its requests.
+
+    The token contains a zero, so it cannot occur in a claim hash.
+    """
     return f"RUN0{number:05}"
 
 
 @dataclass(frozen=True, slots=True)
 class Upstream:
-    """Where requests are passed on to.
+    """A server that the proxy forwards to.
 
     Attributes:
-        url: scheme, host and port.
-        trust: what the certificate is checked with.
+        url: Scheme, host and port.
+        trust: TLS context that verifies the server's certificate.
     """
 
     url: str
@@ -56,8 +59,8 @@ class Gate:
     """A reverse proxy to the API server on one port and to Snowflake on another.
 
     Attributes:
-        courses: of the runs that are watched, by token.
-        armed: whether the process is the one that is to die.
+        logs: Request logs of the active runs, by token.
+        armed: True while the current process is the one to be killed.
     """
 
     def __init__(self, kube: Upstream, snowflake: Upstream) -> None:
@@ -72,7 +75,7 @@ class Gate:
         self._passed_at = 0.0
 
     async def listen(self, kube_port: int, snowflake_port: int, certificate: ssl.SSLContext) -> Self:
-        """Begin to pass requests on: those of the API server without TLS, those of Snowflake with this certificate."""
+        """Start serving: plain HTTP for the API server, and TLS with `certificate` for Snowflake."""
         connector = aiohttp.TCPConnector(limit=0)
         client = aiohttp.ClientSession(connector=connector, auto_decompress=False, timeout=aiohttp.ClientTimeout())
         self._client = await self._open.enter_async_context(client)
@@ -90,7 +93,7 @@ class Gate:
 
     @property
     def quiet(self) -> bool:
-        """Whether nothing that counts is passing, or has for a moment."""
+        """True if no tracked request is in progress or has ended recently."""
         return not self._passing and time.monotonic() - self._passed_at > _QUIET_SECONDS
 
     async def _handle(self, arrived: web.Request) -> web.StreamResponse:
@@ -102,8 +105,8 @@ class Gate:
             return await self._pass(arrived, body)
         served = self._served(arrived, body)
         if self.armed and served == COMMON and text.startswith("SHOW"):
-            # Who shares a look is up to chance, and none of them could die of it alone. Where it shows nothing, each
-            # takes its own.
+            # The set of runs that share a SHOW is random, so a shared SHOW cannot be the crash point of one run. An
+            # empty result makes each run send its own.
             return await self._count(arrived, orjson.dumps({**orjson.loads(body), "sqlText": _NO_ROWS}))
         if course := self.courses.get(served):
             request = course.note(text, statement=arrived.secure, own=served != COMMON)
@@ -124,13 +127,13 @@ class Gate:
                 await self._count(arrived, body)
             case Timing.LATE:
                 course.late = partial(self._count, arrived, body)
-        # Events are written one after the other: those of other runs would wait, too.
+        # Events are written sequentially, so blocking one would also block the Events of other runs.
         if not request.event:
             await asyncio.Event().wait()
         return web.Response(status=HTTPStatus.GONE)
 
     def _served(self, arrived: web.Request, body: bytes) -> str:
-        """Token of the run that a request serves: in a name or the query tag, or in the claim as it was made."""
+        """Return the token of a request's run, from a name, the query tag or the request that created the claim."""
         found = _TOKEN.search(f"{arrived.path} {body.decode()}")
         if found is None:
             return self._tokens.get(arrived.url.name, COMMON)
@@ -162,7 +165,7 @@ class Gate:
     async def _stream(self, arrived: web.Request) -> web.StreamResponse:
         async with self._forward(arrived) as answer:
             response = web.StreamResponse(status=answer.status, headers=_passed_on(answer.headers))
-            # Whoever was killed listens no more.
+            # A killed process resets the connection.
             with suppress(ConnectionResetError):
                 await response.prepare(arrived)
                 async for chunk in answer.content.iter_any():
@@ -183,7 +186,7 @@ def _statement(arrived: web.Request, body: bytes) -> str | None:
 
 
 def _api_write(arrived: web.Request, body: bytes) -> str | None:
-    """None for what doesn't count: reads, and Leases."""
+    """Describe a write to the API server. Return None for reads and Leases, which are not tracked."""
     found = _RESOURCE.fullmatch(arrived.path)
     if arrived.method == "GET" or found is None or found["plural"] == "leases":
         return None

@@ -1,4 +1,4 @@
-"""A lane: where one round at a time happens, with a controller of its own."""
+"""A lane runs one round at a time with a dedicated controller."""
 
 from __future__ import annotations
 
@@ -17,23 +17,22 @@ from tests.chaos.process import Process
 from tests.chaos.waiting import SECONDS, eventually
 
 PROVIDERS = 3
-"""ProviderConfigs of a lane for each role: a controller gives each only so many workers."""
+"""ProviderConfigs per lane and role. Several are needed because a controller limits the workers per ProviderConfig."""
 
 _STATEMENT_SECONDS = 1
-"""Time limit of statements: for so long, what may be under way is waited for."""
+"""Statement timeout. The controller waits this long for a statement that may be in flight."""
 
 _LEASE_SECONDS = 120
 _LAST_LINES = 10
 
 
 class Lane:
-    """A gate, a namespace, and a controller that works there and nowhere else.
+    """A proxy, a namespace and a controller that watches only that namespace.
 
     Attributes:
-        name: of the lane, and of the namespace of its resources and Leases.
-        gate: what its controller talks through.
-        kube: client of the API server, not by way of the gate.
-        log: output of its controllers.
+        name: Name of the lane, and the namespace of its resources and Leases.
+        kube: API client that bypasses the proxy.
+        log: File with the output of the lane's controllers.
     """
 
     def __init__(
@@ -45,11 +44,11 @@ class Lane:
         kubeconfigs: Mapping[str, Path],
         gate_port: int,
     ) -> None:
-        """
+        """Create a lane without starting a controller.
+
         Args:
-            name: see above, as for all that isn't named here.
-            kubeconfigs: by domain; they lead to the gate.
-            gate_port: where the gate is Snowflake.
+            kubeconfigs: Kubeconfig files that point at the proxy, by domain.
+            proxy_port: The proxy's port for Snowflake.
         """
         self.name = name
         self.gate = gate
@@ -62,11 +61,11 @@ class Lane:
         self._process: Process | None = None
 
     def provider(self, number: int, *, blind: bool) -> str:
-        """Name of the ProviderConfig for the run of a number."""
+        """Return the name of the ProviderConfig for a run number."""
         return f"{self.name}-{'blind' if blind else 'seeing'}-{number % PROVIDERS}"
 
     async def start(self, domain: Domain) -> None:
-        """Start the controller of a domain, unless it runs."""
+        """Start the controller of a domain, unless it is already running."""
         if domain is self._domain:
             return
         await self.bury()
@@ -83,13 +82,13 @@ class Lane:
         self._domain = domain
 
     def kill(self) -> None:
-        """End the controller as a power cut would."""
+        """Kill the controller with SIGKILL."""
         if self._process is not None:
             self._process.kill()
         self._process = self._domain = None
 
     async def bury(self) -> None:
-        """Kill the controller, and do to its Leases what time would."""
+        """Kill the controller and release its Leases as if they had expired."""
         self.kill()
         async for page in self.kube.list(LEASES, self.name):
             for lease in page.objects:
@@ -97,14 +96,14 @@ class Lane:
                     await self.kube.patch(LEASES, lease.name, self.name, {"spec": {"holderIdentity": ""}})
 
     def last_lines(self, about: str = "") -> list[str]:
-        """What its controllers have said last with a word in it."""
+        """Return the last log lines that contain a string."""
         return [line for line in self.log.read_text().splitlines() if about in line][-_LAST_LINES:]
 
     async def rest(self) -> None:
-        """Wait until the controller has ended a pass over each resource, of which there must be one, and is in none.
+        """Wait until the controller has reconciled every resource and is idle. At least one resource must exist.
 
         Raises:
-            TimedOut: it doesn't.
+            WaitTimeout: The controller did not become idle.
         """
         await eventually(self._rests, SECONDS, "the process to have nothing more to do")
 

@@ -1,4 +1,4 @@
-"""What people do with a resource while its controller dies: the operations that the crash test cuts short."""
+"""User operations that the crash test interrupts."""
 
 from __future__ import annotations
 
@@ -14,16 +14,15 @@ from tests.chaos.waiting import until
 
 @dataclass(frozen=True)
 class Operation:
-    """One thing that people do.
+    """A user operation on a resource.
 
     Attributes:
-        name: for people.
-        act: does it.
-        done: whether the controller has done its part.
-        prepare: makes what it begins with.
-        fresh: whether the process is only started when it is done, and dies of what it does for all resources alike.
-        adopts: whether what has the name is taken over, whoever made it.
-        fits: whether it is told of a specimen.
+        act: Performs the operation.
+        done: True once the controller has completed it.
+        prepare: Sets up the initial state.
+        cold_start: The process starts only after `act`, and crashes at requests shared by all resources.
+        adopts: The operation adopts any existing object with the name.
+        applies_to: True for the templates that support the operation.
     """
 
     name: str
@@ -53,7 +52,7 @@ async def _made(case: Case, *, bare: bool = False) -> None:
 
 
 async def _foreign(case: Case) -> None:
-    # Whoever shares the role, such as a run of another tool, makes what can be adopted.
+    # An object can be adopted if it was created with the same role, for example by another tool.
     await case.send(case.specimen.make(case.parts), case.role)
 
 

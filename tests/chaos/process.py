@@ -1,6 +1,6 @@
-"""Controllers that start fast: each is forked from a server that has imported what they need, and done nothing else.
+"""Controller processes that start quickly, because they are forked from a server with preloaded modules.
 
-The connector can't be used in a fork of a process that has imported it, so that each one imports that by itself.
+The Snowflake connector does not work after a fork, so each process imports it itself.
 """
 
 from __future__ import annotations
@@ -25,9 +25,12 @@ _TIME_LIMITS = {
     "freehold_controllers.reconciler.attempts.MAX_TRANSIT_TIME": timedelta(0),
     "freehold_controllers.runtime.queue.INITIAL_SYNC_KEYS_PER_SECOND": math.inf,
 }
-"""The gate decides how long a request takes: one that it holds isn't to be given up before the process is killed, and
-one that is late arrives with the next process's first pass, however soon that is. That pass isn't spread: an empty
-queue is to mean that it is over."""
+"""Overrides that let the proxy control the timing of requests.
+
+A blocked request must not time out before the process is killed. A delayed request arrives during the next process's
+first reconcile, however early that is. The initial reconciles are not spread over time, so an empty queue means that
+they are complete.
+"""
 
 _FORKS = multiprocessing.get_context("forkserver")
 _FORKS.set_forkserver_preload(
@@ -46,15 +49,15 @@ _FORKS.set_forkserver_preload(
 
 
 class Process:
-    """A process of a domain, as its command would run it."""
+    """The controller process of one domain, run as from the command line."""
 
     def __init__(self, domain: str, options: Sequence[str], kubeconfig: Path, log: Path) -> None:
-        """
+        """Start the process.
+
         Args:
-            domain: account or schema.
-            options: of the command line.
-            kubeconfig: whose cluster it works in.
-            log: where its output goes.
+            domain: "account" or "schema".
+            options: Command-line options.
+            log: File to which the output is appended.
         """
         self._process = _FORKS.Process(target=_run, args=(domain, options, str(kubeconfig), str(log)), daemon=True)
         self._process.start()
@@ -64,13 +67,13 @@ class Process:
         return self._process.is_alive()
 
     def kill(self) -> None:
-        """End it as a power cut would, and return when it is dead."""
+        """Send SIGKILL and wait for the process to exit."""
         self._process.kill()
         self._process.join()
 
 
 def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None:
-    # The server ends with whoever started it, and its forks with the server.
+    # The fork server exits with its parent. This makes each fork exit with the server.
     ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL)
     output = os.open(log, os.O_WRONLY | os.O_CREAT | os.O_APPEND)
     for stream in (sys.stdout, sys.stderr):
@@ -79,6 +82,6 @@ def _run(domain: str, options: Sequence[str], kubeconfig: str, log: str) -> None
     sys.argv = [f"freehold-{domain}", *options]
     for name, value in _TIME_LIMITS.items():
         patch(name, value).start()
-    # The tasks of all runs lie in one schema, and in no graph: one that the gate holds must not hold up the others.
+    # The tasks of all runs share one schema but no task graph. A task that the proxy blocks must not block the others.
     patch("freehold_controllers.reconciler.standstill.graph_lock", lambda *_: nullcontext()).start()
     importlib.import_module(f"freehold_controllers.{domain}.main").main()

@@ -1,5 +1,7 @@
-"""A round: many runs at once in one lane, which one SIGKILL ends, each at its own point. The process that follows is
-the one to die in the next round."""
+"""A round is a batch of concurrent runs in one lane that a single SIGKILL ends, each at its own crash point.
+
+The process that recovers is the one killed in the next round.
+"""
 
 from __future__ import annotations
 
@@ -17,11 +19,11 @@ from tests.chaos.waiting import TimedOut, until
 from tests.chaos.world import World
 
 SIZE = 20 * PROVIDERS
-"""Runs of a round: each that is cut off keeps a worker, or two in a hand-over, and the others must still get one."""
+"""Maximum runs per round. Each crashed run blocks a worker, or two in a transfer, and the other runs still need one."""
 
 
 class Round:
-    """Runs of one domain, all undisturbed or none; one whose process is to be fresh is alone."""
+    """Runs of one domain, either all baseline runs or all crash runs. A cold-start run has its own round."""
 
     def __init__(self, world: World, lane: Lane, runs: Sequence[Run]) -> None:
         self._world = world
@@ -30,7 +32,7 @@ class Round:
         self._domain = runs[0].story.specimen.kind.domain
 
     async def play(self) -> None:
-        """Tell all runs, judge them, and leave nothing of them."""
+        """Execute all runs, verify them and clean up."""
         since = self._world.endpoint.sequence
         try:
             await self._until_the_death()
@@ -41,7 +43,7 @@ class Round:
             for run in self._runs:
                 run.violations += [str(late), *self._lane.last_lines()]
         if any(run.violations for run in self._runs):
-            # It may still be at work on what is to be cleared away.
+            # The controller may still be working on the objects that are about to be removed.
             await self._lane.bury()
         self._lane.gate.courses, self._lane.gate.armed = {}, False
         await self._judge(since)
@@ -64,7 +66,7 @@ class Round:
         await self._each(Run.interfere)
         await self._lane.start(self._domain)
         self._lane.gate.armed = False
-        # A status may be the dead process's: the next one has to be content with it, too.
+        # The killed process may have written the status, so the new process must reconcile it too.
         await self._rest()
         await self._each(Run.end)
 
@@ -73,7 +75,7 @@ class Round:
             await self._lane.rest()
 
     async def _each(self, step: Callable[[Run], Awaitable[None]]) -> None:
-        """Take a step in all runs that haven't failed."""
+        """Execute a step concurrently in all runs that have not failed."""
         await asyncio.gather(*(_attempt(run, step(run)) for run in self._runs if not run.violations))
 
     async def _judge(self, since: int) -> None:

@@ -1,4 +1,4 @@
-"""A run: a story told once, step by step, and what must hold at its end."""
+"""The steps of one run of a scenario, and the checks of its final state."""
 
 from __future__ import annotations
 
@@ -18,32 +18,22 @@ from tests.chaos.story import Recording, Story, Variant
 from tests.chaos.waiting import until
 
 _ONCE = re.compile(r"CREATE (?!OR ALTER)|DROP |REVOKE ")
-"""Statements that must not succeed more often for a death."""
+"""Statements that a crash must not cause to succeed more often."""
 
 _DONE_ALREADY = frozenset({("CREATE", "002002"), ("ALTER", "003002")})
-"""Refusals of what is sent again: the name is taken, the user has had this password."""
+"""Expected errors of a repeated statement: the object already exists, or the password was already used."""
 
 
 class Run:
-    """One telling of a story.
+    """One execution of a scenario.
 
     Attributes:
-        story: the story.
-        case: what it is told of.
-        course: its requests.
-        violations: what was violated.
-        found: what it was like; None until it is judged.
-        rows: what Snowflake has shown last.
+        result: The recorded outcome, or None until the run is verified.
+        rows: The latest rows from Snowflake.
     """
 
     def __init__(self, story: Story, case: Case, death: Death | None, recording: Recording | None) -> None:
-        """
-        Args:
-            story: see above.
-            case: likewise.
-            death: of the process; None for an undisturbed run.
-            recording: of the undisturbed run; None likewise.
-        """
+        """Create a run. `crash` and `baseline` are None for a baseline run."""
         self.story = story
         self.case = case
         self.course = Course(case.told, death)
@@ -54,7 +44,7 @@ class Run:
         self._theirs: Rows = {}
 
     async def prepare(self) -> None:
-        """Make what strangers have beside it, and what the operation begins with."""
+        """Create the foreign lookalikes and the initial state of the operation."""
         case, specimen = self.case, self.story.specimen
         await case.send(specimen.ground(case.parts), case.role)
         for parts in specimen.lookalikes(case.parts):
@@ -67,18 +57,18 @@ class Run:
         await self.story.operation.act(self.case)
 
     async def halt(self) -> None:
-        """Wait until the process has come to its death, or has done its part."""
+        """Wait until the process reaches the crash point or completes the operation."""
         await until(lambda: self.course.cut or self.story.operation.done(self.case), "the operation to be done")
 
     async def interfere(self) -> None:
-        """What happens while no process lives."""
+        """Make the variant's external changes while no controller is running."""
         case = self.case
         if self.story.variant is Variant.TAKEN:
             await case.send(case.specimen.replace(case.parts))
             self._theirs = {**self._theirs, case.parts: (await case.rows())[case.parts]}
 
     async def end(self) -> None:
-        """Wait for the end that the next process is to come to; where it leaves something to people, do that."""
+        """Wait for the new process to reach the expected state, and take any manual step that it requires."""
         case = self.case
         await self.course.deliver()
         if self.story.variant is Variant.TAKEN:
@@ -93,11 +83,11 @@ class Run:
         await until(lambda: not case.standing(), "the resources to go")
 
     async def judge(self, claims: Sequence[Object], sent: Sequence[JournalEntry]) -> None:
-        """Look at all there is.
+        """Record the final state and collect violations.
 
         Args:
-            claims: those with its token.
-            sent: the controllers' statements with its token that change something.
+            claims: Claims with the run's token.
+            sent: The controllers' write statements with the run's token.
         """
         case = self.case
         self.rows = await case.rows()
@@ -113,12 +103,15 @@ class Run:
         return self._recording is not None and self.case.resources() == self._recording.state["resources"]
 
     def _invisible(self) -> bool:
-        """Whether a resource that goes says that it can't be told whether its object is gone; `judge` sees if it is."""
+        """Return True if a terminating resource reports that its object's absence cannot be proved.
+
+        `verify` checks that the object was dropped.
+        """
         found = self.case.get()
         return self.case.blind and found is not None and found.deleting and self.case.ready()[0] == "NotVisible"
 
     def _strays(self, sent: Sequence[JournalEntry]) -> Iterator[str]:
-        """What was done to anything but our object."""
+        """Yield a violation for each change to another object."""
         for parts, rows in self._theirs.items():
             if self.rows.get(parts) != rows:
                 yield f"a stranger's was touched: {'.'.join(parts)}"
@@ -126,9 +119,9 @@ class Run:
         yield from (f"not about our object: {each}" for each in sent if ours not in each.text)
 
     def _departures(self, found: Recording, recording: Recording) -> Iterator[str]:
-        """What a death must not have changed."""
+        """Yield a violation for each difference from the baseline run."""
         death = self.course.death
-        # How often an heir tells what it waits for depends on when it looks.
+        # The number of status writes by a waiting transfer target depends on timing.
         if death and death.request.writes and not self.course.cut and not death.request.text.endswith("-b/status"):
             yield f"an undisturbed run has the request {death.request}, and this one doesn't"
         if self.story.variant is Variant.TAKEN:
@@ -141,14 +134,14 @@ class Run:
             if outcome != OK:
                 wrong = not recorded and (text.split()[0], outcome) not in _DONE_ALREADY
             else:
-                # Not all that a statement does is shown afterwards.
+                # Some effects of a statement are not visible in SHOW.
                 wrong = times != recorded if _ONCE.match(text) else not times
             if wrong:
                 yield f"{text} [{outcome}]: {times} times, and {recorded} times in an undisturbed run"
 
 
 def _left_over(state: Mapping[str, Any]) -> Iterator[str]:
-    """Claims without a resource, or with something under way."""
+    """Yield a violation for each claim that has no resource or has an operation in flight."""
     for fqn, claim in state["claims"].items():
         if not state["resources"] or claim["unknown"] or claim["intent"] or claim["suspended"]:
             yield f"left over: the claim to {fqn}, {claim}"

@@ -1,4 +1,4 @@
-"""What runs work on, from the samples of the documentation: a new kind takes part by its own."""
+"""Specs and statements derived from the documentation's samples, so that tests cover a new kind automatically."""
 
 from __future__ import annotations
 
@@ -23,24 +23,26 @@ from freehold.kinds.values import Boolean
 SAMPLES = Path(__file__).parents[2] / "docs/samples"
 
 PLATFORM = "platform"
-"""Namespace of the ProviderConfigs, and of the samples that others refer to."""
+"""Namespace of the ProviderConfigs and of the referenced samples."""
 
 OTHERS = "OTHERS"
-"""A stranger's database, and the schema in it."""
+"""Name of a foreign database and of the schema in it."""
 
 
 @cache
 def sample(kind: str) -> Mapping[str, Any]:
-    """The sample manifest of a kind."""
+    """Return the sample manifest of a kind."""
     found: dict[str, Any] = yaml.load((SAMPLES / f"{kind.lower()}.yaml").read_text(), yaml.CSafeLoader)
     return found
 
 
 def killed_kinds() -> tuple[Kind, ...]:
-    """The kinds with an object of their own that take part: those that everybody uses, and so many more that each trait
-    that a pass goes by is among them. What the rest has in common with these is the same code, in which they die alike.
+    """Return the object kinds that the crash test covers.
+
+    These are the most common kinds, plus enough others to cover every trait that affects a reconcile. The remaining
+    kinds use the same code paths.
     """
-    # What only a system role creates can't be told from what a stranger does, who has that role.
+    # An object that only a system role can create is indistinguishable from a foreign one, which uses that role.
     left = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
     taken = [KINDS[name] for name in ("AccountRole", "Database", "Schema", "Table", "User", "Warehouse")]
     missing = {trait for kind in left for trait in _traits(kind)}.difference(*map(_traits, taken))
@@ -52,7 +54,7 @@ def killed_kinds() -> tuple[Kind, ...]:
 
 
 def referred_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
-    """The kinds that the samples of some refer to, parents among them."""
+    """Return the kinds that the samples of `kinds` reference directly or indirectly, including parents."""
     found: dict[str, Kind] = {}
     asking = list(kinds)
     while asking:
@@ -65,7 +67,7 @@ def referred_kinds(kinds: Iterable[Kind]) -> tuple[Kind, ...]:
 
 
 def made(kind: Kind) -> str:
-    """What the sample's object is called in GRANT: `SCHEMA "SALES"."RAW"`."""
+    """Return the sample's object as written in GRANT, for example `SCHEMA "SALES"."RAW"`."""
     return f"{kind.object_type} {target(kind, _parts(kind)).name}"
 
 
@@ -80,12 +82,11 @@ def _traits(kind: Kind) -> set[tuple[str, object]]:
 
 
 def spec(kind: Kind, name: str, *, bare: bool) -> dict[str, Any]:
-    """The sample's spec for another name; it refers to the samples of other kinds.
+    """Return the sample's spec with another name. Its references point at the samples of other kinds.
 
     Args:
-        kind: the kind.
-        name: stored name of the object.
-        bare: leave out what the object can do without.
+        name: Name of the object in Snowflake.
+        minimal: Omit optional fields.
     """
     fields = {each.name: each for each in kind.fields}
     taken = {
@@ -97,46 +98,46 @@ def spec(kind: Kind, name: str, *, bare: bool) -> dict[str, Any]:
 
 
 def _is_needed(kind: Kind, field: SpecField) -> bool:
-    # The types of arguments belong to the name, and the source speaks of them.
+    # Argument types are part of the name, and the body uses the arguments.
     named = kind.arguments is not None and field.name == "arguments"
     return named or field.property.change is Change.IDENTITY or kind.spec.model_fields[field.attribute].is_required()
 
 
 def container(kind: Kind) -> tuple[str, ...]:
-    """Stored names of what the sample's object lies in."""
+    """Return the name parts of the database or schema that contains the sample's object."""
     return _parts(kind)[:-1]
 
 
 def target(kind: Kind, parts: tuple[str, ...]) -> Target:
-    """An object like the sample's, which takes arguments like it, by its stored names."""
+    """Return the target with the given name parts and the sample's argument types."""
     model = kind.spec.model_validate({**sample(kind.name)["spec"], "name": parts[-1]})
     return kind.target_for(Name(parts, signature(kind.arguments(model)) if kind.arguments else None))
 
 
 def _parts(kind: Kind) -> tuple[str, ...]:
-    """Stored names of the sample's object, outermost first."""
+    """Return the name parts of the sample's object, outermost first."""
     return _drive(kind.resolve_name_parts(kind.spec.model_validate(sample(kind.name)["spec"]), "", KINDS))
 
 
 def create(kind: Kind, parts: tuple[str, ...]) -> str:
-    """The CREATE of an object like the sample's, which refers to the objects of other samples."""
+    """Return the CREATE statement for the sample with another name. It references the objects of other samples."""
     model = kind.spec.model_validate({**sample(kind.name)["spec"], "name": parts[-1]})
     names = {each.field: _parts(KINDS[each.kind]) for each in find_references(model, "")}
     return planning.build_create(kind, target(kind, parts), with_resolved_names(model, names)).text
 
 
 def change(kind: Kind) -> dict[str, Any] | None:
-    """What an ALTER can change of a sample; None where there is nothing that all kinds have."""
+    """Return a change that ALTER can apply to the sample, or None if the kind has no comment field."""
     return {"comment": "changed"} if any(each.name == "comment" for each in kind.fields) else None
 
 
 def recreating_change(kind: Kind) -> dict[str, Any] | None:
-    """What no ALTER of a bare object leads to; None where the kind has no such field."""
+    """Return a change that requires recreating a minimal object, or None if the kind has no such field."""
     return next(({each.name: value} for each in kind.fields for value in _unreachable(kind, each)), None)
 
 
 def _unreachable(kind: Kind, field: SpecField) -> Iterator[Any]:
-    """Values of a field that isn't set which no ALTER leads to: a keyword, a word of a list."""
+    """Yield the boolean and enum values that ALTER cannot reach when the field is unset."""
     facts = field.property
     if facts.change is Change.RECREATE and isinstance(facts.codec, Boolean):
         yield True

@@ -1,4 +1,4 @@
-"""A shard: its part of all stories, told in lanes side by side."""
+"""Execution of one shard of the scenarios in parallel lanes."""
 
 from __future__ import annotations
 
@@ -21,15 +21,13 @@ from tests.chaos.world import World
 
 @dataclass
 class Tally:
-    """What came of a story.
+    """Results of all runs of one scenario.
 
     Attributes:
-        story: the story.
-        recording: of its undisturbed run.
-        deaths: that follow from it, and are asked for.
-        runs: how often it was told with a death.
-        missed: how often the request to die of was one that a run may do without, such as a look.
-        violations: (death, what was violated).
+        crashes: The selected crash points of the baseline run.
+        runs: Number of completed crash runs.
+        missed: Number of runs that never sent the request of their crash point. Reads, for example, are optional.
+        violations: Pairs of crash point and message.
     """
 
     story: Story
@@ -43,41 +41,35 @@ class Tally:
 Job = tuple[Tally, Death | None]
 
 Wanted = Callable[[Story, Death], bool]
-"""Which deaths are told."""
+"""Selects the crash points to run."""
 
 Report = Callable[[Tally, Death | None, str | None], None]
-"""Takes a tally that has changed, and what was violated by which death, if anything was."""
+"""Called after each run with the updated result, the crash point and the violation, if any."""
 
 
 class Shard:
-    """Tells stories.
+    """Runs a list of scenarios.
 
     Attributes:
-        tallies: what came of each, in order.
+        results: One result per scenario, in order.
     """
 
     def __init__(self, told: Iterable[Story], wanted: Wanted, report: Report) -> None:
-        """
-        Args:
-            told: the stories.
-            wanted: which of their deaths.
-            report: is told of each step.
-        """
         self.tallies = [Tally(story) for story in told]
         self._wanted = wanted
         self._report = report
         self._numbers = itertools.count()
 
     async def run(self, lanes: int) -> None:
-        """Tell all stories, in a world with so many lanes."""
+        """Run the baselines and then all selected crash points, using the given number of lanes."""
         kinds = {each.story.specimen.kind.name: each.story.specimen.kind for each in self.tallies}
         async with World(lanes, tuple(kinds.values())) as world:
             await self._tell(world, [(tally, None) for tally in self.tallies])
             await self._tell(world, [(tally, death) for tally in self.tallies for death in tally.deaths])
 
     async def _tell(self, world: World, jobs: list[Job]) -> None:
-        # Whoever ends it early has seen something of everything, and no round is all hand-overs.
-        Random(0).shuffle(jobs)  # noqa: S311  # no secret
+        # Shuffle so that an interrupted test has sampled every scenario and no round contains only transfers.
+        Random(0).shuffle(jobs)  # noqa: S311  # not for cryptography
         rounds = _rounds(jobs)
 
         async def work(lane: Lane) -> None:
@@ -111,7 +103,7 @@ class Shard:
 
 
 def _rounds(jobs: Sequence[Job]) -> Iterator[Sequence[Job]]:
-    """Domain by domain, so that a lane seldom needs another controller."""
+    """Group jobs into rounds, ordered by domain so that a lane rarely switches controllers."""
     for domain in Domain:
         of_domain = [job for job in jobs if job[0].story.specimen.kind.domain is domain]
         yield from ([job] for job in of_domain if job[0].story.operation.fresh)

@@ -1,4 +1,4 @@
-"""What the resource of a run stands for, an object or a slot: its manifest, and how others make, see and remove it."""
+"""Templates for the object or binding of a run: its manifest, and the SQL to create, show and remove it externally."""
 
 from __future__ import annotations
 
@@ -16,71 +16,70 @@ from tests.chaos.account import BLIND_ROLE, ROLE, STRANGER, Parts, Row
 from tests.harness.endpoint import Endpoint
 
 SECRET = "first-password"
-"""Name of a Secret beside the resources."""
+"""Name of a Secret in the namespace of the resources."""
 
 
 @dataclass(frozen=True)
 class Specimen:
-    """An object like that of a kind's sample.
+    """An object based on the sample of its kind.
 
     Attributes:
-        kind: the kind.
-        fields: of the manifest, beside the sample's.
+        fields: Spec fields in addition to the sample's.
     """
 
     kind: Kind
     fields: Mapping[str, Any] = field(default_factory=dict)
 
     def parts(self, token: str) -> Parts:
-        """The name of a run's object."""
+        """Return the name parts of a run's object."""
         return (*samples.container(self.kind), f"{token}_A")
 
     def lookalikes(self, parts: Parts) -> Sequence[Parts]:
-        """Other objects that may be taken for one: by LIKE's wildcard, by case, by name alone."""
+        """Return names that could be confused with this one: by LIKE wildcard, by case, or in another container."""
         *container, name = parts
-        # Users whose names differ in case alone would have one login name.
+        # Users whose names differ only in case would share a login name.
         by_case = [] if self.kind.also_unique else [(*container, name.lower())]
         elsewhere = [(*[samples.OTHERS] * len(container), name)] if container else []
         return [(*container, name.replace("_", "X")), *by_case, *elsewhere]
 
     def spec(self, parts: Parts, *, bare: bool) -> dict[str, Any]:
-        """Its spec; where `bare`, without what the object can do without."""
+        """Return the spec. If `minimal` is true, omit optional fields."""
         return {**samples.spec(self.kind, parts[-1], bare=bare), **self.fields}
 
     def change(self) -> Mapping[str, Any] | None:
-        """What an update changes of that; None where nothing can be."""
+        """Return the fields that an update changes, or None if there are none."""
         return samples.change(self.kind)
 
     def ground(self, _parts: Parts) -> Sequence[str]:
-        """The statements that make what it needs."""
+        """Return the statements that create the prerequisites."""
         return ()
 
     def make(self, parts: Parts) -> Sequence[str]:
-        """The statements by which others make it."""
+        """Return the statements that create the object externally."""
         return (samples.create(self.kind, parts),)
 
     def replace(self, parts: Parts) -> Sequence[str]:
-        """Likewise, whether or not it is there."""
+        """Return the statements that create the object externally, replacing an existing one."""
         return [each.replace("CREATE", "CREATE OR REPLACE", 1) for each in self.make(parts)]
 
     def remove(self, parts: Parts) -> str:
-        """The statement that leaves nothing of it."""
+        """Return the statement that removes the object."""
         return f"DROP {self.kind.object_type} {samples.target(self.kind, parts).name.text}"
 
     async def rows(self, endpoint: Endpoint, token: str) -> dict[Parts, Sequence[Row]]:
-        """What Snowflake shows of a run's own and of its lookalikes, without what changes by itself."""
+        """Return the rows of a run's object and its lookalikes, without volatile columns."""
         return {parts: [row] for parts, row in (await account.rows(endpoint, self.kind, f"%{token}%")).items()}
 
 
 @dataclass(frozen=True, kw_only=True)
 class SlotSpecimen(Specimen):
-    """A slot on an object that is made for the run, whose name stands where the fields and statements have `%`.
+    """A binding on an object created for the run. `%` in fields and statements is replaced by that object's name.
 
     Attributes:
-        on: type of that object.
-        changed: what an update changes; None where nothing can be.
-        theirs: how others fill it anew, whatever it holds.
-        show: what tells of it.
+        on: Type of that object.
+        changed: Fields that an update changes, or None if there are none.
+        foreign_statements: Statements that rebind it externally, regardless of its current value.
+        show: Query that returns the binding.
     """
 
     on: str
@@ -131,7 +130,7 @@ FURNITURE = (
     "GRANT APPLY ON TAG TAGS.PUBLIC.TEAM TO ROLE PUBLIC",
     *(f"GRANT USAGE ON {each} TO ROLE PUBLIC" for each in ("DATABASE TAGS", "SCHEMA TAGS.PUBLIC", "WAREHOUSE READING")),
 )
-"""Statements that make what slots are filled with."""
+"""Statements that create the roles, policies and tags that the bindings use."""
 
 _SLOTS = (
     SlotSpecimen(
@@ -181,9 +180,9 @@ _SLOTS = (
         show="SELECT * FROM TABLE(TAGS.INFORMATION_SCHEMA.TAG_REFERENCES('%', 'WAREHOUSE'))",
     ),
 )
-"""One of each class: assignment, ownership, grant, attachment, tag value."""
+"""One template per type of binding: role assignment, ownership, grant, policy attachment and tag value."""
 
 _BEYOND_THE_SAMPLE = {"User": {"type": "PERSON", "password": {"name": SECRET, "key": "password"}, "disableMFA": True}}
-"""What is never shown again: a secret, and what only an ALTER after the CREATE can say."""
+"""Write-only fields to cover: a secret, and a field that needs an ALTER after the CREATE."""
 
 SPECIMENS = (*(Specimen(kind, _BEYOND_THE_SAMPLE.get(kind.name, {})) for kind in samples.killed_kinds()), *_SLOTS)

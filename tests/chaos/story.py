@@ -1,4 +1,4 @@
-"""A story: an operation on an object of one kind, told once undisturbed, and again for each death of the process."""
+"""A scenario is one operation on one kind. It runs once as a baseline and once for each crash point."""
 
 from __future__ import annotations
 
@@ -14,24 +14,23 @@ from tests.chaos.specimens import SPECIMENS, Specimen
 
 
 class Variant(StrEnum):
-    """What else is the case."""
+    """Additional circumstances of a scenario."""
 
     PLAIN = "plain"
-    """The role sees everything, and nobody interferes."""
+    """The role sees all objects, and there are no external changes."""
     TAKEN = "taken"
-    """While no process lives, a stranger puts an object of its own in the place of ours."""
+    """Another user replaces the object while no controller is running."""
     BLIND = "blind"
-    """The role doesn't see everything, so that it can't prove absence."""
+    """The role cannot see all objects, so it cannot prove that an object is absent."""
 
 
 @dataclass(frozen=True)
 class Recording:
-    """What an undisturbed run was like.
+    """The recorded outcome of a run.
 
     Attributes:
-        requests: what the process sent.
-        state: what there was afterwards.
-        outcomes: how often each statement that changes something had which outcome.
+        state: The final state.
+        outcomes: Number of write statements by text and outcome.
     """
 
     requests: Sequence[Request]
@@ -41,13 +40,7 @@ class Recording:
 
 @dataclass(frozen=True)
 class Story:
-    """What is done to what.
-
-    Attributes:
-        specimen: the object or slot.
-        operation: what is done.
-        variant: what else is the case.
-    """
+    """A combination of an object or binding, an operation and a variant."""
 
     specimen: Specimen
     operation: Operation
@@ -57,8 +50,11 @@ class Story:
         return f"{self.specimen.kind.name} {self.operation.name} {self.variant}"
 
     def deaths(self, recording: Recording) -> Iterator[Death]:
-        """The deaths that it is told again for: around each request. Beside the plain variant, one for each state that
-        the next process can find: before the first write, and after each."""
+        """Yield the crash points to test.
+
+        The plain variant crashes around every request. Other variants crash once per state that the next process can
+        observe: before the first write and after each write.
+        """
         if self.variant is not Variant.PLAIN:
             writes = [each for each in recording.requests if each.writes]
             yield Death(writes[0], Timing.BEFORE)
@@ -73,7 +69,7 @@ class Story:
 
 
 def stories() -> list[Story]:
-    """All there are."""
+    """Return all scenarios."""
     return [
         Story(specimen, operation, variant)
         for variant in Variant
@@ -84,13 +80,13 @@ def stories() -> list[Story]:
 
 
 def _differs(variant: Variant, specimen: Specimen, operation: Operation) -> bool:
-    """Whether a variant has an end of its own that can be told from others."""
+    """Return True if the variant has a distinct, checkable final state for this template and operation."""
     kind = specimen.kind
     if variant is Variant.PLAIN or operation.fresh:
         return variant is Variant.PLAIN
     if variant is Variant.BLIND:
-        # Who doesn't see all can't say that nothing is inside, and drops only what he is told to destroy.
+        # A limited role cannot prove that an object is empty, so it drops the object only with force-destroy.
         return operation.name not in ("delete", "force-new") or not kind.content
-    # Nothing tells a stranger's grant from the same one of ours whose answer was lost.
+    # A foreign grant is indistinguishable from an identical grant of ours whose response was lost.
     grants = kind.filling and not kind.filling.value and operation.name in ("create", "update")
     return not (operation.adopts or grants)

@@ -1,4 +1,4 @@
-"""The short crash test of `make test-all`: crashes before and after statements that change the account."""
+"""Short crash test for `make test-all`. It crashes only around statements that change the account."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def _changes_the_account(_story: Story, death: Death) -> bool:
 
 
 @pytest.mark.crash
-async def test_who_follows_a_process_that_died_around_a_change_of_the_account_ends_as_if_it_had_lived() -> None:
+async def test_crash_around_write_statement_recovers_to_baseline_state() -> None:
     shard = Shard([each for each in stories() if str(each) in _TOLD], _changes_the_account, lambda *_: None)
     await shard.run(lanes=2)
     assert len(shard.tallies) == len(_TOLD)

@@ -1,4 +1,4 @@
-"""Waiting for what is to come, as long as a deadline allows."""
+"""Asynchronous polling with a timeout."""
 
 from __future__ import annotations
 
@@ -6,39 +6,38 @@ import asyncio
 from collections.abc import Awaitable, Callable
 
 SECONDS = 120.0
-"""How long anything may take, on a machine that has more to do."""
+"""Default timeout, long enough for a busy machine."""
 
 _LOOK_AGAIN = 0.1
 
 
 class TimedOut(Exception):
-    """What was waited for didn't come."""
+    """A condition did not become true in time."""
 
 
 async def eventually(
     condition: Callable[[], Awaitable[bool]], seconds: float, what: str, *, every: float = _LOOK_AGAIN
 ) -> None:
-    """Wait for a condition.
+    """Poll an asynchronous condition until it is true.
 
     Args:
-        condition: asked again and again until it holds.
-        seconds: the deadline.
-        what: what is waited for.
-        every: seconds between two looks.
+        seconds: The timeout.
+        description: Names the condition in the error message.
+        every: Seconds between polls.
 
     Raises:
-        TimedOut: the deadline has passed.
+        WaitTimeout: The timeout expired.
     """
     try:
         async with asyncio.timeout(seconds):
-            while not await condition():  # noqa: ASYNC110  # of other processes, which set no events here
+            while not await condition():  # noqa: ASYNC110  # other processes cannot set an asyncio.Event
                 await asyncio.sleep(every)
     except TimeoutError:
         raise TimedOut(f"waited {seconds:g} s in vain for {what}") from None
 
 
 async def until(holds: Callable[[], object], what: str) -> None:
-    """The same for what is known without asking anybody, within `SECONDS`."""
+    """Poll a synchronous condition until it is true, for at most `TIMEOUT_SECONDS`."""
 
     async def condition() -> bool:
         return bool(holds())

@@ -1,4 +1,4 @@
-"""The world of a shard: one API server, one Snowflake account, and lanes in which runs happen side by side."""
+"""Environment of a shard: one API server, one Snowflake account and several parallel lanes."""
 
 from __future__ import annotations
 
@@ -39,13 +39,10 @@ _FURNISHED_SECONDS = 180.0
 
 
 class World:
-    """An asynchronous context manager: everything runs inside, and ends with it.
+    """Async context manager that starts and stops all servers and lanes.
 
     Attributes:
-        endpoint: Snowflake.
-        kube: client of the API server.
-        lanes: the lanes.
-        reflectors: live copies of the resources, by kind.
+        reflectors: Resource caches, by kind.
     """
 
     endpoint: Endpoint
@@ -54,11 +51,7 @@ class World:
     reflectors: Mapping[str, Reflector]
 
     def __init__(self, lanes: int, kinds: Sequence[Kind]) -> None:
-        """
-        Args:
-            lanes: how many rounds happen at a time.
-            kinds: those that take part.
-        """
+        """Configure an environment with `lanes` concurrent rounds for the given kinds."""
         self._count = lanes
         self._kinds = kinds
         self._referred = referred_kinds(kind for kind in kinds if kind.slots is None)
@@ -70,7 +63,7 @@ class World:
     async def __aenter__(self) -> Self:
         async with self._open:
             await self._begin()
-            # What was begun stays open only where all of it could be.
+            # Keep everything open only if the whole startup succeeded.
             self._open = self._open.pop_all()
         return self
 
@@ -116,7 +109,7 @@ class World:
         return lane
 
     async def _installation(self, name: str) -> None:
-        """Give a namespace the rights to Leases that the release's has: each lane is like another installation."""
+        """Set up a lane's namespace like a separate installation, with the release's permissions on Leases."""
         await self._namespace(name)
         tenant = Tenant(self._control_plane, self.endpoint, name)
         tenant.let_secrets_be_read()
@@ -127,7 +120,7 @@ class World:
             await self._make(path, _LEASES, name, **kept)
 
     async def _furnish(self) -> None:
-        """Have the ProviderConfigs verified, and the samples made, by controllers that nobody kills."""
+        """Verify the ProviderConfigs and create the referenced samples, using controllers that bypass the proxies."""
         ports = (self.endpoint.port, *(lane.gate_port for lane in self.lanes))
         hosts = ",".join(f"{self.endpoint.host}:{port}" for port in ports)
         options = (f"--namespace={NAMESPACE}", f"--watch-namespaces={PLATFORM}", f"--allowed-hosts={hosts}")
@@ -166,8 +159,8 @@ class World:
 
 
 def _blind_grants(kinds: Sequence[Kind], referred: Sequence[Kind]) -> list[str]:
-    """What the role that is not to see everything needs to make the like of the samples, in those that are there."""
-    # Slots are on what it owns: the privileges that fill any would show it more.
+    """Return the grants that let the limited role create objects like the samples inside the referenced ones."""
+    # Bindings are tested on objects that the role owns. Privileges to bind any object would make more objects visible.
     makers = [KINDS["AccountRole"], KINDS["User"], *(kind for kind in kinds if kind.slots is None)]
     on_account = [each.statement.text for each in required_grants(makers, BLIND_ROLE, AbsenceProof.NONE)]
     return [*on_account, *(f"GRANT ALL ON {made(each)} TO ROLE {BLIND_ROLE}" for each in referred)]

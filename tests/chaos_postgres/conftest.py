@@ -1,4 +1,4 @@
-"""One cluster for all tests, on which CloudNativePG is installed only after Freehold has missed it."""
+"""One cluster for all tests. CloudNativePG is installed only after Freehold has reported it missing."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def stage() -> Iterator[PostgresStage]:
 
 @pytest.fixture(scope="session")
 def team(stage: PostgresStage) -> Tenant:
-    """Has the cluster `main` with the database `shop`, whose table `items` has one row."""
+    """A tenant with the cluster `main` and the database `shop`, whose table `items` has one row."""
     team = Tenant(stage, "team")
     team.kubectl("create", "namespace", team.namespace)
     cluster, database = team.cluster("main"), team.database("shop", "main")
@@ -34,7 +34,7 @@ def team(stage: PostgresStage) -> Tenant:
 
 @pytest.fixture(autouse=True)
 def evidence(request: pytest.FixtureRequest, stage: PostgresStage) -> Iterator[None]:
-    """Keep logs, events and resources of a test that has failed."""
+    """Save logs, events and resources if a test fails."""
     before = request.session.testsfailed
     yield
     if request.session.testsfailed > before:

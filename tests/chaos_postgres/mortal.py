@@ -1,5 +1,8 @@
-"""Runs in the controller's pod in place of its command: one controller after the other, each killed (SIGKILL) as soon
-as a write of its own has taken effect, in Kubernetes or in PostgreSQL, and before it learns of that."""
+"""Replacement command for the controller's pod, which restarts the controller in a loop.
+
+Each process gets SIGKILL as soon as one of its writes to Kubernetes or PostgreSQL has taken effect, before it sees the
+result.
+"""
 
 from __future__ import annotations
 
@@ -19,12 +22,12 @@ from freehold_controllers.postgres.main import main
 from freehold_controllers.postgres.sql import PsycopgClient, SuperuserLogin
 
 KILLED = "killed after "
-"""What a line of the log begins with that tells of a death."""
+"""Prefix of the log line that reports a kill."""
 
 _CALL, _RUN = KubeClient._call, PsycopgClient.execute
 
 _FATAL = mmap.mmap(-1, 1024**2)
-"""The SQL that controllers have died of, in memory that all of them share."""
+"""SQL that has already caused a kill, in memory shared by all forked controllers."""
 
 
 async def _call(
@@ -38,7 +41,8 @@ async def _call(
 
 async def _run(servers: PsycopgClient, login: SuperuserLogin, database: str, statements: Sequence[Sql]) -> None:
     await _RUN(servers, login, database, statements)
-    # What leaves no trace, such as ending sessions, is rightly sent again by the next one, who then has to get past it.
+    # Kill only once per SQL. Statements without a visible effect, such as terminating sessions, are correctly resent by
+    # the next controller, which must get past them.
     sent = repr((login.host, database, [each.text for each in statements])).encode()
     if _FATAL.find(sent, 0) < 0:
         _FATAL.seek(_FATAL.find(b"\0", 0))
@@ -54,7 +58,7 @@ def _die(write: str) -> None:
 if __name__ == "__main__":
     patch.object(KubeClient, "_call", _call).start()
     patch.object(PsycopgClient, "execute", _run).start()
-    # All go by one name, so that none has to wait for the Lease of the one before to expire.
+    # All processes share one identity, so none has to wait for the previous Lease to expire.
     patch("freehold_controllers.runtime.member.uuid4", return_value=uuid4()).start()
     while os.fork():
         os.wait()

@@ -1,4 +1,4 @@
-"""What people ask of a cluster that runs."""
+"""Changes to a running PostgreSQL cluster."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ STARTED = "SELECT pg_postmaster_start_time()"
 
 
 def ask(team: Tenant, query: str) -> str:
-    """What the primary answers, once its Service leads to it."""
+    """Run a query on the primary, retrying until its Service routes to it."""
     return team.answer(team.superuser("main"), query)
 
 
-def test_a_cluster_scales_out_switches_over_and_scales_in(team: Tenant) -> None:
+def test_cluster_scales_out_switches_over_and_scales_in(team: Tenant) -> None:
     team.stage.checkpoint(team.namespace, "main")
     team.change(CLUSTER, instances=2)
     team.ready(CLUSTER)
@@ -34,13 +34,13 @@ def test_a_cluster_scales_out_switches_over_and_scales_in(team: Tenant) -> None:
     assert team.filled("shop")
 
 
-def test_a_parameter_that_needs_a_restart_is_in_effect_when_the_cluster_is_ready(team: Tenant) -> None:
+def test_parameter_that_needs_restart_is_in_effect_when_ready(team: Tenant) -> None:
     team.change(CLUSTER, postgresqlConfig={"max_connections": "123"})
     team.ready(CLUSTER)
     assert ask(team, "SHOW max_connections") == "123"
 
 
-def test_a_parameter_that_needs_none_is_set_and_taken_back_without_one(team: Tenant) -> None:
+def test_reloadable_parameter_is_set_and_reset_without_restart(team: Tenant) -> None:
     started = ask(team, STARTED)
     for declared, shown in (("7MB", "7MB"), (None, "4MB")):
         team.change(CLUSTER, postgresqlConfig={"work_mem": declared})
@@ -49,14 +49,14 @@ def test_a_parameter_that_needs_none_is_set_and_taken_back_without_one(team: Ten
     assert ask(team, STARTED) == started
 
 
-def test_a_restart_is_asked_for_by_annotation(team: Tenant) -> None:
+def test_annotation_triggers_restart(team: Tenant) -> None:
     started = ask(team, STARTED)
     team.kubectl("annotate", CLUSTER, "freehold.dev/restart=please")
     team.stage.wait_for(lambda: ask(team, STARTED) != started, PATIENCE, "the server to have restarted")
     team.ready(CLUSTER)
 
 
-def test_hibernation_stops_the_servers_and_keeps_the_data(team: Tenant) -> None:
+def test_hibernation_stops_servers_and_keeps_data(team: Tenant) -> None:
     team.change(CLUSTER, hibernated=True)
     team.shows(CLUSTER, ".status.phase", "Hibernated")
     assert not team.kubectl("get", "pods", "--selector=cnpg.io/cluster=main", "--output=name")
@@ -65,14 +65,14 @@ def test_hibernation_stops_the_servers_and_keeps_the_data(team: Tenant) -> None:
     assert team.filled("shop")
 
 
-def test_a_rotated_password_takes_the_place_of_the_old_one(team: Tenant) -> None:
+def test_rotation_replaces_old_password(team: Tenant) -> None:
     old = team.login("shop", "rw")
     team.kubectl("annotate", "postgresdatabase/shop", "freehold.dev/rotate-passwords=please")
     team.stage.wait_for(lambda: WRONG_PASSWORD in team.stage.refusal(old), PATIENCE, "the old password to be refused")
     assert team.filled("shop")
 
 
-def test_what_is_retained_works_on_and_is_taken_back(team: Tenant) -> None:
+def test_retained_cluster_and_database_keep_working_and_are_readopted(team: Tenant) -> None:
     team.change(CLUSTER, clusterDeletionPolicy="Retain")
     database = team.database("shop", "main", deletionPolicy="Retain")
     team.ready(CLUSTER, database)
@@ -88,7 +88,7 @@ def test_what_is_retained_works_on_and_is_taken_back(team: Tenant) -> None:
     assert team.filled("shop")
 
 
-def test_a_major_upgrade_is_held_while_all_else_goes_on(team: Tenant) -> None:
+def test_blocked_major_upgrade_does_not_block_other_changes(team: Tenant) -> None:
     cluster = team.cluster("aging")
     team.ready(cluster)
     team.change(cluster, postgresVersion="18", postgresqlConfig={"work_mem": "9MB"})

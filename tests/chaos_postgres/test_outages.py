@@ -1,4 +1,4 @@
-"""CloudNativePG, the webhook and our own controller are missing, stopped or killed."""
+"""Outages of CloudNativePG, the webhook and the PostgreSQL controller."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ OUTAGE = "2m"
 
 @contextmanager
 def stopped(stage: PostgresStage, namespace: str, name: str) -> Iterator[None]:
-    """Have a Deployment be without pods."""
+    """Scale a Deployment to zero for the duration of the context."""
     there, deployment = Tenant(stage, namespace), f"deployment/{name}"
     replicas = there.get(deployment)["spec"]["replicas"]
     there.kubectl("scale", deployment, "--replicas=0")
@@ -34,7 +34,7 @@ def stopped(stage: PostgresStage, namespace: str, name: str) -> Iterator[None]:
 
 @contextmanager
 def killed_at_each_write(stage: PostgresStage) -> Iterator[Counter[str]]:
-    """Have no controller outlive a write; yields what tells afterwards which writes they died of."""
+    """Kill the controller after each write. On exit, the yielded counter holds the kills by type of write."""
     system, pod = Tenant(stage, SYSTEM), "/spec/template/spec"
     command = ["python", "-c", Path(mortal.__file__).read_text()]
     patch = [
@@ -55,7 +55,7 @@ def killed_at_each_write(stage: PostgresStage) -> Iterator[Counter[str]]:
             system.kubectl("rollout", "undo", CONTROLLER)
 
 
-def test_cloudnativepg_that_is_installed_later_is_found_without_a_restart(team: Tenant) -> None:
+def test_cloudnativepg_installed_later_is_detected_without_restart(team: Tenant) -> None:
     selector = "--selector=app.kubernetes.io/component=postgres"
     (pod,) = team.stage.read("get", "pods", f"--namespace={SYSTEM}", selector)["items"]
     since = pod["status"]["containerStatuses"][0]["state"]["running"]["startedAt"]
@@ -63,7 +63,7 @@ def test_cloudnativepg_that_is_installed_later_is_found_without_a_restart(team: 
     assert team.filled("shop")
 
 
-def test_of_two_that_claim_one_role_past_admission_one_has_it_until_it_goes(team: Tenant) -> None:
+def test_role_conflict_that_bypassed_admission_lasts_until_holder_is_deleted(team: Tenant) -> None:
     with stopped(team.stage, SYSTEM, "freehold-webhook"):
         first = team.database("first", "main", rwRoleName="contested")
         team.ready(first)
@@ -80,7 +80,7 @@ def test_of_two_that_claim_one_role_past_admission_one_has_it_until_it_goes(team
     team.delete(second)
 
 
-def test_what_is_asked_for_while_cloudnativepg_is_stopped_is_not_ready_before_it_is_done(team: Tenant) -> None:
+def test_changes_are_not_ready_while_cloudnativepg_is_stopped(team: Tenant) -> None:
     cluster = "postgrescluster/main"
     with stopped(team.stage, "cnpg-system", "cnpg-controller-manager"):
         team.change(cluster, postgresqlConfig={"work_mem": "5MB"})
@@ -98,7 +98,7 @@ def test_what_is_asked_for_while_cloudnativepg_is_stopped_is_not_ready_before_it
     team.delete(database)
 
 
-def test_controllers_that_die_of_each_write_restore_sweep_create_and_delete(team: Tenant) -> None:
+def test_restore_credential_reset_create_and_delete_survive_kill_after_each_write(team: Tenant) -> None:
     stage = team.stage
     objects = ("get", "claims,configmaps,secrets,clusters.postgresql.cnpg.io,databases.postgresql.cnpg.io", "-oname")
     names = "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1"

@@ -21,7 +21,7 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def cluster_tier() -> None:
-    """End the run with one message if the machine lacks a right or a program."""
+    """Abort the run with one message if the machine lacks a permission or a program."""
     try:
         prerequisites.ensure(Tier.CLUSTER)
     except MissingPrerequisiteError as error:
@@ -30,6 +30,6 @@ def cluster_tier() -> None:
 
 @pytest.fixture(scope="session")
 def stage() -> Iterator[Stage]:
-    """A cluster of one node with the project's images, and an account; each test leaves it without Freehold."""
+    """A one-node cluster with the project's images and an account. Each test must uninstall Freehold."""
     with opened(Screen()) as stage:
         yield stage

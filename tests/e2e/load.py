@@ -1,4 +1,4 @@
-"""Requests that go on while something else is done."""
+"""Background load for tests."""
 
 import threading
 from collections.abc import Callable, Iterator
@@ -9,12 +9,12 @@ from typing import TypeVar
 T = TypeVar("T")
 
 PAUSE = 0.2
-"""Seconds between two requests, about as long as one run of kubectl takes beside a busy cluster."""
+"""Pause between requests, about the duration of one kubectl run on a busy machine."""
 
 
 @contextmanager
 def meanwhile(request: Callable[[int], T]) -> Iterator[list[T]]:
-    """Make numbered requests, one after the other, until the body ends; yields the list that their answers go to."""
+    """Send numbered requests sequentially until the body exits. Yields the list that collects their results."""
     answers: list[T] = []
     stop = threading.Event()
 

@@ -1,6 +1,6 @@
 """The first step of `make test-all`: check for root and Go, then install and build everything that its tests need.
 
-Each test would also build what it needs, but beside other tests that would take the processor from their clusters.
+Tests can build their own prerequisites, but that would take CPU from the clusters of concurrent tests.
 """
 
 from freehold_devstack import addons, build, cnpg_images, images, prerequisites

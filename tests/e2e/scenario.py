@@ -1,4 +1,4 @@
-"""The manifests of docs/scenarios, and the deadlines within which they come, are mended and go."""
+"""Loads the manifests of docs/scenarios, applies and deletes them, and waits for the result."""
 
 from __future__ import annotations
 
@@ -21,23 +21,23 @@ Manifest = dict[str, Any]
 
 
 def declared() -> list[Manifest]:
-    """What `kubectl apply -k` applies."""
+    """Return the manifests that `kubectl apply -k` applies."""
     files = yaml.safe_load((FOLDER / "kustomization.yaml").read_text())["resources"]
     return [each for file in files for each in yaml.safe_load_all((FOLDER / file).read_text())]
 
 
 def prepared() -> list[Manifest]:
-    """What the platform team applies before."""
+    """Return the manifests that the platform team applies first."""
     return list(yaml.safe_load_all((FOLDER / "setup/setup.yaml").read_text()))
 
 
 def shuffled(manifests: Sequence[Manifest], seed: int) -> list[Manifest]:
-    """The same in another order, which a seed tells."""
-    return random.Random(seed).sample(manifests, k=len(manifests))  # noqa: S311  # to be repeated, not a secret
+    """Return the manifests in a random order determined by the seed."""
+    return random.Random(seed).sample(manifests, k=len(manifests))  # noqa: S311  # must be repeatable
 
 
 def listed(manifests: Iterable[Manifest]) -> str:
-    """What kubectl reads."""
+    """Serialize manifests as a List for kubectl."""
     return json.dumps({"apiVersion": "v1", "kind": "List", "items": list(manifests)})
 
 
@@ -45,17 +45,13 @@ class Scene:
     """The scenario's resources in a cluster."""
 
     def __init__(self, cluster: Cluster) -> None:
-        """
-        Args:
-            cluster: where they are.
-        """
         self._cluster = cluster
 
     def apply(self, manifests: Iterable[Manifest]) -> None:
         self._cluster.kubectl("apply", "-f", "-", input=listed(manifests))
 
     def delete(self, manifests: Iterable[Manifest]) -> None:
-        """Ask for deletion, without waiting."""
+        """Request deletion without waiting."""
         self._cluster.kubectl("delete", "-f", "-", "--wait=false", input=listed(manifests))
 
     def ready(self, seconds: float) -> None:
@@ -63,7 +59,7 @@ class Scene:
         until(lambda: not any(self._unready()), seconds, "the scenario to be Ready", lambda: "\n".join(self._unready()))
 
     def gone(self, seconds: float) -> None:
-        """Wait until no resource is left, and no claim."""
+        """Wait until all resources and claims are deleted."""
 
         def left() -> str:
             return "\n".join([*self._unready(), *(each["metadata"]["name"] for each in self._claims())])

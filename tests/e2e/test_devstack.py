@@ -1,4 +1,4 @@
-"""The cluster tier is real: nodes run pods, die by a power cut, come back, and leave nothing, however they end."""
+"""The cluster tier: nodes run pods, recover from a kill, and leave nothing behind however they are stopped."""
 
 from __future__ import annotations
 
@@ -47,11 +47,11 @@ def await_service_account(cluster: Cluster) -> None:
 
 
 class Traces:
-    """What a cluster has on this machine: in its networks and control groups, whatever a process is called.
+    """Finds a cluster's processes, control groups and files. Processes are matched by network or cgroup, not name.
 
     Args:
-        state: the cluster's; it must be running.
-        networks: the numbers of its network namespaces.
+        state: State of a running cluster.
+        networks: Inode numbers of its network namespaces.
     """
 
     def __init__(self, state: State, networks: set[int]) -> None:
@@ -62,15 +62,15 @@ class Traces:
 
     @property
     def programs(self) -> set[str]:
-        """The names of the processes that there were at first."""
+        """Names of the processes that were running initially."""
         return set(self._noted.values())
 
     def running(self) -> list[str]:
-        """The names of processes that there were and still are, and of those that have come since."""
+        """Return the names of the initial and newer processes that are still running."""
         return [name for process, name in (self._noted | self._processes()).items() if process.alive]
 
     def left(self) -> list[object]:
-        """Everything that there should not be once it has ended."""
+        """Return everything that must not exist after the cluster has stopped."""
         groups = cgroups.HIERARCHIES.glob(f"**/{self._groups}*")
         mounts = [line for line in Path("/proc/self/mounts").read_text().splitlines() if str(self._folder) in line]
         return [*self.running(), *groups, *mounts, *self._folder.parent.glob(self._folder.name)]
@@ -82,18 +82,18 @@ class Traces:
                 inside = (entry / "ns/net").stat().st_ino in self._networks
                 if inside or self._groups in (entry / "cgroup").read_text():
                     found[ProcessId.of(int(entry.name))] = (entry / "comm").read_text().strip()
-            except OSError:  # it has ended meanwhile, or is none that root may look into
+            except OSError:  # the process has exited, or even root cannot inspect it
                 continue
         return found
 
 
 @contextmanager
 def traced(cluster: Cluster) -> Iterator[Traces]:
-    """Note what a running cluster has on this machine."""
+    """Record the footprint of a running cluster."""
     with ExitStack() as held:
         started = [cluster.state.process(component.name) for component in cluster.state.components()]
         processes = [cluster.record.supervisor, *(process for process in started if process)]
-        # Held open, so that their numbers are given to no other network meanwhile.
+        # Keep the namespaces open, so that their inode numbers are not reused.
         files = [held.enter_context(Path(f"/proc/{process.pid}/ns/net").open("rb")) for process in processes]
         traces = Traces(cluster.state, {os.fstat(file.fileno()).st_ino for file in files})
         assert traces.programs >= {"etcd", "kubelet", "containerd", "containerd-shim", "kube-proxy", "pause"}
@@ -102,17 +102,17 @@ def traced(cluster: Cluster) -> Iterator[Traces]:
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Cluster]:
-    """A cluster of one node, for the tests that don't change it."""
+    """A one-node cluster for tests that do not change it."""
     with Cluster() as shared:
         yield shared
 
 
 @pytest.fixture
 def owned() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
-    """A cluster of another process, with a pod; and that process, which has a process group of its own."""
+    """A cluster with a pod, and the separate process that owns it, in its own process group."""
     program = (
         "import signal, sys; from freehold_devstack.cluster import Cluster\n"
-        # What a shell script starts in the background ignores Ctrl-C, and passes that on.
+        # Background jobs of a shell script ignore SIGINT, and their children inherit that.
         "signal.signal(signal.SIGINT, signal.default_int_handler)\n"
         "with Cluster() as own: print(own.name, flush=True); sys.stdin.read()"
     )
@@ -132,13 +132,13 @@ def owned() -> Iterator[tuple[Cluster, subprocess.Popen[str]]]:
     cluster.stop()
 
 
-def test_a_pod_runs_from_an_image_that_was_added_while_the_cluster_runs(cluster: Cluster) -> None:
+def test_pod_runs_from_image_added_after_start(cluster: Cluster) -> None:
     added = images.pause(cluster.binaries, reference="devstack/added-later:1")
     cluster.add_images([added])
     run_pod(cluster, "added", f"registry.example/{added.reference}")
 
 
-def test_an_unknown_tag_is_refused_by_the_registry(cluster: Cluster) -> None:
+def test_registry_rejects_unknown_tag(cluster: Cluster) -> None:
     await_service_account(cluster)
     cluster.kubectl("create", "-f", "-", input=pod("wrong-tag", "devstack/pause:absent"))
     reason = "jsonpath={.status.containerStatuses[0].state.waiting.reason}"
@@ -149,7 +149,7 @@ def test_an_unknown_tag_is_refused_by_the_registry(cluster: Cluster) -> None:
     )
 
 
-def test_the_caller_reaches_the_clusters_network_only_while_joined(cluster: Cluster) -> None:
+def test_cluster_network_is_reachable_only_after_entering_it(cluster: Cluster) -> None:
     with socket.create_server(("127.0.0.1", 0)) as outside:
         own = outside.getsockname()[1]
         with cluster.joined(), socket.create_server((cluster.host_address, 0)) as server:
@@ -161,7 +161,7 @@ def test_the_caller_reaches_the_clusters_network_only_while_joined(cluster: Clus
 
 
 @pytest.mark.parametrize("user", ["admin", "system:serviceaccount:default:default"])
-def test_a_kubeconfig_points_at_loopback_and_works_outside_the_clusters_network(cluster: Cluster, user: str) -> None:
+def test_kubeconfig_uses_loopback_and_works_outside_cluster_network(cluster: Cluster, user: str) -> None:
     await_service_account(cluster)
     kubeconfig = cluster.kubeconfig if user == "admin" else cluster.kubeconfig_for("default", "default")
     (entry,) = yaml.safe_load(kubeconfig.read_text())["clusters"]
@@ -173,7 +173,7 @@ def test_a_kubeconfig_points_at_loopback_and_works_outside_the_clusters_network(
     assert result.stdout == user, result.stderr
 
 
-def test_a_node_dies_by_a_power_cut_and_comes_back_and_nothing_is_left_of_the_cluster() -> None:
+def test_killed_node_restarts_and_stop_leaves_nothing_behind() -> None:
     with Cluster(nodes=2) as cluster:
         cluster.kill_node(2)
         await_condition(cluster, "node/node2", "Ready=Unknown")
@@ -185,15 +185,15 @@ def test_a_node_dies_by_a_power_cut_and_comes_back_and_nothing_is_left_of_the_cl
             assert traces.left() == []
 
 
-def test_nothing_is_left_when_the_owner_is_interrupted(owned: tuple[Cluster, subprocess.Popen[str]]) -> None:
+def test_interrupted_owner_leaves_nothing_behind(owned: tuple[Cluster, subprocess.Popen[str]]) -> None:
     cluster, owner = owned
     with traced(cluster) as traces:
-        os.killpg(owner.pid, signal.SIGINT)  # as by Ctrl-C
+        os.killpg(owner.pid, signal.SIGINT)  # like Ctrl-C
         owner.wait(60)
         assert traces.left() == []
 
 
-def test_nothing_runs_on_when_the_supervisor_is_killed(owned: tuple[Cluster, subprocess.Popen[str]]) -> None:
+def test_no_process_survives_killed_supervisor(owned: tuple[Cluster, subprocess.Popen[str]]) -> None:
     cluster, _ = owned
     with traced(cluster) as traces:
         cluster.record.supervisor.signal(signal.SIGKILL)

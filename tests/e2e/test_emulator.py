@@ -17,7 +17,7 @@ from tests.e2e.helm import UNINSTALL
 from tests.harness.controllers import BIN
 
 SECONDS = 300
-"""Deadline of every wait, for a busy machine."""
+"""Timeout of every wait, sized for a busy machine."""
 
 WAIT = f"--timeout={SECONDS}s"
 HELM = f"--namespace={SYSTEM} --wait {WAIT}"
@@ -44,7 +44,7 @@ def empty(stage: Stage) -> Iterator[Stage]:
     stage.run(f"kubectl label namespace {SYSTEM} pod-security.kubernetes.io/enforce-")
 
 
-def test_the_emulator_works_from_install_to_uninstall(empty: Stage) -> None:
+def test_emulator_works_from_install_to_uninstall(empty: Stage) -> None:
     for step in (
         one_install_gives_a_ready_provider_config,
         a_database_is_created_and_changed_as_accountadmin,

@@ -1,4 +1,4 @@
-"""The images as buildah builds them. That two builds give the same bytes takes minutes: `make reproducible`."""
+"""Contents of the built images. Reproducibility takes minutes to check, so `make reproducible` covers it."""
 
 import json
 import re
@@ -15,12 +15,12 @@ from release import REPOSITORY, version
 from tests.e2e.prepare import EARLY
 
 MEGABYTES = {"webhook": 125, "controllers": 200, "emulator": 100}
-"""What the dependencies may add to the base image, uncompressed."""
+"""Maximum uncompressed size of the dependency layer."""
 
 
 @dataclass(frozen=True)
 class Built:
-    """An image, with its two layers above the base."""
+    """An image and its two layers above the base."""
 
     target: str
     configuration: Any
@@ -46,19 +46,19 @@ def built(request: pytest.FixtureRequest) -> Iterator[Built]:
             yield Built(request.param, json.load(opened(archive, manifest["Config"])), dependencies, ours)
 
 
-def test_it_runs_as_a_user_who_can_change_nothing_of_it(built: Built) -> None:
+def test_image_runs_as_user_without_write_access(built: Built) -> None:
     assert built.configuration["config"]["User"] == "65532:65532"
     files = [each for each in (*built.dependencies, *built.ours) if not each.issym()]
     assert not [each.name for each in files if each.uid or each.mode & 0o002]
 
 
-def test_it_is_small_and_our_own_layer_much_smaller(built: Built) -> None:
+def test_layers_are_within_size_limits(built: Built) -> None:
     assert sum(each.size for each in built.dependencies) < MEGABYTES[built.target] * 1e6
     assert sum(each.size for each in built.ours) < 15e6
     assert not [each for each in built.dependencies.getnames() if re.search(r"site-packages/(freehold|uv|pip)\b", each)]
 
 
-def test_the_emulator_is_in_its_own_image_only_and_alone_there(built: Built) -> None:
+def test_only_emulator_image_contains_emulator_and_it_has_no_other_project_code(built: Built) -> None:
     paths = "\n".join((*built.dependencies.getnames(), *built.ours.getnames()))
     devstack = set(re.findall(r"site-packages/freehold_devstack/([^_/\n][^/\n]*)", paths))
     if built.target == images.EMULATOR:
@@ -68,14 +68,14 @@ def test_the_emulator_is_in_its_own_image_only_and_alone_there(built: Built) -> 
         assert not devstack
 
 
-def test_neither_files_nor_bytecode_tell_when_it_was_built(built: Built) -> None:
+def test_files_and_bytecode_have_no_timestamps(built: Built) -> None:
     for layer in (built.dependencies, built.ours):
         assert {each.mtime for each in layer} == {0}
         flags = {opened(layer, each).read(8)[4] for each in layer if each.name.endswith(".pyc")}
-        assert flags == {1}  # PEP 552: a hash in place of the source's time
+        assert flags == {1}  # PEP 552: hash-based instead of timestamp-based
 
 
-def test_its_bill_of_materials_lists_what_is_in_it(built: Built) -> None:
+def test_sbom_lists_installed_packages(built: Built) -> None:
     bill = json.load(opened(built.ours, "opt/freehold/sbom.cdx.json"))
     application = bill["metadata"]["component"]["purl"]
     name = "devstack" if built.target == images.EMULATOR else built.target
@@ -89,8 +89,8 @@ def test_its_bill_of_materials_lists_what_is_in_it(built: Built) -> None:
     assert any(each.startswith("pkg:deb/debian/libc6@") for each in listed)
 
 
-def test_another_tag_gives_another_image() -> None:
-    """The upgrade test depends on this. The tag is the one that it builds anyway."""
+def test_different_tag_produces_different_image() -> None:
+    """The upgrade test depends on this, and builds the same tag anyway."""
     configurations = set()
     for tag in None, EARLY:
         (image,) = images.project(REPOSITORY, ["webhook"], tag=tag)

@@ -1,4 +1,4 @@
-"""PostgreSQL's kinds on CloudNativePG and real servers: the demo's story, and what is proven along its way."""
+"""The PostgreSQL demo on CloudNativePG and real servers, with extra checks between its steps."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ ALLOWED = {
 
 @dataclass
 class Telling:
-    """The story, as far as it has been told on the one cluster that all tests here share."""
+    """Runs each demo step at most once, on the cluster that all tests in this file share."""
 
     stage: PostgresStage
     succeeded: dict[Step, bool] = field(default_factory=dict)
@@ -57,7 +57,7 @@ def telling() -> Iterator[Telling]:
 
 @pytest.fixture(scope="module")
 def declared(telling: Telling) -> PostgresStage:
-    """One server with two databases, and tables that were made after the privileges were given."""
+    """One server with two databases, and tables created after the privileges were granted."""
     stage = telling.through(story.declare)
     tables = "CREATE TABLE visits (id serial); CREATE TABLE reports.daily (id serial)"
     stage.sql(stage.login("shop", "app-analytics", "admin"), tables)
@@ -65,7 +65,7 @@ def declared(telling: Telling) -> PostgresStage:
 
 
 @pytest.mark.parametrize("role", ["ro", "rw", "admin"])
-def test_a_role_may_do_what_it_is_for_and_no_more(declared: PostgresStage, role: str) -> None:
+def test_role_has_exactly_its_intended_privileges(declared: PostgresStage, role: str) -> None:
     login = declared.login("shop", "app-analytics", role)
     for statement, roles in ALLOWED.items():
         refusal = declared.refusal(login, statement)
@@ -73,36 +73,36 @@ def test_a_role_may_do_what_it_is_for_and_no_more(declared: PostgresStage, role:
 
 
 @pytest.mark.parametrize("role", ["ro", "rw", "admin"])
-def test_a_role_is_not_let_into_the_other_database(declared: PostgresStage, role: str) -> None:
+def test_role_cannot_connect_to_other_database(declared: PostgresStage, role: str) -> None:
     login = replace(declared.login("shop", "app-analytics", role), database="catalog")
     assert "permission denied for database" in declared.refusal(login)
 
 
-def test_the_pooler_lets_a_role_in_by_its_own_password_alone(declared: PostgresStage) -> None:
+def test_pooler_accepts_only_the_roles_own_password(declared: PostgresStage) -> None:
     login = declared.login("shop", "app-catalog", "rw", "CLUSTER_POOLER_RW_ENDPOINT")
     declared.wait_for(lambda: not declared.refusal(login), 60, "the pooler's Service to lead to it")
     other = declared.login("shop", "app-catalog", "admin").password
     assert "authentication failed" in declared.refusal(replace(login, password=other))
 
 
-def test_a_second_owner_is_refused(telling: Telling) -> None:
+def test_second_owner_is_rejected(telling: Telling) -> None:
     telling.through(story.refuse_second_owner)
 
 
-def test_an_application_logs_in_through_what_was_generated(telling: Telling) -> None:
+def test_application_logs_in_with_generated_secret(telling: Telling) -> None:
     telling.through(story.log_in)
 
 
-def test_drift_is_repaired(telling: Telling) -> None:
+def test_drift_is_corrected(telling: Telling) -> None:
     telling.through(story.repair)
 
 
-def test_a_copy_of_a_live_cluster_has_its_data_and_none_of_its_passwords(telling: Telling) -> None:
+def test_clone_of_running_cluster_has_its_data_but_not_its_passwords(telling: Telling) -> None:
     telling.through(story.log_in).play(copy)
 
 
 def copy(stage: PostgresStage) -> None:
-    """Copy a cluster that runs"""
+    """Clone a running cluster"""
     team = Tenant(stage, "data")
     superuser = team.superuser("orders")
     stage.sql(superuser, "CREATE ROLE contractor LOGIN PASSWORD 'known'")
@@ -132,9 +132,9 @@ def copy(stage: PostgresStage) -> None:
     team.delete(database, cluster)
 
 
-def test_a_write_that_dies_with_the_node_of_the_primary_is_finished_on_the_next(telling: Telling) -> None:
+def test_write_interrupted_by_primary_node_failure_completes_on_new_primary(telling: Telling) -> None:
     telling.through(story.kill_node)
 
 
-def test_deletion_drops_exactly_what_is_owned(telling: Telling) -> None:
+def test_deletion_drops_only_owned_objects(telling: Telling) -> None:
     telling.through(story.delete)

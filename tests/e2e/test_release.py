@@ -1,8 +1,8 @@
-"""The life of a release, as docs/operations/upgrade.md tells it: one story, with Pod Security `restricted` enforced.
+"""The release lifecycle of docs/operations/upgrade.md, in sequential steps under Pod Security `restricted`.
 
-Both releases are builds of the current source. The early one has its own version and images, and its CRDs lack one kind
-and one field. It makes four objects. Whatever happens to the installation from then on, they stay with the same
-resources by the same evidence, and Snowflake is only read.
+Both releases are builds of the current source. The old one has its own version and images, and its CRDs lack one kind
+and one field. It creates four objects. Through all later steps, they must keep the same resources and proof of
+ownership, and Snowflake must only be read.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ from tests.harness.controllers import BIN
 TEAM = "team-b"
 DOMAINS = ("account", "schema", "postgres")
 SECONDS = 300
-"""How long anything may take on a busy machine."""
+"""Timeout of every wait, sized for a busy machine."""
 
 HELM = f"--namespace {SYSTEM} --wait --timeout {SECONDS}s"
 WAIT = f"--timeout={SECONDS}s"
@@ -64,17 +64,17 @@ CHANGED = {
         "extraVolumeMounts": [{"name": "extra", "mountPath": "/extra"}],
     },
 }
-"""Values that replace every pod, and that only running pods can prove."""
+"""Values that replace every pod, and whose effect can be verified only in running pods."""
 
 
 @dataclass
 class Life:
-    """What the steps hand on.
+    """State shared by the steps.
 
     Attributes:
-        told: how many of them have succeeded.
-        statements: how many the account had received when it was last changed on purpose.
-        owned: the ownership that the early release has established.
+        completed_steps: Number of steps that have succeeded.
+        statements: Number of statements that the account had received after its last intended change.
+        initial_ownership: The ownership that the old release established.
     """
 
     stage: Stage
@@ -84,7 +84,7 @@ class Life:
 
     @property
     def values(self) -> str:
-        """Admission is strict, so that a webhook that doesn't answer is noticed."""
+        """Helm values. Admission is strict, so that an unresponsive webhook is noticed."""
         return (
             f"--hide-notes --set image.registry=registry.example --set allowedHosts={{{self.stage.account.host}}}"
             " --set strictAdmission=true --set webhook.replicas=1"
@@ -94,7 +94,7 @@ class Life:
         return list(self.stage.read("get", *arguments.split())["items"])
 
     def ownership(self) -> dict[str, object]:
-        """Resources, which would go with their definitions, and claims with their evidence; by uid."""
+        """Return the resources' finalizers and the claims' specs by UID. Deleting a CRD would remove these entries."""
         resources = {each["metadata"]["uid"]: each["metadata"]["finalizers"] for each in self.listed(RESOURCES)}
         return resources | {each["metadata"]["uid"]: each["spec"] for each in self.listed("claims")}
 
@@ -103,7 +103,7 @@ class Life:
         return [each.text for each in sent if each.user == USER and each.changes]
 
     def rolled_out(self) -> list[Any]:
-        """The pods, once those that were replaced are gone."""
+        """Wait until replaced pods are deleted, and return the remaining pods."""
         api = self.stage.cluster.api
         wanted = sum(each["spec"]["replicas"] for each in api.items(api.path("apps/v1", "Deployment", SYSTEM)))
         pods = api.path("v1", "Pod", SYSTEM)
@@ -111,11 +111,11 @@ class Life:
         return api.items(pods)
 
     def all_is_as_it_was(self, *, early: bool = False) -> None:
-        """Have the controllers that run now look at each object, and find it theirs and in order."""
+        """Force a reconcile of each object, and assert that it is still owned and needs no change."""
         assert {each["spec"]["containers"][0]["image"].endswith(f":{EARLY}") for each in self.rolled_out()} == {early}
         run, asked = self.stage.run, f"step-{self.told}"
         before = len(self.stage.account.statements())
-        # What the last controllers have found doesn't count.
+        # Clear the conditions that the previous controllers wrote.
         run(f"""kubectl patch {RESOURCES} --subresource=status --type=merge -p '{{"status": {{"conditions": []}}}}'""")
         run(f"kubectl annotate {RESOURCES} --overwrite freehold.dev/reconcile-now={asked}")
         run(f"kubectl wait {RESOURCES} --for=condition=Ready {WAIT}")
@@ -124,7 +124,7 @@ class Life:
         assert self.ownership() == self.owned
 
     def admit(self, name: str) -> str:
-        """Return the denial of a second resource for the database of this name, by a dry run."""
+        """Dry-run the creation of another resource for a database, and return the denial, or "" if it is admitted."""
         return refusal(
             lambda: self.stage.cluster.api.create(manifest("Database", "another", {"name": name}), dryRun="All")
         )
@@ -146,7 +146,7 @@ def an_early_release_makes_objects(life: Life) -> None:
     assert "progress" not in _claim_fields(life.stage.read("get", "crd/claims.freehold.dev"))
     assert "violates PodSecurity" in stage.run(f"kubectl run lax --image=lax --namespace {SYSTEM}", exit_code=1)
     stage.run(f"kubectl create secret generic snowflake --namespace {SYSTEM} --from-file=private_key.pem")
-    # The Service follows its pods a moment later.
+    # The Service's endpoints lag behind its pods.
     stage.wait_for(lambda: "failed calling" not in life.admit("FREE"), SECONDS, "the webhook to be reached")
     stage.run("kubectl apply -f providerconfig.yaml")
     stage.run(f"kubectl wait -f providerconfig.yaml --for=condition=Ready {WAIT}")
@@ -234,7 +234,7 @@ def helm_test_passes(life: Life) -> None:
 
 
 def the_doctor_finds_it_healthy(life: Life) -> None:
-    # Members that lost their rights with the uninstall hold their partitions until their Leases expire.
+    # Replicas that lost their RBAC in the uninstall keep their shards until their Leases expire.
     life.stage.wait_for(
         lambda: _shares(life, "account") == _shares(life, "schema") == [SHARD_COUNT], SECONDS, "all to be taken over"
     )
@@ -267,11 +267,11 @@ def leaving_in_the_documented_order_keeps_the_objects_and_sticks_nowhere(life: L
     assert not _definitions(life)
     assert not life.changes()
     for each in ('SCHEMA "LASTING"."LASTING"', 'DATABASE "LASTING"', 'ROLE "LASTING"'):
-        life.stage.account.execute("FREEHOLD", f"DROP {each}")  # refused, were it not there
+        life.stage.account.execute("FREEHOLD", f"DROP {each}")  # fails if the object is missing
 
 
 def _shares(life: Life, domain: str) -> list[int]:
-    """How many partitions each member holds."""
+    """Return the number of shards that each replica owns."""
     api = life.stage.cluster.api
     path = api.path("coordination.k8s.io/v1", "Lease", SYSTEM, f"freehold-{domain}")
     assignment = ShardAssignment.from_lease(Object(api.request("GET", path).json()))
@@ -288,7 +288,7 @@ def _claim_fields(definition: Any) -> Any:
 
 
 def _write_early_chart(chart: Path) -> None:
-    """Copy the chart with the version EARLY, without the kind Share and the Claim's field `progress`."""
+    """Copy the chart with the version OLD_VERSION, without the kind Share and the Claim's field `progress`."""
     shutil.copytree(REPOSITORY / "charts/freehold", chart)
     for file in chart.rglob("Chart.yaml"):
         file.write_text(file.read_text().replace(f"ersion: {version.current()}", f"ersion: {EARLY}"))
@@ -320,7 +320,7 @@ STEPS = (
 
 @pytest.fixture(scope="module")
 def life() -> Iterator[Life]:
-    """A cluster with the early chart and images. It is not shared, so that these tests can run beside the others."""
+    """A cluster with the old chart and images. It is not shared, so these tests can run in parallel with others."""
     early = images.project(REPOSITORY, tag=EARLY)
     with opened(Screen()) as stage:
         stage.cluster.add_images(early)
@@ -329,7 +329,7 @@ def life() -> Iterator[Life]:
 
 
 @pytest.mark.parametrize("step", STEPS, ids=lambda step: step.__name__)
-def test_life(life: Life, step: Callable[[Life], None]) -> None:
+def test_release_lifecycle(life: Life, step: Callable[[Life], None]) -> None:
     if life.told != STEPS.index(step):
         pytest.skip(f"it builds on the step {STEPS[life.told].__name__}, which has failed or wasn't selected")
     try:

@@ -1,4 +1,4 @@
-"""Replicas in pods come, go and are cut off while resources are applied; Snowflake's journal is the judge."""
+"""Controller pods are scaled and isolated while resources are applied. The emulator's journal is then verified."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from tests.integration.controllers.tenant import AMPLE
 from tests.soak.people import told
 
 SECONDS = 300
-"""How long anything may take on a busy machine."""
+"""Timeout of every wait, sized for a busy machine."""
 
 WAIT = f"--namespace={SYSTEM} --timeout={SECONDS}s"
 CONTROLLER = "freehold-schema"
@@ -38,15 +38,15 @@ SEQUENCES = KINDS["Sequence"].resource.path
 DATABASE = "REPLICAS"
 
 SCHEMAS = 64
-"""Enough for each of three members to hold the partition of one, whatever their names."""
+"""Enough schemas that each of three replicas owns the shard of at least one, whatever their names."""
 
 PACE = 0.5
-"""Seconds between two resources."""
+"""Pause between two new resources."""
 
 
 @pytest.fixture(scope="module")
 def stage() -> Iterator[Stage]:
-    """A cluster of two nodes, the second one cordoned. It is not shared, so these tests can run beside the others."""
+    """A two-node cluster with the second node cordoned. It is not shared, so these tests can run in parallel."""
     with opened(Screen(), nodes=2) as stage:
         stage.run("kubectl cordon node2")
         yield stage
@@ -54,10 +54,10 @@ def stage() -> Iterator[Stage]:
 
 @pytest.fixture(scope="module")
 def installed(stage: Stage) -> Iterator[Stage]:
-    """One replica of each controller on the first node; further ones come to the second."""
+    """One replica of each controller on the first node. Additional replicas are scheduled on the second."""
     schema = {
         "extraArgs": ["--lease-duration=9", "--statement-timeout=5"],
-        # Not evicted: it is the same process that comes back.
+        # Prevent eviction, so that the same process reconnects.
         "tolerations": [{"operator": "Exists", "effect": "NoExecute"}],
     }
     stage.run(
@@ -84,12 +84,12 @@ def installed(stage: Stage) -> Iterator[Stage]:
 
 @dataclass
 class Replicas:
-    """Those of the schema controller, during one test.
+    """The schema controller's replicas during one test.
 
     Attributes:
-        history: of the Leases.
-        since: number of the journal's latest entry before the test.
-        applied: names of the sequences that were declared.
+        history: All observed versions of the Leases.
+        since: Sequence number of the last journal entry before the test.
+        applied: Names of the Sequence resources created so far.
     """
 
     stage: Stage
@@ -101,7 +101,7 @@ class Replicas:
 
     @asynccontextmanager
     async def under_load(self) -> AsyncIterator[None]:
-        """Have sequences declared meanwhile, in one schema after the other; then wait until all are Ready."""
+        """Create sequences round-robin across the schemas while the body runs, then wait until all are Ready."""
         over = asyncio.Event()
 
         async def load() -> None:
@@ -131,13 +131,13 @@ class Replicas:
         await self.kube.patch(PROVIDER_CONFIG.path, "default", SYSTEM, {"spec": {"budget": budget}})
 
     async def pile_up(self) -> None:
-        """Let statements wait for their turn, so that members have some to send without asking the API server."""
+        """Lower the rate limit until statements queue up. Replicas can then send them without the API server."""
         await self.budget({"perController": {"rate": 1, "burst": 1}})
         enough = len(self.applied) + 14
         await until(lambda: len(self.applied) >= enough, "statements to pile up")
 
     async def working(self, count: int) -> None:
-        """Wait until so many members hold all partitions, and each has made an object since this was called."""
+        """Wait until `count` replicas own all shards and each has created an object since this call."""
         since = self.snowflake.latest
 
         async def all_work() -> bool:
@@ -150,7 +150,7 @@ class Replicas:
         await eventually(all_work, SECONDS, f"{count} members to work", every=0.5)
 
     def judge(self) -> None:
-        """No statement came after its sender's hold or after a successor's; each object was created once."""
+        """Assert that no statement was sent by a former shard owner, and that each object was created once."""
         assert not placement.violations(self.snowflake.since(self.since), self.history)
         made = self.snowflake.statements("^CREATE", since=self.since, outcome=OK)
         assert sorted(each.form.name[-1] for each, _, _ in placement.sent(made) if each.form) == sorted(self.applied)
@@ -165,7 +165,7 @@ async def replicas(installed: Stage) -> AsyncIterator[Replicas]:
             yield Replicas(installed, kube, snowflake, history, snowflake.latest)
 
 
-async def test_scaled_up_all_work_and_scaled_down_the_rest_take_over(replicas: Replicas) -> None:
+async def test_all_replicas_work_after_scale_up_and_take_over_after_scale_down(replicas: Replicas) -> None:
     async with replicas.under_load():
         await replicas.scale(3)
         await replicas.working(3)
@@ -175,7 +175,7 @@ async def test_scaled_up_all_work_and_scaled_down_the_rest_take_over(replicas: R
 
 
 @pytest.mark.parametrize("sparing", [account.PORT, None], ids=["but from Snowflake", "from everything"])
-async def test_a_node_that_is_cut_off_falls_silent_and_comes_back(replicas: Replicas, sparing: int | None) -> None:
+async def test_isolated_node_stops_sending_and_rejoins(replicas: Replicas, sparing: int | None) -> None:
     await replicas.scale(2)
     async with replicas.under_load():
         await replicas.working(2)

@@ -1,4 +1,4 @@
-"""The demo's story on the cluster tier: the same steps, with the same expectations."""
+"""Runs the steps of the Snowflake demo on the cluster tier."""
 
 import pytest
 
@@ -13,7 +13,7 @@ def told() -> list[Step]:
 
 
 @pytest.mark.parametrize("step", STORY, ids=lambda step: step.__name__)
-def test_story(stage: Stage, told: list[Step], step: Step) -> None:
+def test_demo_step(stage: Stage, told: list[Step], step: Step) -> None:
     if tuple(told) != STORY[: STORY.index(step)]:
         pytest.skip("an earlier step has failed")
     stage.play(step)

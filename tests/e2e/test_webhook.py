@@ -16,18 +16,18 @@ from tests.harness.apiserver import refusal
 
 SYSTEM = "freehold-system"
 TEAM = "team-a"
-"""One of the namespaces that the account is handed out to."""
+"""One of the namespaces that may use the account."""
 
 API_VERSION = "snowflake.freehold.dev/v1alpha1"
 SECONDS = 300
-"""Deadline of every wait, for a busy machine."""
+"""Timeout of every wait, sized for a busy machine."""
 
 WAIT = f"--timeout={SECONDS}s"
 
 
 @pytest.fixture
 def strict(stage: Stage) -> Iterator[Stage]:
-    """Freehold with strict admission and certificates of its own, an account that is proven, and a team."""
+    """Freehold with strict admission and self-managed certificates, a verified account, and a team's namespace."""
     stage.run(
         f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{stage.account.host}}}"
@@ -36,7 +36,7 @@ def strict(stage: Stage) -> Iterator[Stage]:
     secret = ("create", "secret", "generic", "snowflake", f"--namespace={SYSTEM}")
     stage.cluster.kubectl(*secret, f"--from-file={stage.folder / 'private_key.pem'}", check=False)
     stage.run("kubectl apply -f providerconfig.yaml")
-    # Every DROP looks for what would go with it: dozens of databases at a time are more than the usual budget is for.
+    # Every DROP first queries the database's contents. Dozens at once would exceed the default rate limit.
     ample = {"rate": 10_000, "burst": 10_000}
     patch = {"spec": {"budget": {"perController": ample, "perAccount": ample}}}
     target = ("providerconfig/default", f"--namespace={SYSTEM}", "--type=merge")
@@ -60,7 +60,7 @@ def database(number: int) -> Manifest:
     return {"apiVersion": API_VERSION, "kind": "Database", "metadata": metadata, "spec": spec}
 
 
-def test_a_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
+def test_rolling_restart_under_load_fails_no_admission(strict: Stage) -> None:
     def create(number: int) -> str:
         return refusal(lambda: strict.cluster.api.create(database(number)))
 

@@ -1,4 +1,4 @@
-"""The analytics platform of docs/scenarios: applied and deleted in any order, and mended in between."""
+"""The analytics platform of docs/scenarios: applied in random order, corrected after drift, and deleted."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ ADMIN = "ACCOUNTADMIN"
 SYSTEM = "freehold-system"
 PLATFORM = "data-platform"
 SECONDS = 300.0
-"""How long each phase may take on a busy machine."""
+"""Timeout of each phase, sized for a busy machine."""
 
 LISTS = (
     *("DATABASES", "WAREHOUSES", "ROLES", "USERS", "SHARES", "INTEGRATIONS", "NETWORK POLICIES"),
     *("GRANTS ON ACCOUNT", "GRANTS TO ROLE SYSADMIN"),
 )
-"""What SHOW tells of an account; all else lies in databases."""
+"""SHOW commands that cover the account level. All other objects are in databases."""
 
 DRIFT = {
     "ALTER WAREHOUSE REPORTING SET WAREHOUSE_SIZE = 'XLARGE', COMMENT = 'faster'": (
@@ -53,15 +53,15 @@ DRIFT = {
         {"name": "EXPORTS"},
     ),
 }
-"""What a stranger does, and what tells that it is mended: a query, and cells of one of its rows."""
+"""External changes. Each has a query, and the cells that one of its rows must have once the drift is corrected."""
 
 
 @pytest.fixture
 def scene(stage: Stage) -> Iterator[Scene]:
-    """What the scenario's README tells the platform team to do, with the stage's account."""
+    """The platform team's setup from the scenario's README, with the demo's account."""
     account, scene = stage.account, Scene(stage.cluster)
     account.execute(ADMIN, "CREATE WAREHOUSE FREEHOLD")
-    # The script's last line: administrators, who play the strangers here, may do what Freehold may.
+    # The role script's last line. It lets administrators change Freehold's objects, which causes the drift.
     account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE SYSADMIN")
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
@@ -69,7 +69,7 @@ def scene(stage: Stage) -> Iterator[Scene]:
         f"helm upgrade --install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{account.host}}} --set fieldExports.enabled=true"
         " --set certificates.mode=selfManaged --set webhook.replicas=1 --set postgres.replicas=0"
-        # Their share of a processor that the control plane, and the test itself, want as well.
+        # Reserve CPU, for which the control plane and the test also compete.
         " --set account.resources.requests.cpu=700m --set schema.resources.requests.cpu=700m"
     )
     manifests = prepared()
@@ -86,13 +86,13 @@ def scene(stage: Stage) -> Iterator[Scene]:
 
 
 def _inventory(account: Account) -> dict[str, list[str]]:
-    """Names of all that there is in the account."""
+    """Return the names of all account-level objects and grants."""
     found = {each: account.execute(ADMIN, f"SHOW {each}") for each in LISTS}
     return {each: sorted(str((row.get("privilege"), row["name"])) for row in rows) for each, rows in found.items()}
 
 
 def _unmended(account: Account) -> str:
-    """What strangers did and nobody has mended, beside what there is now."""
+    """Describe each external change that is not yet corrected, with the current rows."""
     found = {statement: (account.execute(ADMIN, query), cells) for statement, (query, cells) in DRIFT.items()}
     return "\n".join(
         f"{statement}: {rows}"
@@ -101,7 +101,7 @@ def _unmended(account: Account) -> str:
     )
 
 
-def test_in_any_order_it_comes_is_mended_and_goes_without_a_trace(stage: Stage, scene: Scene) -> None:
+def test_shuffled_platform_is_created_corrected_and_fully_deleted(stage: Stage, scene: Scene) -> None:
     account = stage.account
     before = _inventory(account)
     scene.apply(shuffled(declared(), seed=1))

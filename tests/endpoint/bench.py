@@ -1,11 +1,16 @@
-"""The cases of `cases/*.yaml`: statements with what has to come of them, in a session of an account made for each case.
+"""Loader and runner for `cases/*.yaml`, which list statements and their expected outcomes.
 
-A case is a list of steps in one session. A step that is a text must succeed; one that is a mapping has the statement
-in `sql` and what it must answer: `rows` (each a part of the row, in order), `status`, `columns`, `effect` (the lines of
-the journal about what it changed) or `error` (the number) with `sqlstate` and `text` (a part of the message) or
-`message` (all of it). `as` opens a new session with another primary role, and with `user` as that user's, with
-`account` in another account; `later` lets seconds pass. A first step without `sql` sets the account's `edition`,
-`hints`, `bundles` or `provided`.
+A case is a list of steps that run in one session of a new account. A string step is a statement that must succeed. A
+mapping step has the statement in `sql` and any of these keys:
+
+- `rows`: the expected rows in order, each with a subset of the columns.
+- `status`, `columns`: the expected status message and column names.
+- `effect`: the journal's lines about the changes.
+- `error`: the error number, with `sqlstate` and either `text` (part of the message) or `message` (all of it).
+- `as`: opens a new session with this primary role. `user` and `account` select its user and account.
+- `later`: seconds to advance the clock.
+
+A first step without `sql` sets the account's `edition`, `hints`, `bundles` or `provided`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -32,11 +37,11 @@ Step = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Case:
-    """One case.
+    """A named list of steps.
 
     Attributes:
-        file: Name of its file, without the suffix.
-        account: What the account is made with.
+        file: Name of the YAML file, without the suffix.
+        account: Additional seed settings of the account.
     """
 
     file: str
@@ -49,7 +54,7 @@ class Case:
 
     @property
     def seed(self) -> Seed:
-        """The account of the case, where the role R may make databases and warehouses, and another beside it."""
+        """The case's account, in which role R can create databases and warehouses, and a peer account."""
         main = SeedAccount(
             users={"U": SeedUser(password=PASSWORD, default_role="R", roles=["R", "R2"])},
             roles={"R": SeedRole(granted_to=["SYSADMIN"]), "R2": SeedRole(), "STRANGER": SeedRole()},
@@ -63,7 +68,7 @@ class Case:
 
 @cache
 def load() -> tuple[Case, ...]:
-    """All cases."""
+    """Return the cases of all files."""
     return tuple(_cases())
 
 
@@ -79,7 +84,7 @@ def _cases() -> Iterator[Case]:
 
 
 class Clock:
-    """Moves a second with every statement."""
+    """A clock that advances one second per statement, unless the step sets `later`."""
 
     def __init__(self) -> None:
         self.now = START_MILLISECONDS / 1000
@@ -92,12 +97,12 @@ class Clock:
 
 
 def session_of(engine: Engine, step: Step) -> Session:
-    """The session that a step with `as` opens."""
+    """Open the session that a step with `as` requests."""
     return engine.session_as(role=step["as"], user=step.get("user"), account=step.get("account"))
 
 
 class Bench:
-    """Runs a case without a client."""
+    """Runs a case directly on the engine, without the driver."""
 
     def __init__(self, case: Case) -> None:
         self._clock = Clock()
@@ -106,15 +111,15 @@ class Bench:
         self.session = self.engine.session_as(role="R")
 
     def prepare(self, step: Step) -> None:
-        """Let time pass and open the session that the step wants."""
+        """Advance the clock and switch to the step's session."""
         self._clock.move(step)
         if "as" in step:
             self.session = session_of(self.engine, step)
 
     def run(self, step: Step) -> ResultSet:
-        """Run the statement.
+        """Execute the step's statement.
 
         Raises:
-            SqlError: The refusal.
+            SqlError: The statement failed.
         """
         return self.engine.run(self.session, step["sql"])

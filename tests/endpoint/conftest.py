@@ -1,4 +1,4 @@
-"""An endpoint to test against, with a clock of its own and the real driver to talk to it."""
+"""Fixtures that start the emulator with a manual clock and connect the real driver to it."""
 
 import os
 import ssl
@@ -25,7 +25,7 @@ PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
 
 
 class Clock:
-    """A clock that a test puts forward. It starts near the real time, which the driver's tokens carry."""
+    """A clock that tests advance manually. It must start near the real time, which the driver puts in its tokens."""
 
     def __init__(self, now: float) -> None:
         self.now = now
@@ -35,7 +35,7 @@ class Clock:
 
 
 class Keys:
-    """Key pairs of the test's user: the registered ones and a stranger's."""
+    """Private keys of the test user: two registered keys and an unregistered one."""
 
     def __init__(self) -> None:
         self.rsa = rsa.generate_private_key(65537, 2048)
@@ -68,7 +68,7 @@ def clock() -> Clock:
 
 @pytest.fixture
 def seed(keys: Keys) -> Seed:
-    """One account with OPERATOR, who owns nothing yet and may make databases and warehouses."""
+    """One account with the role OPERATOR, which owns nothing and can create databases and warehouses."""
     operator = SeedUser(
         password="correct horse",
         rsa_public_key=public_pem(keys.rsa),
@@ -88,7 +88,7 @@ def seed(keys: Keys) -> Seed:
 
 
 class Start(Protocol):
-    """Starts an endpoint that ends with the test."""
+    """Starts an emulator that stops at the end of the test."""
 
     def __call__(self, **options: Any) -> Awaitable[SnowflakeEmulator]: ...
 
@@ -113,7 +113,7 @@ async def endpoint(start: Start) -> SnowflakeEmulator:
 
 
 Connect = Callable[..., Awaitable[Any]]
-"""Connects the driver, to an endpoint of this process or to what the options say; by default OPERATOR with its key."""
+"""Connects the driver to an in-process emulator, or as the options specify. Defaults to OPERATOR with a key pair."""
 
 
 @pytest.fixture
@@ -146,21 +146,21 @@ async def connect(keys: Keys) -> AsyncIterator[Connect]:
 
 
 async def rows(connection: Any, sql: str, **options: Any) -> list[tuple[Any, ...]]:
-    """Execute on a cursor of its own and fetch everything."""
+    """Execute a statement on a new cursor and return all rows."""
     cursor = connection.cursor()
     await cursor.execute(sql, **options)
     return list(await cursor.fetchall())
 
 
 async def error_number(connection: Any, sql: str, **options: Any) -> int | None:
-    """The number that a statement is refused with."""
+    """Execute a statement that must fail and return its error number."""
     with pytest.raises(DatabaseError) as caught:
         await rows(connection, sql, **options)
     return caught.value.errno
 
 
 async def refused(connect: Connect, endpoint: SnowflakeEmulator, **options: Any) -> int | None:
-    """The number that a log-in is refused with."""
+    """Attempt a login that must fail and return its error number."""
     with pytest.raises(DatabaseError) as caught:
         await connect(endpoint, **options)
     return caught.value.errno
@@ -168,7 +168,7 @@ async def refused(connect: Connect, endpoint: SnowflakeEmulator, **options: Any)
 
 @asynccontextmanager
 async def http_client(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
-    """What to speak the protocol with where the driver hides what the server answers."""
+    """Open a raw HTTP client, to inspect responses that the driver hides."""
     connector = aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=endpoint.certificate.ca))
     async with aiohttp.ClientSession(f"https://127.0.0.1:{endpoint.port}", connector=connector) as http:
         yield http
@@ -177,7 +177,7 @@ async def http_client(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.Clie
 async def log_in(
     http: aiohttp.ClientSession, *, account: str = "FREEHOLD-DEVSTACK", user: str = "OPERATOR", **named: str
 ) -> dict[str, Any]:
-    """The data that a log-in without the driver is answered with; `named` is the URL's query."""
+    """Log in without the driver and return the response's data. `query` holds the URL's query parameters."""
     body = {"data": {"ACCOUNT_NAME": account, "LOGIN_NAME": user, "PASSWORD": "correct horse"}}
     async with http.post("/session/v1/login-request", json=body, params=named) as response:
         data: dict[str, Any] = (await response.json())["data"]

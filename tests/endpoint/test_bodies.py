@@ -1,4 +1,4 @@
-"""Bodies: what queries and expressions refer to, what comes out of them, and what is neither."""
+"""Tests for parsing queries and expressions: references, output types and errors."""
 
 import pytest
 
@@ -43,11 +43,11 @@ TABLES: dict[str, tuple[Name, ...]] = {
 
 
 @pytest.mark.parametrize("query", TABLES)
-def test_a_query_names_the_tables_that_it_reads(query: str) -> None:
+def test_query_lists_the_tables_it_reads(query: str) -> None:
     assert set(parse_query(query).tables) == set(TABLES[query])
 
 
-def test_columns_come_out_with_their_names_and_types() -> None:
+def test_output_columns_have_names_and_types() -> None:
     assert described("SELECT * FROM t") == [
         ("A", "NUMBER(10,2)"), ("B", "VARCHAR(3)"), ("V", "VARIANT"), ("b c", "DATE")
     ]  # fmt: skip
@@ -58,7 +58,7 @@ def test_columns_come_out_with_their_names_and_types() -> None:
     ]  # fmt: skip
 
 
-def test_an_expression_without_a_name_gives_a_nameless_column() -> None:
+def test_expression_without_alias_yields_unnamed_column() -> None:
     assert described("SELECT a, a + 1 FROM t") == [("A", "NUMBER(10,2)"), ("", "NUMBER(10,2)")]
     assert described("SELECT a::VARCHAR FROM t") == [("", "VARCHAR(16777216)")]
 
@@ -111,7 +111,7 @@ REFUSED_QUERIES = {
 
 
 @pytest.mark.parametrize("query", REFUSED_QUERIES)
-def test_what_is_no_query_over_these_tables_is_refused(query: str) -> None:
+def test_invalid_query_is_rejected(query: str) -> None:
     assert number(query) == REFUSED_QUERIES[query]
 
 
@@ -131,11 +131,11 @@ GROUPED_QUERIES = [
 
 
 @pytest.mark.parametrize("query", GROUPED_QUERIES)
-def test_what_is_grouped_or_aggregated_is_taken(query: str) -> None:
+def test_valid_grouping_and_aggregation_are_accepted(query: str) -> None:
     assert described(query)
 
 
-def test_what_is_no_query_is_not_taken_for_a_command(caplog: pytest.LogCaptureFixture) -> None:
+def test_other_statements_are_rejected_without_logging(caplog: pytest.LogCaptureFixture) -> None:
     for text in ("SHOW TABLES", "ALTER TABLE t", "GRANT x"):
         with pytest.raises(SqlError):
             parse_query(text)
@@ -144,7 +144,7 @@ def test_what_is_no_query_is_not_taken_for_a_command(caplog: pytest.LogCaptureFi
     assert not caplog.records
 
 
-def test_errors_tell_the_place_in_the_statement() -> None:
+def test_errors_report_position_in_enclosing_statement() -> None:
     with pytest.raises(SqlError, match=r"error line 4 at position 1\n'T.B' in select clause is neither"):
         parse_query('SELECT\n "B" FROM t GROUP BY a', BodyOrigin(3, 20)).outputs(RELATIONS, ("D", "S"))
     with pytest.raises(SqlError, match="line 4 at position 4 unexpected 'THEN'"):
@@ -155,12 +155,12 @@ def test_errors_tell_the_place_in_the_statement() -> None:
         parse_query("SELECT nope FROM t", BodyOrigin(3, 20)).outputs(RELATIONS, ("D", "S"))
 
 
-def test_quoted_names_fold_when_the_session_says_so() -> None:
+def test_quoted_names_are_uppercased_with_fold_quoted() -> None:
     assert parse_query('SELECT "a" FROM "t"', fold_quoted=True).tables == (("T",),)
     assert parse_expression('"a"', fold_quoted=True).identifiers == (("A",),)
 
 
-def test_an_expression_names_what_it_uses() -> None:
+def test_expression_lists_identifiers_tables_and_functions() -> None:
     expression = parse_expression("CASE WHEN f(val) THEN EXISTS (SELECT 1 FROM m WHERE r = 1) ELSE x.y END")
     assert expression.identifiers == (("VAL",), ("X", "Y"))
     assert expression.tables == (("M",),)
@@ -168,16 +168,16 @@ def test_an_expression_names_what_it_uses() -> None:
 
 
 @pytest.mark.parametrize(("text", "expected"), [("'a'", True), ("-1", True), ("NULL", True), ("1 + 1", False)])
-def test_a_literal_is_told_from_what_is_computed(text: str, expected: bool) -> None:
+def test_literal_is_distinguished_from_computed_expression(text: str, expected: bool) -> None:
     assert parse_expression(text).is_literal is expected
 
 
 @pytest.mark.parametrize("text", ["sum(a)", "row_number() OVER (ORDER BY a)", "(SELECT 1)", "EXISTS (SELECT 1)"])
-def test_what_needs_more_than_one_row_is_not_scalar(text: str) -> None:
+def test_aggregates_windows_and_subqueries_are_not_scalar(text: str) -> None:
     assert not parse_expression(text).is_scalar
 
 
-def test_an_expression_has_a_type_once_its_arguments_are_known() -> None:
+def test_expression_type_is_inferred_from_arguments() -> None:
     expression = parse_expression("CASE WHEN EXISTS (SELECT 1 FROM d.s.u WHERE u.a = n) THEN val ELSE '*' END")
     assert str(expression.type(outputs(VAL="VARCHAR(7)", N="INT"), RELATIONS)) == "VARCHAR(7)"
     assert str(parse_expression("val").type(outputs(VAL="VARCHAR(7)"))) == "VARCHAR(7)"
@@ -187,17 +187,17 @@ def test_an_expression_has_a_type_once_its_arguments_are_known() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "SELECT 1", "a b", "1, 2", "a;b", "a AND", "INSERT INTO t VALUES (1)"])
-def test_what_is_no_expression_is_refused(text: str) -> None:
+def test_invalid_expression_is_rejected(text: str) -> None:
     with pytest.raises(SqlError) as caught:
         parse_expression(text)
     assert caught.value.number == 1003
 
 
-def test_a_column_that_several_tables_have_is_ambiguous() -> None:
+def test_column_in_several_tables_is_ambiguous() -> None:
     assert number("SELECT a FROM t, u") == 2028
 
 
 @pytest.mark.parametrize("text", ["RANDOM()", "CURRENT_DATE", "UUID_STRING()", "a > CURRENT_TIMESTAMP()"])
-def test_what_depends_on_more_than_its_arguments_is_told(text: str) -> None:
+def test_nondeterministic_expression_is_detected(text: str) -> None:
     assert parse_expression(text).nondeterministic_function
     assert not parse_expression("UPPER(a)").nondeterministic_function

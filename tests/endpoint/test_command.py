@@ -1,4 +1,4 @@
-"""The endpoint as a process of its own: the command line, the README's example as printed, and the admin client."""
+"""Tests for the emulator as a separate process: the command line, the README examples and the control client."""
 
 import asyncio
 import json
@@ -29,7 +29,7 @@ SEED = "accounts: [{users: {U: {password: p, roles: [SYSADMIN]}}}]"
 
 @asynccontextmanager
 async def served(folder: Path, *arguments: str) -> AsyncIterator[str]:
-    """The first line that the command prints, while it serves."""
+    """Run the emulator command and yield the first line that it prints."""
     process = await asyncio.create_subprocess_exec(
         COMMAND, "snowflake", *arguments, cwd=folder, stdout=asyncio.subprocess.PIPE
     )
@@ -60,12 +60,12 @@ def free_port() -> int:
 
 
 def blocks(language: str) -> list[str]:
-    """The section's blocks of code in a language."""
+    """Return the code blocks of one language from the README's section on the emulator."""
     section = README.read_text().split("## The Snowflake endpoint alone\n")[1].split("\n## ")[0]
     return re.findall(rf"```{language}\n(.*?)```", section, re.DOTALL)
 
 
-async def test_the_examples_of_the_readme_work_as_printed(tmp_path: Path) -> None:
+async def test_readme_examples_work_as_printed(tmp_path: Path) -> None:
     [seed, issuer], [client, admin, _], [said, told], [shown] = map(blocks, ("yaml", "python", "text", "console"))
     port = str(free_port())
     (tmp_path / "seed.yaml").write_text(seed + issuer)
@@ -78,7 +78,7 @@ async def test_the_examples_of_the_readme_work_as_printed(tmp_path: Path) -> Non
         assert await run(tmp_path, sys.executable, "admin.py") == (0, told)
 
 
-async def test_a_certificate_can_be_given(tmp_path: Path, connect: Connect) -> None:
+async def test_custom_certificate_is_served(tmp_path: Path, connect: Connect) -> None:
     given = issue(tmp_path / "given", ["127.0.0.1"])
     (tmp_path / "seed.yaml").write_text(SEED)
     ready = tmp_path / "ready.json"
@@ -93,7 +93,7 @@ async def test_a_certificate_can_be_given(tmp_path: Path, connect: Connect) -> N
     assert not (tmp_path / "tls").exists()
 
 
-async def test_a_command_that_makes_no_sense_is_refused(tmp_path: Path) -> None:
+async def test_unknown_option_prints_usage(tmp_path: Path) -> None:
     code, printed = await run(tmp_path, str(COMMAND), "snowflake", "--nope")
     assert (code, "Usage: devstack snowflake" in printed) == (2, True)
 
@@ -107,7 +107,7 @@ async def test_a_command_that_makes_no_sense_is_refused(tmp_path: Path) -> None:
         ("--port=70000", "less than or equal to 65535"),
     ],
 )
-def test_a_wrong_option_is_refused_with_what_is_wrong(tmp_path: Path, option: str, said: str) -> None:
+def test_invalid_option_is_rejected_with_reason(tmp_path: Path, option: str, said: str) -> None:
     check_refused(tmp_path, option, said)
 
 
@@ -124,12 +124,12 @@ def test_a_wrong_option_is_refused_with_what_is_wrong(tmp_path: Path, option: st
         ("accounts: [{statements: [CREATE THING]}]", "account DEVSTACK, CREATE THING: SQL compilation error"),
     ],
 )
-def test_a_seed_that_makes_no_sense_is_refused_with_what_is_wrong(tmp_path: Path, seed: str, said: str) -> None:
+def test_invalid_seed_is_rejected_with_reason(tmp_path: Path, seed: str, said: str) -> None:
     (tmp_path / "seed.yaml").write_text(seed)
     check_refused(tmp_path, f"--seed={tmp_path / 'seed.yaml'}", said)
 
 
-def test_what_cannot_be_served_is_refused_in_a_few_words(tmp_path: Path) -> None:
+def test_startup_failure_prints_short_message(tmp_path: Path) -> None:
     other = tmp_path / "other.txt"
     other.write_text("not a state\n")
     with socket.socket() as taken:
@@ -142,13 +142,13 @@ def test_what_cannot_be_served_is_refused_in_a_few_words(tmp_path: Path) -> None
 
 
 def check_refused(folder: Path, option: str, said: str) -> None:
-    """The command calls an option wrong, and says why, wherever the frame around that breaks its lines."""
+    """Assert that the command rejects an option with a message, ignoring the line breaks of the error box."""
     result = CliRunner().invoke(app, [f"--tls-dir={folder / 'tls'}", option])
     assert (result.exit_code, type(result.exception)) == (2, SystemExit)
     assert re.sub(r"\s", "", said) in re.sub(r"[\s│]", "", result.output)
 
 
-async def test_the_admin_side_has_a_client(tmp_path: Path) -> None:
+async def test_control_client_administers_the_emulator(tmp_path: Path) -> None:
     ready = tmp_path / "ready.json"
     async with served(tmp_path, f"--ready-file={ready}"):
         control = ControlClient.read(ready)
@@ -175,7 +175,7 @@ def use(control: ControlClient) -> None:
     control.clear_faults()
 
 
-async def test_a_person_runs_sql_in_the_account_of_the_demo(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_sql_command_runs_statement_in_demo_account(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     instance = SimpleNamespace(name="demo", state=SimpleNamespace(directory=tmp_path), joined=nullcontext)
     monkeypatch.setattr(cli, "choose", lambda _name: instance)
     with pytest.raises(DevstackError, match="has no Snowflake account"):

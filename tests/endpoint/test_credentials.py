@@ -1,4 +1,4 @@
-"""Logging in with the real driver by tokens: programmatic access tokens, OAuth and workload identities."""
+"""Tests for token logins through the real driver: programmatic access tokens, OAuth and workload identities."""
 
 import base64
 from collections.abc import Callable, Mapping
@@ -79,14 +79,14 @@ def oauth(token: str, **options: str) -> dict[str, str]:
 
 
 def access(issuer: Issuer, **claims: object) -> str:
-    """A good access token, but for these claims."""
+    """Return a valid OAuth access token with the given claims overridden."""
     return issuer.token(**{"sub": "robot", "aud": AUDIENCE, "scp": ["session:role:OPERATOR"], **claims})
 
 
-# --- programmatic access tokens --------------------------------------------------------------------------------------
+# --- Programmatic access tokens ---
 
 
-async def test_a_token_logs_in_as_its_user(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_pat_logs_in_as_its_user(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, **pat("pat-good"))
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("ROBOT", "OPERATOR")]
 
@@ -100,18 +100,18 @@ async def test_a_token_logs_in_as_its_user(endpoint: SnowflakeEmulator, connect:
         ("pat-good", "CHOOSY", "it is a token of ROBOT"),
     ],
 )
-async def test_a_token_that_is_no_good_is_refused_without_a_reason(
+async def test_invalid_pat_is_rejected_with_generic_error(
     endpoint: SnowflakeEmulator, connect: Connect, secret: str, user: str, cause: str
 ) -> None:
     assert await refused(connect, endpoint, **pat(secret, user=user)) == 394400
     assert endpoint.journal.since()[-1].detail == cause
 
 
-async def test_a_token_of_a_disabled_user_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_pat_of_disabled_user_is_rejected(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, **pat("pat-of-off", user="OFF")) == 390101
 
 
-async def test_a_token_expires(seed: Seed, start: Start, connect: Connect, clock: Clock) -> None:
+async def test_pat_expires(seed: Seed, start: Start, connect: Connect, clock: Clock) -> None:
     token = seed.accounts[0].users["ROBOT"].access_tokens["GOOD"]
     token.expires_at = datetime.fromtimestamp(clock.now + 10, UTC)
     endpoint = await start()
@@ -120,7 +120,7 @@ async def test_a_token_expires(seed: Seed, start: Start, connect: Connect, clock
     assert await refused(connect, endpoint, **pat("pat-good")) == 394400
 
 
-async def test_a_token_for_one_role_opens_no_other(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_role_restricted_pat_cannot_use_other_roles(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, **pat("pat-limited"))
     assert await rows(connection, "SELECT CURRENT_ROLE()") == [("OTHER",)]
     assert await refused(connect, endpoint, **pat("pat-limited", role="OPERATOR")) == 390186
@@ -130,9 +130,7 @@ async def test_a_token_for_one_role_opens_no_other(endpoint: SnowflakeEmulator, 
     assert await rows(connection, "SHOW DATABASES") == []
 
 
-async def test_a_token_needs_a_network_policy_unless_the_account_says_otherwise(
-    seed: Seed, start: Start, connect: Connect
-) -> None:
+async def test_pat_requires_network_policy_unless_account_waives_it(seed: Seed, start: Start, connect: Connect) -> None:
     [account] = seed.accounts
     account.allowed_ip_list = None
     assert await refused(connect, await start(), **pat("pat-good")) == 390432
@@ -140,10 +138,10 @@ async def test_a_token_needs_a_network_policy_unless_the_account_says_otherwise(
     await connect(await start(), **pat("pat-good"))
 
 
-# --- OAuth -----------------------------------------------------------------------------------------------------------
+# --- OAuth ---
 
 
-async def test_an_access_token_logs_in_with_a_role_that_it_names(
+async def test_oauth_token_is_limited_to_roles_in_its_scope(
     endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer
 ) -> None:
     connection = await connect(endpoint, **oauth(access(issuer)))
@@ -166,7 +164,7 @@ async def test_an_access_token_logs_in_with_a_role_that_it_names(
         ({"scp": ["session:role-any"]}, 390317),
     ],
 )
-async def test_a_token_says_who_and_what_for(
+async def test_oauth_token_claims_are_validated(
     endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer, claims: Mapping[str, Any], number: int | None
 ) -> None:
     if number is None:
@@ -175,19 +173,19 @@ async def test_a_token_says_who_and_what_for(
         assert await refused(connect, endpoint, **oauth(access(issuer, **claims))) == number
 
 
-async def test_what_the_issuer_has_not_signed_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_oauth_token_not_signed_by_issuer_is_rejected(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, **oauth(access(Issuer(ISSUER)))) == 390303
     assert await refused(connect, endpoint, **oauth("garbage")) == 390303
 
 
-async def test_no_token_opens_a_role_that_the_integration_blocks(
+async def test_oauth_token_cannot_use_blocked_role(
     endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer
 ) -> None:
     token = access(issuer, scp=["session:role:ACCOUNTADMIN"])
     assert await refused(connect, endpoint, **oauth(token, role="ACCOUNTADMIN")) == 390317
 
 
-async def test_any_role_is_open_where_the_integration_lets_it(seed: Seed, start: Start, connect: Connect) -> None:
+async def test_oauth_token_can_use_any_role_with_any_role_mode(seed: Seed, start: Start, connect: Connect) -> None:
     seed.accounts[0].external_oauth[0].any_role_mode = "ENABLE"
     endpoint = await start()
     assert endpoint.issuer is not None
@@ -195,7 +193,7 @@ async def test_any_role_is_open_where_the_integration_lets_it(seed: Seed, start:
     await rows(connection, "USE ROLE OPERATOR")
 
 
-async def test_the_driver_fetches_a_token_by_client_credentials(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_driver_fetches_token_with_client_credentials(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     credentials = {
         "user": "ROBOT",
         "authenticator": "OAUTH_CLIENT_CREDENTIALS",
@@ -211,12 +209,12 @@ async def test_the_driver_fetches_a_token_by_client_credentials(endpoint: Snowfl
     assert [entry.outcome for entry in endpoint.journal.since() if entry.kind == "login"] == ["ok"]
 
 
-# --- workload identities ---------------------------------------------------------------------------------------------
+# --- Workload identities ---
 
 
 @pytest.fixture
 def workload(monkeypatch: pytest.MonkeyPatch) -> Callable[[str], dict[str, str]]:
-    """Options for a workload's identity token; the driver gives it to hosts of Snowflake's alone unless told so."""
+    """Return a builder of workload identity options. By default, the driver sends the token only to Snowflake hosts."""
     monkeypatch.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", "127.0.0.1")
     return lambda token: {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
 
@@ -224,7 +222,7 @@ def workload(monkeypatch: pytest.MonkeyPatch) -> Callable[[str], dict[str, str]]
 Workload = Callable[[str], dict[str, str]]
 
 
-async def test_an_identity_token_logs_in_as_the_user_of_its_subject(
+async def test_identity_token_logs_in_as_user_with_its_subject(
     endpoint: SnowflakeEmulator, connect: Connect, issuer: Issuer, workload: Workload
 ) -> None:
     token = issuer.token(sub=SUBJECT, aud=["snowflakecomputing.com"])
@@ -241,7 +239,7 @@ async def test_an_identity_token_logs_in_as_the_user_of_its_subject(
         ({"iss": "https://elsewhere.test"}, "issuer"),
     ],
 )
-async def test_an_identity_token_that_is_no_good_is_refused(
+async def test_invalid_identity_token_is_rejected(
     endpoint: SnowflakeEmulator,
     connect: Connect,
     issuer: Issuer,
@@ -261,7 +259,7 @@ KEYS = [
 
 
 @pytest.mark.parametrize("key", KEYS)
-async def test_an_issuer_elsewhere_is_known_by_its_key_set(
+async def test_external_issuer_is_verified_with_its_key_set(
     seed: Seed, start: Start, connect: Connect, workload: Workload, key: jws.PrivateKey
 ) -> None:
     elsewhere = Issuer(ELSEWHERE, key=key)
@@ -287,7 +285,7 @@ def basic(given: str) -> str:
         ("", "client_credentials", "", "invalid_client"),
     ],
 )
-async def test_the_issuer_gives_nothing_to_strangers(
+async def test_issuer_rejects_invalid_token_request(
     endpoint: SnowflakeEmulator, authorization: str, grant: str, scope: str, error: str
 ) -> None:
     form, headers = {"grant_type": grant, "scope": scope}, {"Authorization": authorization}
@@ -295,7 +293,7 @@ async def test_the_issuer_gives_nothing_to_strangers(
         assert (await response.json())["error"] == error
 
 
-async def test_the_issuer_tells_where_its_keys_are(endpoint: SnowflakeEmulator, issuer: Issuer) -> None:
+async def test_issuer_publishes_its_key_set(endpoint: SnowflakeEmulator, issuer: Issuer) -> None:
     async with http_client(endpoint) as http:
         async with http.get(f"{ISSUER_PATH}/.well-known/openid-configuration") as response:
             told = await response.json()
@@ -306,36 +304,32 @@ async def test_the_issuer_tells_where_its_keys_are(endpoint: SnowflakeEmulator, 
 
 
 @pytest.mark.parametrize("entry", [{}, {"kty": "oct"}, {"kty": "EC", "crv": "secp256k1"}, {"kty": "RSA", "n": "AQ"}])
-def test_a_key_of_another_kind_is_no_part_of_a_seed(entry: dict[str, str]) -> None:
+def test_seed_rejects_unsupported_json_web_key(entry: dict[str, str]) -> None:
     with pytest.raises(ValueError, match="JSON web key"):
         Seed.model_validate({"issuers": {ELSEWHERE: {"keys": [entry]}}})
 
 
-# --- policies --------------------------------------------------------------------------------------------------------
+# --- Policies ---
 
 
-async def test_a_way_to_log_in_that_the_policy_does_not_list_is_refused(
-    seed: Seed, start: Start, connect: Connect
-) -> None:
+async def test_authentication_method_not_in_policy_is_rejected(seed: Seed, start: Start, connect: Connect) -> None:
     seed.accounts[0].users["ROBOT"].authentication_methods = ["PROGRAMMATIC_ACCESS_TOKEN"]
     endpoint = await start()
     await connect(endpoint, **pat("pat-good"))
     assert await refused(connect, endpoint, user="ROBOT", password="correct horse") == 390202
 
 
-async def test_an_address_that_the_network_policy_does_not_list_is_refused(
-    seed: Seed, start: Start, connect: Connect
-) -> None:
+async def test_address_not_in_network_policy_is_rejected(seed: Seed, start: Start, connect: Connect) -> None:
     seed.accounts[0].users["ROBOT"].allowed_ip_list = ["10.0.0.0/8"]
     assert await refused(connect, await start(), user="ROBOT", password="correct horse") == 390420
 
 
-def test_a_network_must_be_one() -> None:
+def test_seed_rejects_invalid_network() -> None:
     with pytest.raises(ValueError, match="network"):
         SeedAccount(allowed_ip_list=["home"])
 
 
-async def test_a_way_that_there_is_not_is_refused(endpoint: SnowflakeEmulator) -> None:
+async def test_unsupported_authenticator_is_rejected(endpoint: SnowflakeEmulator) -> None:
     async with http_client(endpoint) as http:
         data = {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK", "LOGIN_NAME": "ROBOT", "AUTHENTICATOR": "EXTERNALBROWSER"}
         async with http.post("/session/v1/login-request", json={"data": data}) as response:

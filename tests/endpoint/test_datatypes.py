@@ -1,4 +1,4 @@
-"""Data types: every spelling, what is printed for it, what is refused, and which changes a column can undergo."""
+"""Tests for data types: synonyms, canonical forms, invalid types and allowed column type changes."""
 
 import pytest
 
@@ -126,20 +126,20 @@ CHANGES = {
 
 
 @pytest.mark.parametrize("written", PRINTED)
-def test_a_type_is_printed_in_its_one_form(written: str) -> None:
+def test_type_is_printed_in_canonical_form(written: str) -> None:
     assert str(data_type(written)) == PRINTED[written]
     assert str(data_type(PRINTED[written])) == PRINTED[written]
 
 
 @pytest.mark.parametrize("written", REFUSED)
-def test_what_is_no_type_is_refused(written: str) -> None:
+def test_invalid_type_is_rejected(written: str) -> None:
     with pytest.raises(SqlError) as caught:
         data_type(written)
     assert caught.value.number == REFUSED[written]
 
 
 @pytest.mark.parametrize(("old", "new"), CHANGES)
-def test_a_column_changes_its_type_only_where_no_value_has_to_change(old: str, new: str) -> None:
+def test_column_type_change_is_allowed_only_if_values_are_preserved(old: str, new: str) -> None:
     expected = CHANGES[old, new]
     if expected is None:
         check_type_change("C", data_type(old), data_type(new))
@@ -149,7 +149,7 @@ def test_a_column_changes_its_type_only_where_no_value_has_to_change(old: str, n
     assert caught.value.number == expected
 
 
-def test_a_default_length_is_told_from_a_written_one() -> None:
+def test_default_length_is_distinguished_from_explicit_length() -> None:
     assert not data_type("VARCHAR").explicit
     assert data_type("VARCHAR(16777216)").explicit
     assert data_type("VARCHAR") == data_type("VARCHAR(16777216)")

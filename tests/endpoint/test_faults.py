@@ -1,4 +1,4 @@
-"""Faults, the journal and the admin side."""
+"""Tests for fault injection, journal queries and the control API."""
 
 import asyncio
 import statistics
@@ -16,9 +16,7 @@ from freehold_devstack.snowflake.seed import Seed
 from tests.endpoint.conftest import Connect, Start, error_number, http_client, refused, rows
 
 
-async def test_an_injected_error_stops_the_statement_that_matches_and_no_other(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_injected_error_fails_only_the_matching_statement(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="create database", action="error", number=603, sqlstate="XX000", message="boom"))
     await rows(connection, "SHOW DATABASES")
@@ -29,9 +27,7 @@ async def test_an_injected_error_stops_the_statement_that_matches_and_no_other(
     await rows(connection, "CREATE DATABASE d")
 
 
-async def test_a_fault_spares_what_it_is_told_to_skip_and_hits_as_often_as_told(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_fault_honors_skip_and_times(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="SELECT", action="error", skip=1, times=2, number=604))
     outcomes = []
@@ -44,9 +40,7 @@ async def test_a_fault_spares_what_it_is_told_to_skip_and_hits_as_often_as_told(
     assert outcomes == ["ok", "error", "error", "ok"]
 
 
-async def test_a_connection_cut_before_execution_leaves_no_effect(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_connection_dropped_before_execution_has_no_effect(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-before", times=20))
     with pytest.raises(Error):
@@ -54,7 +48,7 @@ async def test_a_connection_cut_before_execution_leaves_no_effect(
     assert endpoint.journal.statements("CREATE DATABASE") == []
 
 
-async def test_a_connection_cut_after_execution_leaves_the_effect(
+async def test_connection_dropped_after_execution_keeps_the_effect(
     endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
@@ -64,16 +58,14 @@ async def test_a_connection_cut_after_execution_leaves_the_effect(
     assert [entry.outcome for entry in endpoint.journal.statements("CREATE DATABASE")] == ["ok"]
 
 
-async def test_a_repeated_request_is_answered_with_the_first_ones_result(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_retried_request_returns_the_first_result(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, retry_max_attempts=6)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-after"))
     assert await rows(connection, "CREATE DATABASE d") == [("Database D successfully created.",)]
     assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_the_journal_finds_statements_by_text_time_and_outcome(
+async def test_journal_filters_statements_by_text_sequence_and_outcome(
     endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)
@@ -90,12 +82,12 @@ async def test_the_journal_finds_statements_by_text_time_and_outcome(
     assert entry.request_id
 
 
-async def test_waiting_for_the_journal_ends_at_its_deadline(endpoint: SnowflakeEmulator) -> None:
+async def test_journal_wait_times_out(endpoint: SnowflakeEmulator) -> None:
     with pytest.raises(TimeoutError):
         await endpoint.journal.wait_for(lambda _: False, seconds=0.01)
 
 
-# --- over HTTP -------------------------------------------------------------------------------------------------------
+# --- Control API ---
 
 
 @asynccontextmanager
@@ -111,7 +103,7 @@ async def admin(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSess
         yield session
 
 
-async def test_a_stranger_acts_over_http_and_is_journalled(admin: aiohttp.ClientSession) -> None:
+async def test_control_api_executes_and_journals_sql(admin: aiohttp.ClientSession) -> None:
     sql = {"role": "SYSADMIN", "sql": "CREATE DATABASE d"}
     async with admin.post("/devstack/sql", json=sql) as response:
         assert await response.json() == {"columns": ["status"], "rows": [["Database D successfully created."]]}
@@ -136,19 +128,21 @@ async def test_a_stranger_acts_over_http_and_is_journalled(admin: aiohttp.Client
         ("/devstack/sql", {"sql": "SELECT 1", "role": "NOSUCH"}),
     ],
 )
-async def test_a_bad_admin_request_is_refused(admin: aiohttp.ClientSession, path: str, body: dict[str, str]) -> None:
+async def test_invalid_control_request_is_rejected(
+    admin: aiohttp.ClientSession, path: str, body: dict[str, str]
+) -> None:
     async with admin.post(path, json=body) as response:
         assert response.status == 400
 
 
 @pytest.mark.parametrize("path", ["journal?since=x", "journal?since=-1", "journal/0/effects", "journal/7/effects"])
-async def test_what_is_no_number_of_the_journal_is_refused(admin: aiohttp.ClientSession, path: str) -> None:
+async def test_invalid_journal_sequence_is_rejected(admin: aiohttp.ClientSession, path: str) -> None:
     async with admin.get(f"/devstack/{path}") as response:
         assert response.status == 400
 
 
 @pytest.mark.parametrize("authorization", ["", "Bearer guess", "Bearer gu\xe9ss"])
-async def test_the_admin_side_wants_its_token(endpoint: SnowflakeEmulator, authorization: str) -> None:
+async def test_control_api_requires_token(endpoint: SnowflakeEmulator, authorization: str) -> None:
     async with (
         http_client(endpoint) as http,
         http.get("/devstack/journal", headers={"Authorization": authorization}) as response,
@@ -170,7 +164,7 @@ async def test_faults_are_added_and_cleared_over_http(
     assert await rows(connection, "SELECT 1") == [(1,)]
 
 
-async def test_statements_that_hang_end_with_the_endpoint(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_hanging_statement_is_canceled_on_shutdown(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(action="hang"))
     statement = asyncio.create_task(rows(connection, "SELECT 1"))
@@ -182,10 +176,10 @@ async def test_statements_that_hang_end_with_the_endpoint(endpoint: SnowflakeEmu
         await statement
 
 
-# --- what happens to a connection -----------------------------------------------------------------------------------
+# --- Connection faults ---
 
 
-async def test_a_statement_can_run_on_after_its_client_is_gone(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_statement_completes_after_connection_is_dropped(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="drop-during", seconds=0.1))
     with pytest.raises(Error):
@@ -195,9 +189,7 @@ async def test_a_statement_can_run_on_after_its_client_is_gone(endpoint: Snowfla
 
 
 @pytest.mark.parametrize("status", [429, 503])
-async def test_an_http_status_stands_for_an_answer_as_often_as_told(
-    endpoint: SnowflakeEmulator, connect: Connect, status: int
-) -> None:
+async def test_driver_retries_injected_http_status(endpoint: SnowflakeEmulator, connect: Connect, status: int) -> None:
     connection = await connect(endpoint, retry_max_attempts=6)
     endpoint.faults.add(
         Fault.model_validate({"match": "CREATE", "action": "http", "status": status, "times": 2, "retry_after": 0})
@@ -206,7 +198,7 @@ async def test_an_http_status_stands_for_an_answer_as_often_as_told(
     assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_an_http_status_says_when_to_come_back(endpoint: SnowflakeEmulator) -> None:
+async def test_injected_http_status_sets_retry_after(endpoint: SnowflakeEmulator) -> None:
     endpoint.faults.add(Fault(match="^LOGIN", action="http", status=429, retry_after=7))
     async with (
         http_client(endpoint) as http,
@@ -215,16 +207,14 @@ async def test_an_http_status_says_when_to_come_back(endpoint: SnowflakeEmulator
         assert (response.status, response.headers["Retry-After"]) == (429, "7")
 
 
-async def test_a_token_expires_when_told_to_and_the_driver_renews_it(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_driver_renews_token_expired_by_fault(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="expire-token"))
     await rows(connection, "CREATE DATABASE d")
     assert len(endpoint.journal.statements("CREATE DATABASE")) == 1
 
 
-async def test_a_session_is_lost_when_told_to(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_fault_ends_the_session(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="SELECT", action="lose-session"))
     assert await error_number(connection, "SELECT 1") == 390111
@@ -232,7 +222,7 @@ async def test_a_session_is_lost_when_told_to(endpoint: SnowflakeEmulator, conne
     await connect(endpoint)
 
 
-# --- whom and when ---------------------------------------------------------------------------------------------------
+# --- Fault scope and timing ---
 
 
 @pytest.mark.parametrize(
@@ -245,7 +235,7 @@ async def test_a_session_is_lost_when_told_to(endpoint: SnowflakeEmulator, conne
         ({"account": "SECOND"}, None),
     ],
 )
-async def test_a_fault_can_be_limited_to_an_account_a_user_or_a_role(
+async def test_fault_can_be_limited_to_account_user_or_role(
     endpoint: SnowflakeEmulator, connect: Connect, limits: dict[str, str], number: int | None
 ) -> None:
     connection = await connect(endpoint)
@@ -256,7 +246,7 @@ async def test_a_fault_can_be_limited_to_an_account_a_user_or_a_role(
         assert await error_number(connection, "SELECT 1") == number
 
 
-async def test_a_fault_without_end_hits_until_it_is_cleared(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_unlimited_fault_applies_until_cleared(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="^SHOW", action="error", times=None, number=603))
     for _ in range(3):
@@ -285,7 +275,7 @@ def test_delays_follow_their_distribution(facts: dict[str, Any], least: float, m
     assert statistics.median(drawn) == pytest.approx(median, rel=0.1)
 
 
-def test_delays_are_the_same_ones_for_the_same_seed() -> None:
+def test_delays_are_deterministic_for_a_seed() -> None:
     facts = {"distribution": "exponential", "seconds": 1}
     assert latencies(**facts, seed=1) == latencies(**facts, seed=1) != latencies(**facts, seed=2)
 
@@ -293,15 +283,15 @@ def test_delays_are_the_same_ones_for_the_same_seed() -> None:
 @pytest.mark.parametrize(
     "facts", [{"action": "error", "seconds": 1}, {"action": "hang", "number": 1}, {"action": "delay", "status": 503}]
 )
-def test_a_fault_with_a_field_that_has_no_effect_is_refused(facts: dict[str, Any]) -> None:
+def test_fault_with_inapplicable_field_is_rejected(facts: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match="without effect"):
         Fault.model_validate(facts)
 
 
-# --- the whole account -----------------------------------------------------------------------------------------------
+# --- Account-wide faults ---
 
 
-async def test_a_frozen_account_answers_nothing_until_it_is_thawed(start: Start, seed: Seed, connect: Connect) -> None:
+async def test_frozen_account_does_not_respond_until_thawed(start: Start, seed: Seed, connect: Connect) -> None:
     second = seed.accounts[0].model_copy(update={"name": "SECOND", "locator": "FH00002"})
     endpoint = await start()
     endpoint.add_account(second)
@@ -318,13 +308,13 @@ async def test_a_frozen_account_answers_nothing_until_it_is_thawed(start: Start,
     assert await statement == [(1,)]
 
 
-async def test_an_account_is_added_once(endpoint: SnowflakeEmulator, seed: Seed) -> None:
+async def test_duplicate_account_is_rejected(endpoint: SnowflakeEmulator, seed: Seed) -> None:
     with pytest.raises(ValueError, match="DEVSTACK"):
         endpoint.add_account(seed.accounts[0])
 
 
 @pytest.mark.parametrize(("skew", "cause"), [(-90, "future"), (3700, "expired")])
-async def test_a_clock_that_is_wrong_refuses_good_tokens(
+async def test_clock_skew_rejects_valid_tokens(
     endpoint: SnowflakeEmulator, connect: Connect, admin: aiohttp.ClientSession, skew: float, cause: str
 ) -> None:
     async with admin.put("/devstack/clock", json={"skew": skew}) as response:

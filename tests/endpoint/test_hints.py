@@ -1,4 +1,4 @@
-"""What errors say about the missing privilege, kind by kind: most kinds have no statement here that names them yet."""
+"""Tests for the missing-privilege hints in errors, including object types that the emulator has no statements for."""
 
 import pytest
 
@@ -41,13 +41,13 @@ OF_STAGES = "at least one privilege granted on STAGE N"
         ("COLUMN", None),
     ],
 )
-def test_what_it_takes_to_see_an_object(kind: str, needs: str | None) -> None:
+def test_hint_names_privilege_required_to_see_object(kind: str, needs: str | None) -> None:
     assert PrivilegeHints("R", "FH1").for_visibility(kind, "N") == (
         f" Your primary role R must have {needs}." if needs else ""
     )
 
 
-def test_a_missing_privilege_on_a_view_is_one_on_a_table() -> None:
+def test_hint_reports_view_as_table() -> None:
     assert (
         PrivilegeHints("R", "FH1")
         .for_privilege("SELECT", "VIEW", "D.S.V")

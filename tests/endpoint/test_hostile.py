@@ -1,4 +1,4 @@
-"""What no client of good faith sends: it is refused like anything else that is wrong, and nothing else comes of it."""
+"""Tests that malformed or hostile input causes an ordinary error and has no side effects."""
 
 import asyncio
 import gzip
@@ -23,19 +23,19 @@ MASTER_VALIDITY = 14400
 PYTHON = "CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'f'"
 
 
-# --- requests --------------------------------------------------------------------------------------------------------
+# --- Requests ---
 
 
 @pytest.fixture
 async def http(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
-    """A client with a session and without a driver."""
+    """A logged-in raw HTTP client."""
     async with http_client(endpoint) as client:
         client.headers["Authorization"] = f'Snowflake Token="{(await log_in(client))["token"]}"'
         yield client
 
 
 async def answer(http: aiohttp.ClientSession, path: str, body: bytes, **headers: str) -> tuple[int, str | None]:
-    """HTTP status and number of what a body is answered with."""
+    """Post a body and return the HTTP status and the Snowflake error code."""
     async with http.post(path, data=body, headers=headers) as response:
         return response.status, (await response.json())["code"]
 
@@ -57,28 +57,26 @@ NO_PAYLOADS = (b"", b"{", b"null", b"[]", b'"text"', b"{}", b"\xff", b'{"a":' * 
         ("/queries/v1/abort-request", [b'{"requestId":1}']),
     ],
 )
-async def test_a_body_that_is_no_payload_is_refused(
-    http: aiohttp.ClientSession, path: str, bodies: list[bytes]
-) -> None:
+async def test_malformed_request_body_is_rejected(http: aiohttp.ClientSession, path: str, bodies: list[bytes]) -> None:
     for body in (*NO_PAYLOADS, *bodies):
         assert await answer(http, path, body) == (200, "390142"), body[:40]
 
 
-async def test_a_body_that_is_not_encoded_as_it_says_is_refused(http: aiohttp.ClientSession) -> None:
+async def test_body_with_wrong_content_encoding_is_rejected(http: aiohttp.ClientSession) -> None:
     path, body = "/queries/v1/query-request", b'{"sqlText":"SELECT 1"}'
     assert await answer(http, path, gzip.compress(body), **{"Content-Encoding": "gzip"}) == (200, None)
     assert await answer(http, path, body, **{"Content-Encoding": "gzip"}) == (200, "390142")
 
 
 @pytest.mark.parametrize("part", ["W10", "e30", "bnVsbA", "W1tb" * 30_000])
-async def test_a_token_that_is_none_is_refused(http: aiohttp.ClientSession, part: str) -> None:
+async def test_malformed_jwt_is_rejected(http: aiohttp.ClientSession, part: str) -> None:
     data = {"ACCOUNT_NAME": "FREEHOLD-DEVSTACK", "LOGIN_NAME": "OPERATOR", "AUTHENTICATOR": "SNOWFLAKE_JWT"}
     login = {"data": {**data, "TOKEN": f"{part}.{part}.{part}"}}
     async with http.post("/session/v1/login-request", json=login) as response:
         assert (await response.json())["code"] == "390144"
 
 
-# --- statements ------------------------------------------------------------------------------------------------------
+# --- Statements ---
 
 
 @pytest.fixture
@@ -97,7 +95,7 @@ def session(engine: Engine) -> Session:
 
 
 def refusal(engine: Engine, session: Session, sql: str) -> str:
-    """The number that a statement is refused with."""
+    """Execute a statement that must fail and return its error code."""
     with pytest.raises(SqlError) as caught:
         engine.run(session, sql)
     return caught.value.code
@@ -116,7 +114,7 @@ def refusal(engine: Engine, session: Session, sql: str) -> str:
         ("CREATE TASK k SCHEDULE = '1 MINUTE' WHEN {} AS SELECT 1", "(", "TRUE", ")"),
     ],
 )
-def test_a_statement_that_is_nested_too_deeply_is_refused_and_leaves_nothing(
+def test_deeply_nested_statement_is_rejected_without_side_effects(
     engine: Engine, session: Session, sql: str, opening: str, inner: str, closing: str
 ) -> None:
     before = engine.context(session).catalog.next_id
@@ -126,13 +124,13 @@ def test_a_statement_that_is_nested_too_deeply_is_refused_and_leaves_nothing(
     assert engine.journal.since()[-1].outcome is not None
 
 
-def test_a_text_of_more_than_a_megabyte_is_refused(engine: Engine, session: Session) -> None:
+def test_statement_over_one_megabyte_is_rejected(engine: Engine, session: Session) -> None:
     longest = "CREATE SCHEMA s COMMENT = ''"
     assert refusal(engine, session, longest.replace("''", f"'{'x' * MAX_REQUEST_LENGTH}'")) == "999999"
     engine.run(session, longest.replace("''", f"'{'x' * (MAX_REQUEST_LENGTH - len(longest))}'"))
 
 
-def test_a_number_that_no_record_can_hold_is_refused(engine: Engine, session: Session) -> None:
+def test_integer_beyond_64_bits_is_rejected(engine: Engine, session: Session) -> None:
     assert refusal(engine, session, f"ALTER WAREHOUSE w SET AUTO_SUSPEND = {2**63}") == "001422"
     engine.run(session, f"ALTER WAREHOUSE w SET AUTO_SUSPEND = {2**63 - 1}")
 
@@ -152,27 +150,27 @@ def test_a_number_that_no_record_can_hold_is_refused(engine: Engine, session: Se
         PYTHON + " PACKAGES = ('numpy=={}') AS 'def f(): pass'",
     ],
 )
-def test_a_number_with_more_digits_than_any_number_has_is_refused(engine: Engine, session: Session, sql: str) -> None:
+def test_number_with_thousands_of_digits_is_rejected(engine: Engine, session: Session, sql: str) -> None:
     assert refusal(engine, session, sql.format("9" * 5000)) in {"001003", "391525", "999999"}
 
 
-def test_a_query_of_very_many_words_is_refused(engine: Engine, session: Session) -> None:
+def test_query_with_too_many_tokens_is_rejected(engine: Engine, session: Session) -> None:
     view = "CREATE VIEW v AS SELECT a FROM t WHERE " + "a = 1 AND " * 3000 + "a = 2"
     assert refusal(engine, session, view) == "999999"
 
 
-def test_a_python_body_that_is_nested_too_deeply_is_refused(engine: Engine, session: Session) -> None:
+def test_deeply_nested_python_body_is_rejected(engine: Engine, session: Session) -> None:
     assert refusal(engine, session, f"{PYTHON} AS 'def f(): return {'-' * 200_000}1'") == "100357"
 
 
-def test_half_of_a_character_is_refused(engine: Engine, session: Session) -> None:
+def test_unpaired_surrogate_is_rejected(engine: Engine, session: Session) -> None:
     assert refusal(engine, session, r"CREATE SCHEMA s COMMENT = '\ud83d'") == "999999"
     engine.run(session, r"CREATE SCHEMA s COMMENT = '\ud83d\ude00'")
     [schema] = engine.run(session, "SHOW SCHEMAS LIKE 's'").records()
     assert schema["comment"] == "\N{GRINNING FACE}"
 
 
-def test_a_defect_of_the_endpoint_ends_the_query_and_is_logged(
+def test_internal_error_fails_the_query_and_is_logged(
     engine: Engine, session: Session, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     def break_down(*_args: object) -> None:
@@ -184,10 +182,10 @@ def test_a_defect_of_the_endpoint_ends_the_query_and_is_logged(
     assert "ZeroDivisionError" in caplog.text
 
 
-# --- roles -----------------------------------------------------------------------------------------------------------
+# --- Roles ---
 
 
-def test_a_role_that_owns_itself_can_be_dropped(engine: Engine) -> None:
+def test_role_that_owns_itself_can_be_dropped(engine: Engine) -> None:
     admin = engine.session_as(role="ACCOUNTADMIN")
     engine.run(admin, "GRANT OWNERSHIP ON ROLE other TO ROLE other")
     engine.run(admin, "GRANT ROLE other TO ROLE ACCOUNTADMIN")
@@ -195,7 +193,7 @@ def test_a_role_that_owns_itself_can_be_dropped(engine: Engine) -> None:
     assert engine.run(admin, "SHOW ROLES LIKE 'other'").rows == []
 
 
-def test_a_role_that_was_dropped_while_it_was_active_has_no_rights(engine: Engine) -> None:
+def test_role_dropped_while_active_has_no_privileges(engine: Engine) -> None:
     admin = engine.session_as(role="ACCOUNTADMIN")
     engine.run(admin, "GRANT CREATE DATABASE ON ACCOUNT TO ROLE PUBLIC")
     active = engine.session_as(role="OTHER")
@@ -206,7 +204,7 @@ def test_a_role_that_was_dropped_while_it_was_active_has_no_rights(engine: Engin
     assert engine.run(active, "SHOW DATABASES").rows == []
 
 
-def test_roles_that_granted_a_privilege_to_each_other_lose_it_together(engine: Engine, session: Session) -> None:
+def test_cascading_revoke_removes_circular_grants(engine: Engine, session: Session) -> None:
     engine.run(session, "GRANT USAGE ON DATABASE d TO ROLE other WITH GRANT OPTION")
     to = "GRANT USAGE ON DATABASE d TO ROLE {} WITH GRANT OPTION"
     engine.run(engine.session_as(role="OTHER"), to.format("operator"))
@@ -216,10 +214,10 @@ def test_roles_that_granted_a_privilege_to_each_other_lose_it_together(engine: E
     assert [grant["privilege"] for grant in grants] == ["OWNERSHIP"]
 
 
-# --- memory ----------------------------------------------------------------------------------------------------------
+# --- Memory limits ---
 
 
-def test_answers_with_many_rows_make_room_for_new_ones(
+def test_old_results_are_evicted_above_row_limit(
     engine: Engine, session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(queries, "_MAX_ROWS", 1)
@@ -231,13 +229,13 @@ def test_answers_with_many_rows_make_room_for_new_ones(
 
 
 def opened(store: SessionStore) -> Iterator[tuple[Session, str]]:
-    """New sessions and their master tokens."""
+    """Yield new sessions with their master tokens."""
     while True:
         session = Session(id=store.next_id(), account="DEVSTACK", user=1, role=1)
         yield session, store.open(session).master
 
 
-def test_a_session_without_a_client_is_forgotten_in_the_end(clock: Clock) -> None:
+def test_abandoned_session_is_eventually_removed(clock: Clock) -> None:
     store = SessionStore(clock, master_validity=MASTER_VALIDITY)
     sessions = opened(store)
     (gone, gone_master), (kept, _) = next(sessions), next(sessions)
@@ -253,10 +251,10 @@ def test_a_session_without_a_client_is_forgotten_in_the_end(clock: Clock) -> Non
         store.renew(gone_master)
 
 
-# --- faults ----------------------------------------------------------------------------------------------------------
+# --- Faults ---
 
 
-async def test_a_session_that_ends_while_its_account_is_frozen_runs_nothing_more(
+async def test_session_closed_while_account_is_frozen_runs_no_statement(
     endpoint: SnowflakeEmulator, http: aiohttp.ClientSession
 ) -> None:
     async def close() -> Any:
@@ -273,7 +271,7 @@ async def test_a_session_that_ends_while_its_account_is_frozen_runs_nothing_more
     assert await statement == (200, "390111")
 
 
-async def test_faults_that_meet_do_not_keep_a_session_alive(
+async def test_combined_faults_do_not_keep_session_alive(
     endpoint: SnowflakeEmulator, http: aiohttp.ClientSession
 ) -> None:
     endpoint.faults.add(Fault(match="SELECT", action="lose-session"))

@@ -1,4 +1,4 @@
-"""What the journal keeps, the questions that tests ask it, and what statements are said to have done."""
+"""Tests for the journal: entries, recorded effects, redaction and assertion helpers."""
 
 import re
 
@@ -15,12 +15,10 @@ def last_effects(endpoint: SnowflakeEmulator) -> list[str]:
     return endpoint.effects(endpoint.journal.since()[-1])
 
 
-# --- entries ---------------------------------------------------------------------------------------------------------
+# --- Entries ---
 
 
-async def test_an_entry_says_who_sent_what_when_and_how_it_was_understood(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_entry_records_sender_tag_outcome_and_parsed_form(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     await rows(connection, "CREATE DATABASE d COMMENT = 'c'", _statement_params={"QUERY_TAG": "t"})
     [entry] = endpoint.journal.statements("CREATE")
@@ -33,7 +31,7 @@ async def test_an_entry_says_who_sent_what_when_and_how_it_was_understood(
     assert (entry.query_tag, entry.outcome, str(entry.form)) == ("t", "ok", "CREATE DATABASE D")
 
 
-async def test_an_entry_of_what_was_not_understood_has_no_form(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_entry_of_unparsable_statement_has_no_form(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     with pytest.raises(DatabaseError):
         await rows(connection, "CREATE DATABASE d NO_SUCH")
@@ -41,7 +39,7 @@ async def test_an_entry_of_what_was_not_understood_has_no_form(endpoint: Snowfla
     assert (entry.form, entry.outcome) == (None, "001003")
 
 
-# --- effects ---------------------------------------------------------------------------------------------------------
+# --- Effects ---
 
 
 @pytest.mark.parametrize(
@@ -66,7 +64,7 @@ async def test_an_entry_of_what_was_not_understood_has_no_form(endpoint: Snowfla
         ((), "CREATE ROLE IF NOT EXISTS useradmin", []),
     ],
 )
-def test_effects_say_what_a_statement_has_changed(
+def test_effects_describe_changes_of_statement(
     endpoint: SnowflakeEmulator, before: tuple[str, ...], sql: str, effects: list[str]
 ) -> None:
     for statement in (*before, sql):
@@ -74,19 +72,19 @@ def test_effects_say_what_a_statement_has_changed(
     assert last_effects(endpoint) == effects
 
 
-def test_a_dropped_object_is_told_to_have_come_back(endpoint: SnowflakeEmulator) -> None:
+def test_undrop_is_recorded_as_effect(endpoint: SnowflakeEmulator) -> None:
     for statement in ("CREATE DATABASE d", "CREATE SCHEMA d.s", "DROP SCHEMA d.s", "UNDROP SCHEMA d.s"):
         endpoint.sql(statement, role="SYSADMIN")
     assert last_effects(endpoint) == ["undrop SCHEMA D.S"]
 
 
-def test_a_refused_statement_has_no_effects(endpoint: SnowflakeEmulator) -> None:
+def test_failed_statement_has_no_effects(endpoint: SnowflakeEmulator) -> None:
     with pytest.raises(SqlError):
         endpoint.sql("DROP ROLE nope", role="USERADMIN")
     assert last_effects(endpoint) == []
 
 
-# --- secrets ---------------------------------------------------------------------------------------------------------
+# --- Redaction ---
 
 
 @pytest.mark.parametrize(
@@ -109,18 +107,18 @@ def test_a_refused_statement_has_no_effects(endpoint: SnowflakeEmulator) -> None
         ("CREATE ROLE r COMMENT = 'no PASSWORD here'", "CREATE ROLE r COMMENT = 'no PASSWORD here'"),
     ],
 )
-def test_what_is_given_to_a_secret_is_hidden(sql: str, shown: str) -> None:
+def test_secret_values_are_redacted(sql: str, shown: str) -> None:
     assert redact(sql) == shown
 
 
-async def test_no_secret_is_in_the_journal(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_journal_contains_no_secrets(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     with pytest.raises(DatabaseError):
         await rows(connection, "ALTER USER nobody SET PASSWORD = 'swordfish'")
     assert "swordfish" not in repr(endpoint.journal.since())
 
 
-# --- questions -------------------------------------------------------------------------------------------------------
+# --- Assertion helpers ---
 
 
 def run(endpoint: SnowflakeEmulator, *statements: str) -> None:
@@ -131,7 +129,7 @@ def run(endpoint: SnowflakeEmulator, *statements: str) -> None:
             continue
 
 
-def test_statements_of_a_verb_are_found_whatever_came_of_them(endpoint: SnowflakeEmulator) -> None:
+def test_forbidden_verb_is_detected_regardless_of_outcome(endpoint: SnowflakeEmulator) -> None:
     run(endpoint, "CREATE ROLE a COMMENT = 'DROP'", "DROP DATABASE d", "drop  role NO_SUCH_THING PLEASE")
     endpoint.journal.assert_none("DROP", "WAREHOUSE")
     endpoint.journal.assert_none("UNDROP")
@@ -142,7 +140,7 @@ def test_statements_of_a_verb_are_found_whatever_came_of_them(endpoint: Snowflak
         endpoint.journal.assert_none("DROP", "ROLE")
 
 
-def test_objects_that_were_created_twice_are_found(endpoint: SnowflakeEmulator) -> None:
+def test_duplicate_create_is_detected(endpoint: SnowflakeEmulator) -> None:
     run(endpoint, "CREATE ROLE a", "CREATE ROLE a", "CREATE ROLE b")
     endpoint.journal.assert_each_once("CREATE")
     run(endpoint, "DROP ROLE a", "CREATE ROLE IF NOT EXISTS a")
@@ -151,7 +149,7 @@ def test_objects_that_were_created_twice_are_found(endpoint: SnowflakeEmulator) 
         endpoint.journal.assert_each_once("CREATE", "ROLE")
 
 
-def test_statements_that_are_no_reads_are_found(endpoint: SnowflakeEmulator) -> None:
+def test_write_is_detected_when_only_reads_are_expected(endpoint: SnowflakeEmulator) -> None:
     run(endpoint, "CREATE ROLE a")
     seen = endpoint.journal.next_sequence - 1
     run(endpoint, "SHOW ROLES", "DESC DATABASE d", "SELECT 1", "USE ROLE public", "SHOW")

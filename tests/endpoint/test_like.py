@@ -1,4 +1,4 @@
-"""The patterns of SHOW … LIKE."""
+"""Tests for the patterns of SHOW ... LIKE."""
 
 import pytest
 
@@ -16,12 +16,14 @@ from freehold_devstack.snowflake.listing import compile_like
         ("%_%", ("A", "AB"), ("",)),
     ],
 )
-def test_a_pattern_fits_whole_names_in_any_case(pattern: str, fits: tuple[str, ...], fits_not: tuple[str, ...]) -> None:
+def test_pattern_matches_whole_names_case_insensitively(
+    pattern: str, fits: tuple[str, ...], fits_not: tuple[str, ...]
+) -> None:
     matcher = compile_like(pattern)
     assert [each for each in (*fits, *fits_not) if matcher.fullmatch(each)] == list(fits)
 
 
-def test_many_wildcards_are_answered_at_once() -> None:
+def test_many_wildcards_do_not_cause_exponential_backtracking() -> None:
     matcher = compile_like("%_" * 100 + "x")
     assert not matcher.fullmatch("%_" * 100)
     assert matcher.fullmatch("%_" * 100 + "x")

@@ -1,4 +1,4 @@
-"""Logging in with the real driver: credentials, roles and what the session starts with."""
+"""Tests for logins through the real driver: credentials, roles and the initial session state."""
 
 import base64
 import hashlib
@@ -29,7 +29,7 @@ async def test_either_registered_key_logs_in(
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("OPERATOR", "OPERATOR")]
 
 
-async def test_a_key_that_is_not_registered_is_refused_and_the_journal_knows_why(
+async def test_unregistered_key_is_rejected_and_cause_is_journaled(
     endpoint: SnowflakeEmulator, connect: Connect, keys: Keys
 ) -> None:
     assert await refused(connect, endpoint, private_key=der(keys.stranger)) == 390144
@@ -38,28 +38,26 @@ async def test_a_key_that_is_not_registered_is_refused_and_the_journal_knows_why
     assert "fingerprint" in attempt.detail
 
 
-async def test_a_token_that_has_expired_is_refused(endpoint: SnowflakeEmulator, connect: Connect, clock: Clock) -> None:
+async def test_expired_jwt_is_rejected(endpoint: SnowflakeEmulator, connect: Connect, clock: Clock) -> None:
     clock.now += 600
     assert await refused(connect, endpoint) == 390144
 
 
-async def test_an_unknown_user_gets_the_answer_of_a_wrong_password(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_unknown_user_gets_same_error_as_wrong_password(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, user="NOBODY", password="x") == 390100
     assert await refused(connect, endpoint, password="wrong") == 390100
 
 
-async def test_the_password_logs_in(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_password_logs_in(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, password="correct horse")
     assert await rows(connection, "SELECT CURRENT_USER()") == [("OPERATOR",)]
 
 
-async def test_a_disabled_user_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_disabled_user_is_rejected(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, user="DISABLED", password="pw") == 390101
 
 
-async def test_too_many_wrong_passwords_lock_the_user_for_a_while(
+async def test_repeated_wrong_passwords_lock_user_temporarily(
     endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     for _ in range(MAX_FAILED_ATTEMPTS):
@@ -76,7 +74,7 @@ def shown(endpoint: SnowflakeEmulator, column: str) -> object:
     return user[column]
 
 
-async def test_users_are_shown_with_their_last_log_in(
+async def test_show_users_reports_last_successful_login(
     endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     assert shown(endpoint, "last_success_login") is None
@@ -86,21 +84,19 @@ async def test_users_are_shown_with_their_last_log_in(
     assert shown(endpoint, "last_success_login") == int(clock.now * 1000)
 
 
-async def test_a_role_of_the_connection_must_exist_and_be_granted(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_requested_role_must_exist_and_be_granted(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, role="NOSUCH") == 390189
     assert await refused(connect, endpoint, role="OTHER") == 390186
     connection = await connect(endpoint, role="PUBLIC")
     assert await rows(connection, "SELECT CURRENT_ROLE()") == [("PUBLIC",)]
 
 
-async def test_an_account_of_another_name_does_not_answer(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_unknown_account_fails_to_connect(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, account="FREEHOLD-OTHER", password="correct horse") == 250001
 
 
 @pytest.mark.parametrize(("owner", "name"), [("OPERATOR", "D"), ("SYSADMIN", None)])
-async def test_what_the_connection_names_becomes_current_if_the_role_sees_it(
+async def test_requested_database_and_warehouse_become_current_only_if_visible(
     endpoint: SnowflakeEmulator, connect: Connect, owner: str, name: str | None
 ) -> None:
     endpoint.sql("CREATE DATABASE d", role=owner)
@@ -115,26 +111,24 @@ async def test_what_the_connection_names_becomes_current_if_the_role_sees_it(
     assert answer["sessionInfo"] == info
 
 
-async def test_an_unknown_session_parameter_is_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_unknown_session_parameter_is_rejected(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     assert await refused(connect, endpoint, session_parameters={"NO_SUCH": "1"}) == 1420
 
 
-async def test_the_session_starts_with_the_connections_parameters(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_session_starts_with_connection_parameters(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, session_parameters={"TIMEZONE": "UTC", "QUERY_TAG": "t"})
     [(key, value, _, level, *_)] = await rows(connection, "SHOW PARAMETERS LIKE 'TIMEZONE'")
     assert (key, value, level) == ("TIMEZONE", "UTC", "SESSION")
     assert endpoint.journal.statements("SHOW PARAMETERS")[-1].query_tag == "t"
 
 
-async def test_a_log_in_can_be_made_to_fail(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_fault_can_fail_a_login(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     endpoint.faults.add(Fault(match="^LOGIN OPERATOR$", action="error", number=390100, message="no"))
     assert await refused(connect, endpoint) == 390100
     await connect(endpoint)
 
 
-# --- tokens that the driver would not make ---------------------------------------------------------------------------
+# --- Handcrafted JWTs ---
 
 ACCOUNT = "FREEHOLD-DEVSTACK.OPERATOR"
 
@@ -150,7 +144,7 @@ def good_claims(keys: Keys) -> dict[str, object]:
 
 
 Check = Callable[[str, float], str]
-"""Checks a token of OPERATOR's at a time, in seconds since 1970, and names the user."""
+"""Verifies a JWT of OPERATOR at a Unix time and returns the user's name."""
 
 
 @pytest.fixture
@@ -167,7 +161,7 @@ def check(seed: Seed) -> Check:
     return check_one
 
 
-def test_a_good_token_is_taken_while_it_lives(check: Check, keys: Keys) -> None:
+def test_valid_jwt_is_accepted_until_it_expires(check: Check, keys: Keys) -> None:
     token = signed(keys, good_claims(keys))
     assert check(token, 1099) == "OPERATOR"
     with pytest.raises(LoginError):
@@ -186,7 +180,7 @@ def test_a_good_token_is_taken_while_it_lives(check: Check, keys: Keys) -> None:
         (lambda claims: claims | {"exp": "1100"}, "exp"),
     ],
 )
-def test_a_token_with_a_wrong_claim_is_refused(
+def test_jwt_with_invalid_claim_is_rejected(
     check: Check, keys: Keys, spoil: Callable[[dict[str, object]], dict[str, object]], cause: str
 ) -> None:
     with pytest.raises(LoginError) as caught:
@@ -196,13 +190,13 @@ def test_a_token_with_a_wrong_claim_is_refused(
 
 
 @pytest.mark.parametrize("algorithm", ["none", "HS256", "ES256"])
-def test_a_token_of_another_algorithm_is_refused(check: Check, keys: Keys, algorithm: str) -> None:
+def test_jwt_with_wrong_algorithm_is_rejected(check: Check, keys: Keys, algorithm: str) -> None:
     with pytest.raises(LoginError) as caught:
         check(signed(keys, good_claims(keys), algorithm), 1000)
     assert "algorithm" in caught.value.cause
 
 
-def test_a_token_whose_claims_were_changed_after_signing_is_refused(check: Check, keys: Keys) -> None:
+def test_jwt_modified_after_signing_is_rejected(check: Check, keys: Keys) -> None:
     header, _, signature = signed(keys, good_claims(keys)).split(".")
     _, claims, _ = signed(keys, good_claims(keys) | {"exp": 1200}).split(".")
     forged = f"{header}.{claims}.{signature}"
@@ -212,7 +206,7 @@ def test_a_token_whose_claims_were_changed_after_signing_is_refused(check: Check
 
 
 @pytest.mark.parametrize("token", ["", "x", "a.b.c", "e30.e30.e30"])
-def test_what_is_no_token_is_refused(check: Check, token: str) -> None:
+def test_malformed_jwt_is_rejected(check: Check, token: str) -> None:
     with pytest.raises(LoginError) as caught:
         check(token, time.time())
     assert caught.value.number == 390144

@@ -1,7 +1,8 @@
-"""Whether the endpoint reads every token: with one token changed, a statement is refused or does something else.
+"""Mutation test: changing one token of a statement must cause an error or a different result.
 
-Unlike the cases themselves this needs no driver: a mutant is tried inside a transaction that is undone, in the state in
-which the statement was accepted and in the state that it left, where IF EXISTS and OR REPLACE show what they are for.
+This shows that the emulator reads every token. Each mutant runs without the driver, in a transaction that is rolled
+back. It runs in the states before and after the original statement, because IF EXISTS and OR REPLACE only matter in the
+second.
 """
 
 import re
@@ -26,7 +27,7 @@ MUTANTS_PER_STATEMENT = 24
 _GENERATED = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 
 
-# --- mutants ---------------------------------------------------------------------------------------------------------
+# --- Mutants ---
 
 
 def _misspelt(token: Token) -> str:
@@ -56,7 +57,7 @@ def _retyped(token: Token) -> str:
 
 
 def _mutants(sql: str) -> Iterator[tuple[str, str]]:
-    """Every statement that differs in one token, with what was done to it."""
+    """Yield (mutation, statement) for every single-token change of a statement."""
     tokens = tokenize(sql)[:-1]
     texts = [token.text for token in tokens]
     for index, token in enumerate(tokens):
@@ -69,15 +70,15 @@ def _mutants(sql: str) -> Iterator[tuple[str, str]]:
 
 
 def _plain(sql: str) -> str:
-    """The statement with its blanks as mutants have them."""
+    """Return the statement with the same spacing as its mutants."""
     return " ".join(token.text for token in tokenize(sql)[:-1])
 
 
-# --- what a statement does -------------------------------------------------------------------------------------------
+# --- Outcomes ---
 
 
 def _observed(bench: Bench, *statements: str) -> list[object]:
-    """What statements would do now, one after the other: refusal, or effects, result and what the session becomes."""
+    """Dry-run statements in order. Return for each its error, or its result, effects and session state."""
     session = vars(copied(bench.session))
     with bench.engine.context(bench.session).catalog.dry_run() as changes, ExitStack() as undo:
         outcomes = [_outcome(bench, sql, changes, undo) for sql in statements]
@@ -91,7 +92,7 @@ def _outcome(bench: Bench, sql: str, changes: list[RecordChange], undo: ExitStac
         result = execute(sql, context)
     except SqlError as error:
         return (error.code, error.message)
-    # A failover changes other accounts, too, which the rehearsal of this one doesn't set back.
+    # A failover also changes other accounts, which this account's dry run does not roll back.
     for account, made in context.peer_changes.items():
         for change in made:
             undo.callback(context.peers[account].apply, RecordChange(change.after, change.before))
@@ -99,7 +100,7 @@ def _outcome(bench: Bench, sql: str, changes: list[RecordChange], undo: ExitStac
     return _GENERATED.sub("", repr((shown, bench.session)))
 
 
-# --- the test --------------------------------------------------------------------------------------------------------
+# --- Test ---
 
 
 @dataclass
@@ -108,7 +109,7 @@ class _Tally:
     survivors: list[str] = field(default_factory=list)
 
     def try_mutants(self, bench: Bench, sql: str) -> None:
-        """Try some mutants of an accepted statement, always the same ones."""
+        """Run a deterministic sample of the mutants of a valid statement."""
         plain = " ".join(token.text for token in tokenize(sql)[:-1])
         first, again = _observed(bench, plain, plain)
         mutants = [mutant for mutant in _mutants(sql) if mutant[1] != plain]
@@ -120,7 +121,7 @@ class _Tally:
 
 
 @pytest.mark.parametrize("file", sorted({case.file for case in load()}))
-def test_a_changed_token_is_refused_or_changes_the_effect(file: str) -> None:
+def test_changed_token_is_rejected_or_changes_the_effect(file: str) -> None:
     tally, seen = _Tally(), set[str]()
     for case in (case for case in load() if case.file == file):
         bench = Bench(case)

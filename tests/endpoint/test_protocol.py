@@ -1,4 +1,4 @@
-"""Sessions and queries with the real driver."""
+"""Tests for sessions and queries through the real driver."""
 
 import asyncio
 from typing import Any
@@ -14,7 +14,7 @@ from tests.endpoint.conftest import Clock, Connect, Start, error_number, http_cl
 
 
 def running(pattern: str) -> Any:
-    """Whether a statement has been received and is not done."""
+    """Return a journal condition that is true while a matching statement is running."""
 
     def condition(journal: Journal) -> bool:
         return any(entry.outcome is None for entry in journal.statements(pattern))
@@ -29,9 +29,7 @@ async def test_cells_arrive_as_python_values(endpoint: SnowflakeEmulator, connec
     assert now.timestamp() == pytest.approx(clock.now, abs=0.001)
 
 
-async def test_an_error_carries_number_sqlstate_query_id_and_text(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_error_has_number_sqlstate_query_id_and_message(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     with pytest.raises(ProgrammingError) as caught:
         await rows(connection, "DROP DATABASE nope")
@@ -41,7 +39,7 @@ async def test_an_error_carries_number_sqlstate_query_id_and_text(
     assert error.sfqid == endpoint.journal.statements("DROP")[-1].query_id
 
 
-async def test_an_expired_session_token_is_renewed_without_the_client_noticing(
+async def test_expired_session_token_is_renewed_transparently(
     endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     connection = await connect(endpoint)
@@ -50,7 +48,7 @@ async def test_an_expired_session_token_is_renewed_without_the_client_noticing(
     assert await rows(connection, "SELECT CURRENT_SESSION()") == [(session,)]
 
 
-async def test_a_session_can_not_be_renewed_after_its_master_token_expired(
+async def test_session_cannot_be_renewed_after_master_token_expires(
     endpoint: SnowflakeEmulator, connect: Connect, clock: Clock
 ) -> None:
     connection = await connect(endpoint)
@@ -58,7 +56,7 @@ async def test_a_session_can_not_be_renewed_after_its_master_token_expired(
     assert await error_number(connection, "SELECT 1") == 390114
 
 
-async def test_a_session_does_not_outlive_the_process(start: Start, connect: Connect) -> None:
+async def test_session_does_not_survive_restart(start: Start, connect: Connect) -> None:
     first = await start()
     connection, port = await connect(first), first.port
     await first.__aexit__(None, None, None)
@@ -66,16 +64,14 @@ async def test_a_session_does_not_outlive_the_process(start: Start, connect: Con
     assert await error_number(connection, "SELECT 1") == 390111
 
 
-async def test_a_slow_statement_is_answered_as_in_progress_and_polled(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_slow_statement_is_polled_until_complete(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="delay", seconds=0.3))
     assert await rows(connection, "CREATE DATABASE d") == [("Database D successfully created.",)]
     assert len(endpoint.journal.statements("CREATE")) == 1
 
 
-async def test_an_asynchronous_query_is_fetched_by_its_id(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_async_query_is_fetched_by_id(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     cursor = connection.cursor()
     await cursor.execute_async("SELECT 7")
@@ -96,11 +92,11 @@ async def test_an_asynchronous_query_is_fetched_by_its_id(endpoint: SnowflakeEmu
     ("method", "url"),
     [("GET", "/queries/{}/result"), ("GET", "/monitoring/queries/{}"), ("POST", "/queries/{}/abort-request")],
 )
-async def test_a_query_is_there_for_all_sessions_of_its_user_and_for_nobody_else(
+async def test_query_is_visible_only_to_sessions_of_its_user(
     start: Start, seed: Seed, connect: Connect, account: str, user: str, code: str | None, method: str, url: str
 ) -> None:
     seed.accounts[0].users["NEIGHBOUR"] = SeedUser(password="correct horse")
-    # In a twin of the account the same ids stand for other users.
+    # In a copy of the account, the same IDs belong to different users.
     seed.accounts.append(seed.accounts[0].model_copy(update={"name": "SECOND", "locator": "FH00002"}))
     endpoint = await start()
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="hang"))
@@ -114,9 +110,7 @@ async def test_a_query_is_there_for_all_sessions_of_its_user_and_for_nobody_else
     assert (None if answer["success"] else answer["code"]) == code
 
 
-async def test_a_cancelled_statement_is_aborted_before_it_takes_effect(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_canceled_statement_has_no_effect(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="hang"))
     statement = asyncio.create_task(rows(connection, "CREATE DATABASE d"))
@@ -126,22 +120,20 @@ async def test_a_cancelled_statement_is_aborted_before_it_takes_effect(
     assert await rows(connection, "SHOW DATABASES") == []
 
 
-async def test_a_statement_that_takes_too_long_is_cancelled(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_statement_is_canceled_at_its_timeout(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, session_parameters={"STATEMENT_TIMEOUT_IN_SECONDS": 1})
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="hang"))
     assert await error_number(connection, "CREATE DATABASE d") == 630
 
 
-async def test_the_query_tag_of_a_statement_is_journalled_for_it_alone(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_query_tag_applies_only_to_its_statement(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     await rows(connection, "SELECT 1", _statement_params={"QUERY_TAG": "mine"})
     await rows(connection, "SELECT 2")
     assert [entry.query_tag for entry in endpoint.journal.statements("SELECT")] == ["mine", ""]
 
 
-async def test_a_request_holds_as_many_statements_as_it_says(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_statement_count_must_match_request(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     assert await error_number(connection, "SELECT 1; DROP DATABASE d") == 8
     assert await error_number(connection, "SELECT 1; SELECT 2; SELECT 3", num_statements=2) == 8
@@ -149,7 +141,7 @@ async def test_a_request_holds_as_many_statements_as_it_says(endpoint: Snowflake
     assert await rows(connection, "SELECT 1;") == [(1,)]
 
 
-async def test_bind_variables_are_refused(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_bind_variables_are_rejected(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, paramstyle="qmark")
     assert await error_number(connection, "SELECT ?", parameters=(1,)) == 2
 
@@ -161,9 +153,7 @@ async def test_closing_ends_the_session(endpoint: SnowflakeEmulator, connect: Co
         await rows(connection, "SELECT 1")
 
 
-async def test_use_role_changes_the_session_and_the_driver_is_told(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_use_role_updates_session_and_driver(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     await rows(connection, "USE ROLE PUBLIC")
     assert await rows(connection, "SELECT CURRENT_ROLE()") == [("PUBLIC",)]

@@ -1,4 +1,4 @@
-"""Each data type through the real driver: what its cells become in Python."""
+"""Tests for the Python values that the real driver returns for each data type."""
 
 import json
 from datetime import UTC, date, datetime, time, timedelta, timezone
@@ -43,7 +43,7 @@ EAST = timezone(timedelta(hours=5, minutes=30))
         ("[1.5, 2]::VECTOR(FLOAT, 2)", [1.5, 2.0]),
     ],
 )
-async def test_a_cell_arrives_as_a_python_value(
+async def test_cell_arrives_as_python_value(
     endpoint: SnowflakeEmulator, connect: Connect, expression: str, value: object
 ) -> None:
     connection = await connect(endpoint, session_parameters={"TIMEZONE": "UTC"})
@@ -61,7 +61,7 @@ async def test_a_cell_arrives_as_a_python_value(
         ("[.5, 1.]", [0.5, 1]),
     ],
 )
-async def test_a_semi_structured_cell_arrives_as_json(
+async def test_semi_structured_cell_arrives_as_json(
     endpoint: SnowflakeEmulator, connect: Connect, expression: str, value: object
 ) -> None:
     [(cell,)] = await rows(await connect(endpoint), f"SELECT {expression}")
@@ -108,7 +108,7 @@ async def test_a_semi_structured_cell_arrives_as_json(
         ("* FROM TABLE(no_such())", 2143),
     ],
 )
-async def test_a_value_that_does_not_fit_is_refused(
+async def test_invalid_value_is_rejected(
     endpoint: SnowflakeEmulator, connect: Connect, expression: str, number: int
 ) -> None:
     connection = await connect(endpoint)
@@ -117,7 +117,7 @@ async def test_a_value_that_does_not_fit_is_refused(
     assert caught.value.errno == number
 
 
-async def test_a_description_has_the_columns_and_no_rows(endpoint: SnowflakeEmulator) -> None:
+async def test_describe_only_returns_columns_without_rows(endpoint: SnowflakeEmulator) -> None:
     async with http_client(endpoint) as http:
         headers = {"Authorization": f'Snowflake Token="{(await log_in(http))["token"]}"'}
 
@@ -137,7 +137,7 @@ async def test_a_description_has_the_columns_and_no_rows(endpoint: SnowflakeEmul
     assert endpoint.sql("SHOW DATABASES", role="ACCOUNTADMIN").rows == []
 
 
-# seen: snowflakedb/snowflake-jdbc SFStatementType
+# Source: SFStatementType in snowflakedb/snowflake-jdbc.
 @pytest.mark.parametrize(
     ("sql", "number"),
     [
@@ -150,9 +150,7 @@ async def test_a_description_has_the_columns_and_no_rows(endpoint: SnowflakeEmul
         ("SELECT 1; SELECT 2", 0xA000),
     ],
 )
-async def test_drivers_are_told_what_kind_of_statement_they_sent(
-    endpoint: SnowflakeEmulator, sql: str, number: int
-) -> None:
+async def test_response_has_statement_type_id(endpoint: SnowflakeEmulator, sql: str, number: int) -> None:
     async with http_client(endpoint) as http:
         headers = {"Authorization": f'Snowflake Token="{(await log_in(http))["token"]}"'}
         body = {"sqlText": sql, "parameters": {"MULTI_STATEMENT_COUNT": sql.count(";") + 1}}

@@ -1,4 +1,4 @@
-"""What cases can't say of functions: limits that take long statements, and two sessions beside one another."""
+"""Tests for functions that do not fit the YAML cases: size limits and concurrent sessions."""
 
 from dataclasses import replace
 
@@ -28,13 +28,13 @@ def create(arguments: int, name: str, body: str = "1") -> str:
     return f"CREATE FUNCTION d.public.f({signature}) RETURNS INT AS '{body}'"
 
 
-def test_a_function_takes_up_to_500_arguments(engine: Engine, session: Session) -> None:
+def test_function_has_at_most_500_arguments(engine: Engine, session: Session) -> None:
     with pytest.raises(SqlError, match="at most 500 arguments"):
         engine.run(session, create(501, "a"))
     engine.run(session, create(500, "a"))
 
 
-def test_name_arguments_and_returned_type_are_at_most_9800_bytes(engine: Engine, session: Session) -> None:
+def test_signature_is_at_most_9800_bytes(engine: Engine, session: Session) -> None:
     with pytest.raises(SqlError) as caught:
         engine.run(session, create(100, "é" * 60))
     assert (caught.value.code, caught.value.message) == (
@@ -44,12 +44,12 @@ def test_name_arguments_and_returned_type_are_at_most_9800_bytes(engine: Engine,
     engine.run(session, create(100, "e" * 60))
 
 
-def test_a_body_is_at_most_a_mebibyte(engine: Engine, session: Session) -> None:
+def test_body_is_at_most_one_mebibyte(engine: Engine, session: Session) -> None:
     with pytest.raises(SqlError, match="longer than 1,048,576 bytes"):
         engine.run(session, create(0, "", "1 --" + "é" * 2**19))
 
 
-def test_a_temporary_function_is_hidden_from_other_sessions(engine: Engine, session: Session) -> None:
+def test_temporary_function_is_hidden_from_other_sessions(engine: Engine, session: Session) -> None:
     other = replace(session, id=1)
     engine.run(session, "CREATE TEMPORARY FUNCTION d.public.f() RETURNS INT AS '1'")
     assert len(engine.run(session, "SHOW USER FUNCTIONS IN ACCOUNT").rows) == 1

@@ -1,4 +1,4 @@
-"""Schedules of tasks: the answers to all of these were compared with an account by mlorek/frostlake's tests."""
+"""Tests for task schedules. The tests of mlorek/frostlake verified these outcomes against a real account."""
 
 import pytest
 
@@ -34,35 +34,35 @@ NO_ZONES = {
 
 
 @pytest.mark.parametrize("schedule", [*INTERVALS, *(f"USING CRON {cron}" for cron in CRONS)])
-def test_a_schedule_is_accepted(schedule: str) -> None:
+def test_valid_schedule_is_accepted(schedule: str) -> None:
     check_schedule(schedule)
 
 
 @pytest.mark.parametrize("schedule", [*NO_INTERVALS, *(f"USING CRON {cron}" for cron in NO_CRONS)])
-def test_what_is_no_schedule_is_refused(schedule: str) -> None:
+def test_invalid_schedule_is_rejected(schedule: str) -> None:
     with pytest.raises(SqlError, match=r"^Invalid schedule was specified\. Please refer to the docs"):
         check_schedule(schedule)
 
 
 @pytest.mark.parametrize("cron", NO_ZONES)
-def test_an_unknown_time_zone_is_named(cron: str) -> None:
+def test_error_names_unknown_time_zone(cron: str) -> None:
     with pytest.raises(SqlError) as caught:
         check_schedule(f"USING CRON {cron}")
     assert f'"{NO_ZONES[cron]}" is not a recognized time zone.' in caught.value.message
 
 
 @pytest.mark.parametrize("schedule", ["9 SECONDS", "1 SECONDS"])
-def test_a_schedule_of_less_than_ten_seconds_is_refused(schedule: str) -> None:
+def test_schedule_under_ten_seconds_is_rejected(schedule: str) -> None:
     with pytest.raises(SqlError, match=r"^Cannot set schedule less than 10 seconds\.$"):
         check_schedule(schedule)
 
 
 @pytest.mark.parametrize("schedule", ["11521 M", "193 H", "691201 SECONDS", "99999999999 MINUTES"])
-def test_a_schedule_of_more_than_eight_days_is_refused(schedule: str) -> None:
+def test_schedule_over_eight_days_is_rejected(schedule: str) -> None:
     with pytest.raises(SqlError, match=r"^Cannot set schedule greater than 11,520 minutes\.$"):
         check_schedule(schedule)
 
 
-def test_a_completion_interval_is_between_ten_seconds_and_a_day() -> None:
+def test_completion_interval_is_between_ten_seconds_and_one_day() -> None:
     assert all(map(is_completion_interval, ["10 SECOND", "86400 SECOND", "10 M", "1 H", "24 HOURS"]))
     assert not any(map(is_completion_interval, ["9 SECOND", "86401 SECOND", "1441 M", "10 MIN", "1.5 HOURS", "1 DAY"]))

@@ -1,4 +1,4 @@
-"""Where a block of Snowflake Scripting ends in a request."""
+"""Tests for finding the end of a Snowflake Scripting block in a request."""
 
 import pytest
 
@@ -18,11 +18,11 @@ BLOCKS = [
 
 
 @pytest.mark.parametrize("block", BLOCKS)
-def test_a_block_is_one_statement(block: str) -> None:
+def test_block_is_one_statement(block: str) -> None:
     request = f"{TASK}{block}; SELECT 1;"
     assert [piece.text for piece in split_request(request, 0)] == [TASK + block, "SELECT 1"]
 
 
 @pytest.mark.parametrize("statement", ["SELECT a AS begin FROM t", "BEGIN", "SELECT CASE WHEN TRUE THEN 1 END"])
-def test_what_is_no_block_ends_at_its_semicolon(statement: str) -> None:
+def test_other_statements_end_at_semicolon(statement: str) -> None:
     assert [piece.text for piece in split_request(f"{statement}; SELECT 1", 0)] == [statement, "SELECT 1"]

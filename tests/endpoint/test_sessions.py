@@ -1,4 +1,4 @@
-"""Sessions that idle, close and lose their clients, and requests with several statements."""
+"""Tests for idle, closed and disconnected sessions, and for multi-statement requests."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -19,7 +19,7 @@ FIVE_MINUTES = 300
 
 
 def ended(outcome: str) -> Any:
-    """Whether the database's creation has ended so."""
+    """Return a journal condition that is true once CREATE DATABASE has ended with this outcome."""
 
     def condition(journal: Journal) -> bool:
         return [entry.outcome for entry in journal.statements("CREATE DATABASE")] == [outcome]
@@ -31,20 +31,20 @@ T = TypeVar("T")
 
 
 async def becomes(condition: Callable[[], T | None]) -> T:
-    """What a condition says, once that is true.
+    """Poll a condition and return its first truthy value.
 
     Raises:
-        TimeoutError: It did not become true in time.
+        TimeoutError: The condition was not true within 10 seconds.
     """
     async with asyncio.timeout(10):
-        while not (value := condition()):  # noqa: ASYNC110 - there is no event for it
+        while not (value := condition()):  # noqa: ASYNC110 - there is no event to wait for
             await asyncio.sleep(0)
     return value
 
 
 @asynccontextmanager
 async def logged_in(endpoint: SnowflakeEmulator) -> AsyncIterator[aiohttp.ClientSession]:
-    """A client without a driver."""
+    """Open a logged-in raw HTTP client."""
     async with http_client(endpoint) as http:
         http.headers["Authorization"] = f'Snowflake Token="{(await log_in(http))["token"]}"'
         yield http
@@ -60,7 +60,7 @@ def send(http: aiohttp.ClientSession, sql: str, **body: Any) -> Any:
     return http.post("/queries/v1/query-request", json={"sqlText": sql, **body})
 
 
-# --- tokens ----------------------------------------------------------------------------------------------------------
+# --- Tokens ---
 
 
 @pytest.fixture
@@ -68,7 +68,7 @@ def store(clock: Clock) -> SessionStore:
     return SessionStore(clock, validity=100, master_validity=1000)
 
 
-def test_a_session_without_a_word_from_its_client_ends(store: SessionStore, clock: Clock) -> None:
+def test_idle_session_expires(store: SessionStore, clock: Clock) -> None:
     pair = store.open(Session(1, "A", None, 1))
     clock.now += 1000
     with pytest.raises(LoginError) as expired:
@@ -78,7 +78,7 @@ def test_a_session_without_a_word_from_its_client_ends(store: SessionStore, cloc
     assert (expired.value.number, idle.value.number) == (390112, 390114)
 
 
-def test_each_request_begins_the_idle_time_anew(store: SessionStore, clock: Clock) -> None:
+def test_request_resets_idle_time(store: SessionStore, clock: Clock) -> None:
     pair = store.open(Session(1, "A", None, 1))
     clock.now += 99
     store.session(pair.token)
@@ -86,7 +86,7 @@ def test_each_request_begins_the_idle_time_anew(store: SessionStore, clock: Cloc
     store.renew(pair.master)
 
 
-def test_a_master_token_is_of_use_once(store: SessionStore) -> None:
+def test_master_token_is_single_use(store: SessionStore) -> None:
     pair = store.open(Session(1, "A", None, 1))
     renewed = store.renew(pair.master)
     with pytest.raises(LoginError) as caught:
@@ -95,7 +95,7 @@ def test_a_master_token_is_of_use_once(store: SessionStore) -> None:
     assert store.session(renewed.token) is pair.session
 
 
-async def test_a_heartbeat_keeps_a_session_alive(endpoint: SnowflakeEmulator, clock: Clock) -> None:
+async def test_heartbeat_keeps_session_alive(endpoint: SnowflakeEmulator, clock: Clock) -> None:
     async with http_client(endpoint) as http:
         tokens = await log_in(http)
         for _ in range(2):
@@ -114,13 +114,13 @@ def token(value: str) -> dict[str, str]:
     return {"Authorization": f'Snowflake Token="{value}"'}
 
 
-async def test_the_driver_keeps_a_session_alive_when_told_to(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_driver_sets_session_keep_alive_parameter(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint, client_session_keep_alive=True)
     [(key, value, *_)] = await rows(connection, "SHOW PARAMETERS LIKE 'CLIENT_SESSION_KEEP_ALIVE'")
     assert (key, value) == ("CLIENT_SESSION_KEEP_ALIVE", "true")
 
 
-async def test_the_server_side_of_a_connection_is_at_hand(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_server_side_session_is_accessible_to_tests(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     session = endpoint.session(connection.session_id)
     session.role = next(role.id for role in endpoint._engine.accounts["DEVSTACK"].catalog.members("ROLE"))
@@ -128,10 +128,10 @@ async def test_the_server_side_of_a_connection_is_at_hand(endpoint: SnowflakeEmu
     assert role == "ACCOUNTADMIN"
 
 
-# --- lost clients ----------------------------------------------------------------------------------------------------
+# --- Disconnected clients ---
 
 
-async def test_closing_aborts_what_runs_but_for_asynchronous_queries(
+async def test_closing_aborts_running_queries_except_async_ones(
     endpoint: SnowflakeEmulator, raw: aiohttp.ClientSession
 ) -> None:
     endpoint.faults.add(Fault(match="CREATE", action="hang", times=2))
@@ -150,7 +150,7 @@ async def test_closing_aborts_what_runs_but_for_asynchronous_queries(
     ("setting", "waited", "outcome"),
     [("TRUE", FIVE_MINUTES, "000604"), ("TRUE", FIVE_MINUTES - 1, "ok"), ("FALSE", 10 * FIVE_MINUTES, "ok")],
 )
-async def test_a_query_that_lost_its_client_is_aborted_after_five_minutes_if_the_session_says_so(
+async def test_abort_detached_query_aborts_after_five_minutes(
     start: Start, clock: Clock, setting: str, waited: float, outcome: str
 ) -> None:
     endpoint = await start(answer_within=60)
@@ -167,7 +167,7 @@ async def test_a_query_that_lost_its_client_is_aborted_after_five_minutes_if_the
     await endpoint.journal.wait_for(ended(outcome))
 
 
-async def test_asking_for_a_query_keeps_it_from_being_aborted(
+async def test_polling_prevents_abort_of_detached_query(
     endpoint: SnowflakeEmulator, raw: aiohttp.ClientSession, clock: Clock
 ) -> None:
     async with send(raw, "ALTER SESSION SET ABORT_DETACHED_QUERY = TRUE") as response:
@@ -182,10 +182,10 @@ async def test_asking_for_a_query_keeps_it_from_being_aborted(
     await endpoint.journal.wait_for(ended("ok"))
 
 
-# --- several statements ----------------------------------------------------------------------------------------------
+# --- Multi-statement requests ---
 
 
-async def test_several_statements_each_have_their_result(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_each_statement_has_its_own_result(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     cursor = (await connect(endpoint)).cursor()
     await cursor.execute("SELECT 1; CREATE DATABASE d; SELECT 'x', ';'", num_statements=3)
     found = [await cursor.fetchall()]
@@ -194,9 +194,7 @@ async def test_several_statements_each_have_their_result(endpoint: SnowflakeEmul
     assert found == [[(1,)], [("Database D successfully created.",)], [("x", ";")]]
 
 
-async def test_any_number_of_statements_is_taken_when_none_is_said(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_statement_count_zero_allows_any_number(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     cursor = (await connect(endpoint)).cursor()
     await cursor.execute("SELECT 1; SELECT 2;", num_statements=0)
     assert await cursor.fetchall() == [(1,)]
@@ -206,9 +204,7 @@ async def test_any_number_of_statements_is_taken_when_none_is_said(
     assert await cursor.fetchall() == [(3,)]
 
 
-async def test_the_first_of_several_statements_that_fails_is_the_last_that_runs(
-    endpoint: SnowflakeEmulator, connect: Connect
-) -> None:
+async def test_execution_stops_at_first_failed_statement(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(endpoint)
     sql = "CREATE DATABASE d;\n DROP DATABASE a_database_that_there_is_not; CREATE DATABASE e"
     assert await error_number(connection, sql, num_statements=3) == 100132
@@ -219,7 +215,7 @@ async def test_the_first_of_several_statements_that_fails_is_the_last_that_runs(
     ]
 
 
-async def test_the_error_of_several_statements_says_which_one_failed(raw: aiohttp.ClientSession) -> None:
+async def test_multi_statement_error_names_failed_statement(raw: aiohttp.ClientSession) -> None:
     sql = "SELECT 1;\n DROP DATABASE a_database_that_there_is_not"
     async with send(raw, sql, parameters={"MULTI_STATEMENT_COUNT": 2}) as response:
         answer = await response.json()
@@ -228,10 +224,10 @@ async def test_the_error_of_several_statements_says_which_one_failed(raw: aiohtt
     assert "Database 'A_DATABASE_THAT_THERE_IS_NOT' does not exist" in answer["message"]
 
 
-# --- quoted identifiers ----------------------------------------------------------------------------------------------
+# --- Quoted identifiers ---
 
 
-async def test_quoted_identifiers_ignore_case_in_a_session_or_in_one_statement(
+async def test_quoted_identifiers_ignore_case_per_session_or_statement(
     endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     connection = await connect(endpoint)

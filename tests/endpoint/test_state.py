@@ -1,4 +1,4 @@
-"""What survives the end of the process, and the command line that keeps it."""
+"""Tests for persisting the emulator's state across restarts."""
 
 from pathlib import Path
 
@@ -14,7 +14,7 @@ def names(endpoint: SnowflakeEmulator, sql: str = "SHOW DATABASES") -> list[obje
     return [record["name"] for record in endpoint.sql(sql, role="ACCOUNTADMIN").records()]
 
 
-async def test_catalog_and_journal_survive_a_restart(start: Start, state_file: Path) -> None:
+async def test_catalog_and_journal_survive_restart(start: Start, state_file: Path) -> None:
     first = await start(state=state_file)
     first.sql("CREATE DATABASE kept COMMENT = 'c' DATA_RETENTION_TIME_IN_DAYS = 7", role="SYSADMIN")
     first.sql("CREATE DATABASE gone", role="SYSADMIN")
@@ -33,9 +33,7 @@ async def test_catalog_and_journal_survive_a_restart(start: Start, state_file: P
     second.sql("UNDROP DATABASE gone", role="SYSADMIN")
 
 
-async def test_what_a_promotion_changes_in_another_account_survives_as_well(
-    start: Start, state_file: Path, seed: Seed
-) -> None:
+async def test_promotion_changes_in_other_account_survive_restart(start: Start, state_file: Path, seed: Seed) -> None:
     dr = SeedAccount(name="DR", locator="FH00002", edition="BUSINESS_CRITICAL", peers=["FREEHOLD.DEVSTACK"])
     seed.accounts.append(dr)
     first = await start(state=state_file)
@@ -54,7 +52,7 @@ async def test_what_a_promotion_changes_in_another_account_survives_as_well(
     assert {str(row["name"]): row["is_primary"] for row in rows} == {"P": False, "R": True}
 
 
-async def test_a_refused_statement_leaves_its_journal_entry_and_nothing_else(start: Start, state_file: Path) -> None:
+async def test_failed_statement_persists_only_its_journal_entry(start: Start, state_file: Path) -> None:
     first = await start(state=state_file)
     with pytest.raises(SqlError):
         first.sql("CREATE DATABASE d LOG_LEVEL = 'LOUD'", role="SYSADMIN")
@@ -65,12 +63,12 @@ async def test_a_refused_statement_leaves_its_journal_entry_and_nothing_else(sta
 
 
 def cut_last_line(file: Path) -> None:
-    """Leave of the last line what a crash might."""
+    """Truncate the last line, as a crash during a write would."""
     lines = file.read_bytes().splitlines(keepends=True)
     file.write_bytes(b"".join(lines[:-1]) + lines[-1][:40])
 
 
-async def test_a_line_that_a_crash_cut_short_does_not_count(start: Start, state_file: Path) -> None:
+async def test_truncated_last_line_is_ignored(start: Start, state_file: Path) -> None:
     first = await start(state=state_file)
     first.sql("CREATE DATABASE one", role="SYSADMIN")
     first.sql("CREATE DATABASE two", role="SYSADMIN")
@@ -83,7 +81,7 @@ async def test_a_line_that_a_crash_cut_short_does_not_count(start: Start, state_
     assert names(await start(state=state_file)) == ["ONE", "THREE"]
 
 
-async def test_records_are_the_same_ones_after_a_restart(start: Start, state_file: Path) -> None:
+async def test_records_are_identical_after_restart(start: Start, state_file: Path) -> None:
     statements = (
         "CREATE DATABASE d COMMENT = 'c'",
         "CREATE SCHEMA d.s DATA_RETENTION_TIME_IN_DAYS = 1",
@@ -108,7 +106,7 @@ def effects(endpoint: SnowflakeEmulator) -> list[list[str]]:
     return [endpoint.effects(entry) for entry in endpoint.journal.since()]
 
 
-async def test_a_state_without_an_account_of_its_own_leaves_it_out(start: Start, state_file: Path) -> None:
+async def test_state_of_account_not_in_seed_is_restored_when_account_is_added(start: Start, state_file: Path) -> None:
     first = await start(state=state_file)
     first.add_account(SeedAccount(name="SECOND", locator="FH00002"))
     first.sql("CREATE DATABASE second", role="SYSADMIN", account="SECOND")

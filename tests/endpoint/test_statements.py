@@ -1,4 +1,4 @@
-"""The SQL surface through the real driver, case by case: see bench.py for their form."""
+"""Runs the YAML cases through the real driver. See sql_cases.py for their format."""
 
 import re
 from collections.abc import AsyncIterator, Sequence
@@ -24,7 +24,7 @@ CENTURY = 100 * 365 * 86_400
 
 
 class Client:
-    """The driver, logged in to the account of a case."""
+    """A driver connection to the account of a case."""
 
     def __init__(self, endpoint: SnowflakeEmulator, connection: Any, clock: Clock) -> None:
         self._endpoint = endpoint
@@ -34,15 +34,17 @@ class Client:
         self._become({"as": "R"})
 
     def _become(self, step: Step) -> None:
-        """Make of the driver's session the one that the step wants; the driver itself could not act as any role."""
+        """Switch the server-side session to the step's role, user and account. The driver cannot assume arbitrary
+        roles.
+        """
         wanted = session_of(self._endpoint._engine, step)
         vars(self._session).update({**vars(wanted), "id": self._session.id})
 
     async def run(self, step: Step) -> tuple[list[str], list[dict[str, Any]], list[str]]:
-        """Columns, rows and effects of a statement.
+        """Execute a step and return its columns, rows and effects.
 
         Raises:
-            Error: As the driver raises it.
+            Error: The driver reported an error.
         """
         self._clock.move(step)
         if "as" in step:
@@ -55,7 +57,7 @@ class Client:
 
 
 def _plain(value: object) -> object:
-    """A value as cases spell it: timestamps in milliseconds since 1970."""
+    """Convert a value to its form in the cases, where timestamps are Unix milliseconds."""
     match value:
         case datetime():
             return round(value.timestamp() * 1000)
@@ -67,7 +69,7 @@ def _plain(value: object) -> object:
 
 @asynccontextmanager
 async def driver(case: Case, certificate: Certificate) -> AsyncIterator[Client]:
-    """The driver at an endpoint of its own."""
+    """Start a dedicated emulator and connect the driver to it."""
     clock = Clock()
     endpoint = SnowflakeEmulator(
         case.seed, certificate, clock=clock, session_validity=CENTURY, master_validity=CENTURY, answer_within=60
@@ -85,7 +87,7 @@ async def driver(case: Case, certificate: Certificate) -> AsyncIterator[Client]:
             retry_max_attempts=1,
             login_timeout=10,
         )
-        # As in Freehold's own connections: the driver would otherwise read the telemetry parameter at each call.
+        # As in Freehold's connections. Otherwise the driver reads the telemetry parameter on every call.
         connection.telemetry_enabled = False
         try:
             yield Client(endpoint, connection, clock)
@@ -128,7 +130,7 @@ async def check_accepted(client: Client, step: Step) -> None:
             assert {name: row[name] for name in expected} == expected
 
 
-# --- the cases as a whole --------------------------------------------------------------------------------------------
+# --- Coverage of the cases ---
 
 
 def _steps(kind: str) -> Sequence[Step]:
@@ -139,7 +141,7 @@ def _steps(kind: str) -> Sequence[Step]:
 
 
 @pytest.mark.parametrize("kind", sorted(load_types()))
-def test_each_type_is_held_to_enough_statements_with_their_exact_outcome(kind: str) -> None:
+def test_each_object_type_has_enough_steps_with_exact_outcomes(kind: str) -> None:
     steps = _steps(kind)
     accepted = [step for step in steps if "error" not in step and EXPECTATIONS & step.keys()]
     refused = [step for step in steps if "error" in step and {"sqlstate", "text", "message"} & step.keys()]
@@ -148,7 +150,7 @@ def test_each_type_is_held_to_enough_statements_with_their_exact_outcome(kind: s
 
 
 @pytest.mark.parametrize("file", sorted(FOLDER.glob("*.yaml")), ids=lambda file: file.stem)
-def test_each_case_names_the_source_of_its_facts(file: Any) -> None:
+def test_each_case_cites_its_source(file: Any) -> None:
     lines = file.read_text().splitlines()
     starts = [index for index, line in enumerate(lines) if re.match(r"[^\s#].*:\s*$", line)]
     unsourced = [
@@ -159,10 +161,10 @@ def test_each_case_names_the_source_of_its_facts(file: Any) -> None:
     assert not unsourced
 
 
-# --- what takes more than cases --------------------------------------------------------------------------------------
+# --- Behavior that the cases cannot express ---
 
 
-async def test_show_refuses_or_cuts_what_exceeds_its_limit(
+async def test_show_fails_or_truncates_above_row_limit(
     monkeypatch: pytest.MonkeyPatch, certificate: Certificate
 ) -> None:
     monkeypatch.setattr(show, "ROW_LIMIT", 2)
@@ -177,7 +179,7 @@ async def test_show_refuses_or_cuts_what_exceeds_its_limit(
         await check_accepted(client, {"sql": "SHOW WAREHOUSES", "rows": [{"name": "W0"}, {"name": "W1"}]})
 
 
-def test_accounts_of_one_process_share_nothing() -> None:
+def test_accounts_in_one_engine_are_isolated() -> None:
     engine = Engine(clock=lambda: 0)
     engine.add_accounts(SeedAccount(), SeedAccount(name="SECOND", locator="FH00002"))
     engine.run_as("CREATE DATABASE d", role="SYSADMIN", account="DEVSTACK")

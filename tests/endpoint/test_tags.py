@@ -1,4 +1,4 @@
-"""The limits of tags, which take more statements than a case should have."""
+"""Tests for tag limits, which need too many statements for the YAML cases."""
 
 import pytest
 
@@ -37,7 +37,7 @@ def _assigned(names: list[str]) -> str:
     return ", ".join(f"{name} = 'x'" for name in names)
 
 
-def test_an_object_has_at_most_fifty_tags_that_are_there(bench: Bench) -> None:
+def test_object_has_at_most_50_existing_tags(bench: Bench) -> None:
     names = _make_tags(bench, 51)
     _run(bench, "CREATE SCHEMA s")
     _run(bench, "USE SCHEMA public")
@@ -48,7 +48,7 @@ def test_an_object_has_at_most_fifty_tags_that_are_there(bench: Bench) -> None:
     _run(bench, f"ALTER SCHEMA s SET TAG {names[50]} = 'x'")
 
 
-def test_the_columns_of_a_table_have_at_most_fifty_different_tags(bench: Bench) -> None:
+def test_table_columns_have_at_most_50_distinct_tags(bench: Bench) -> None:
     names = _make_tags(bench, 51)
     parts = [names[:20], names[20:40], names[40:50]]
     columns = [f"c{number} STRING WITH TAG ({_assigned(part)})" for number, part in enumerate(parts)]
@@ -58,14 +58,14 @@ def test_the_columns_of_a_table_have_at_most_fifty_different_tags(bench: Bench) 
     _run(bench, "ALTER TABLE t SET TAG t50 = 'x'")
 
 
-def test_a_value_has_at_most_256_characters(bench: Bench) -> None:
+def test_tag_value_has_at_most_256_characters(bench: Bench) -> None:
     _make_tags(bench, 1)
     _run(bench, f"ALTER SCHEMA public SET TAG t0 = '{'ü' * 256}'")
     assert "at most 256 characters" in _refused(bench, f"ALTER SCHEMA public SET TAG t0 = '{'x' * 257}'")
     assert "at most 256 characters" in _refused(bench, f"CREATE TAG t ALLOWED_VALUES '{'x' * 257}'")
 
 
-def test_a_tag_has_at_most_5000_allowed_values(bench: Bench) -> None:
+def test_tag_has_at_most_5000_allowed_values(bench: Bench) -> None:
     values = ", ".join(f"'{number}'" for number in range(5000))
     _run(bench, f"CREATE TAG t ALLOWED_VALUES {values}")
     assert "at most 5000 allowed values" in _refused(bench, "ALTER TAG t ADD ALLOWED_VALUES 'one more'")

@@ -1,4 +1,4 @@
-"""Temporary objects: each session has its own, which hide those of all and are gone with it."""
+"""Tests for temporary objects, which belong to one session and hide permanent objects of the same name."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ async def _sessions(endpoint: SnowflakeEmulator, connect: Connect) -> tuple[Any,
     return one, other
 
 
-async def test_a_temporary_table_hides_another_in_its_own_session_alone(
+async def test_temporary_table_hides_permanent_table_only_in_its_session(
     endpoint: SnowflakeEmulator, connect: Connect
 ) -> None:
     one, other = await _sessions(endpoint, connect)
@@ -26,7 +26,7 @@ async def test_a_temporary_table_hides_another_in_its_own_session_alone(
     assert len(await rows(other, "SHOW TABLES IN SCHEMA d.public")) == 1
 
 
-async def test_no_other_session_finds_a_temporary_table(endpoint: SnowflakeEmulator, connect: Connect) -> None:
+async def test_temporary_table_is_invisible_to_other_sessions(endpoint: SnowflakeEmulator, connect: Connect) -> None:
     one, other = await _sessions(endpoint, connect)
     await rows(one, "CREATE TEMPORARY TABLE d.public.mine (b DATE)")
     with pytest.raises(ProgrammingError, match="does not exist or not authorized"):

@@ -1,4 +1,4 @@
-"""The test authority and its certificates."""
+"""Tests for the emulator's certificate authority and certificates."""
 
 import ipaddress
 from pathlib import Path
@@ -8,7 +8,7 @@ from cryptography import x509
 from freehold_devstack.snowflake.tls import issue
 
 
-def test_a_leaf_carries_names_and_addresses_and_is_no_authority(tmp_path: Path) -> None:
+def test_leaf_has_names_and_addresses_and_is_not_a_ca(tmp_path: Path) -> None:
     leaf = x509.load_pem_x509_certificate(issue(tmp_path, ["snowflake.test", "10.0.0.1"]).cert.read_bytes())
     names = leaf.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     assert names.get_values_for_type(x509.DNSName) == ["snowflake.test"]
@@ -16,7 +16,7 @@ def test_a_leaf_carries_names_and_addresses_and_is_no_authority(tmp_path: Path) 
     assert not leaf.extensions.get_extension_for_class(x509.BasicConstraints).value.ca
 
 
-def test_a_second_certificate_of_a_folder_is_issued_by_the_same_authority(tmp_path: Path) -> None:
+def test_certificates_in_one_folder_share_a_ca(tmp_path: Path) -> None:
     authority = issue(tmp_path, ["one.test"]).ca.read_bytes()
     second = issue(tmp_path, ["two.test"])
     assert second.ca.read_bytes() == authority
@@ -24,5 +24,5 @@ def test_a_second_certificate_of_a_folder_is_issued_by_the_same_authority(tmp_pa
     leaf.verify_directly_issued_by(ca)
 
 
-def test_keys_are_readable_by_their_owner_alone(tmp_path: Path) -> None:
+def test_keys_are_readable_only_by_owner(tmp_path: Path) -> None:
     assert issue(tmp_path, ["one.test"]).key.stat().st_mode & 0o077 == 0

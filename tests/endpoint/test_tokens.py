@@ -1,4 +1,4 @@
-"""The lexical grammar."""
+"""Tests for the SQL tokenizer."""
 
 import pytest
 from hypothesis import given
@@ -22,20 +22,20 @@ SPACES = st.sampled_from([" ", "\n", "\t", " -- a 'comment\n", " // another\n", 
 
 
 def only(sql: str) -> Token:
-    """The one token of a text."""
+    """Return the only token of a string."""
     token, end = tokenize(sql)
     assert end.kind is TokenKind.END
     return token
 
 
 @given(TEXT)
-def test_a_quoted_string_means_the_text_that_was_quoted(text: str) -> None:
+def test_quoted_string_round_trips(text: str) -> None:
     token = only("'" + text.replace("\\", "\\\\").replace("'", "''") + "'")
     assert (token.kind, token.value) == (TokenKind.STRING, text)
 
 
 @given(TEXT.filter(bool))
-def test_printing_and_reading_an_identifier_are_inverse(name: str) -> None:
+def test_printed_identifier_round_trips(name: str) -> None:
     parser = Parser(tokenize(format_identifier(name)))
     if len(name) > 255 or "\0" in name:
         with pytest.raises(SqlError):
@@ -45,7 +45,7 @@ def test_printing_and_reading_an_identifier_are_inverse(name: str) -> None:
 
 
 @given(st.lists(st.tuples(LEXEMES, SPACES)))
-def test_tokens_say_where_in_the_text_they_are(parts: list[tuple[str, str]]) -> None:
+def test_tokens_record_their_position(parts: list[tuple[str, str]]) -> None:
     sql = "".join(lexeme + space for lexeme, space in parts)
     tokens = tokenize(sql)
     lines = sql.split("\n")
@@ -69,18 +69,18 @@ def test_tokens_say_where_in_the_text_they_are(parts: list[tuple[str, str]]) -> 
         ("'-- no comment'", "-- no comment"),
     ],
 )
-def test_escapes_mean_what_snowflake_documents(sql: str, value: str) -> None:
+def test_escapes_follow_snowflake_documentation(sql: str, value: str) -> None:
     assert only(sql).value == value
 
 
 @pytest.mark.parametrize("sql", ["'open", '"open', "$$open", "/* open", r"'open\'"])
-def test_what_never_ends_is_a_parse_error_at_the_end(sql: str) -> None:
+def test_unterminated_token_is_parse_error_at_eof(sql: str) -> None:
     with pytest.raises(SqlError) as caught:
         tokenize(sql)
     assert (caught.value.number, "near '<EOF>'" in caught.value.message) == (1003, True)
 
 
-def test_a_character_that_starts_nothing_is_a_syntax_error_where_it_is() -> None:
+def test_invalid_character_is_syntax_error_at_its_position() -> None:
     with pytest.raises(SqlError) as caught:
         tokenize("SELECT\n  §")
     assert (caught.value.line, caught.value.position) == (2, 2)
@@ -95,18 +95,18 @@ def test_semicolons_separate_statements_outside_of_strings(sql: str, count: int)
 
 
 @pytest.mark.parametrize("name", ["select", "TABLE", "database"])
-def test_reserved_words_name_nothing_unless_quoted(name: str) -> None:
+def test_reserved_words_are_identifiers_only_when_quoted(name: str) -> None:
     with pytest.raises(SqlError):
         Parser(tokenize(name)).identifier()
     assert Parser(tokenize(f'"{name}"')).identifier() == name
 
 
-def test_names_have_at_most_255_characters_however_many_bytes() -> None:
+def test_identifier_limit_is_255_characters_not_bytes() -> None:
     assert Parser(tokenize('"' + "é" * 255 + '"')).identifier() == "é" * 255
     with pytest.raises(SqlError) as caught:
         Parser(tokenize('"' + "é" * 256 + '"')).identifier()
     assert caught.value.number == 999999
 
 
-def test_quoted_names_are_folded_when_the_session_says_so() -> None:
+def test_quoted_names_are_uppercased_with_fold_quoted() -> None:
     assert Parser(tokenize('"My Db"'), fold_quoted=True).identifier() == "MY DB"

@@ -1,4 +1,4 @@
-"""Logging in with the real driver as users that statements make and change."""
+"""Tests for logins through the real driver as users that are created and altered with SQL."""
 
 import base64
 import hashlib
@@ -15,7 +15,7 @@ from freehold_devstack.snowflake.faults import Fault
 from tests.endpoint.conftest import Clock, Connect, Keys, PrivateKey, der, error_number, refused, rows
 
 Run = Callable[[str], list[tuple[object, ...]]]
-"""Runs a statement as ACCOUNTADMIN."""
+"""Executes a statement as ACCOUNTADMIN."""
 
 
 @pytest.fixture
@@ -27,7 +27,7 @@ def run(endpoint: SnowflakeEmulator) -> Run:
     return run_one
 
 
-async def test_a_password_logs_in_by_the_login_name(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
+async def test_password_login_uses_login_name(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
     connection = await connect(endpoint, user="made", password="the first one")
     assert await rows(connection, "SELECT CURRENT_USER(), CURRENT_ROLE()") == [("MADE", "PUBLIC")]
     run("ALTER USER made RENAME TO named_anew")
@@ -39,16 +39,14 @@ async def test_a_password_logs_in_by_the_login_name(endpoint: SnowflakeEmulator,
     await connect(endpoint, user="other", password="Something 2 remember")
 
 
-async def test_a_key_logs_in_until_it_is_unset(
-    endpoint: SnowflakeEmulator, connect: Connect, keys: Keys, run: Run
-) -> None:
+async def test_key_logs_in_until_unset(endpoint: SnowflakeEmulator, connect: Connect, keys: Keys, run: Run) -> None:
     run(f"ALTER USER made SET RSA_PUBLIC_KEY_2 = '{body(keys.rsa)}'")
     await connect(endpoint, user="MADE", private_key=der(keys.rsa))
     run("ALTER USER made UNSET RSA_PUBLIC_KEY_2")
     assert await refused(connect, endpoint, user="MADE", private_key=der(keys.rsa)) == 390144
 
 
-async def test_a_key_is_described_as_it_was_written(
+async def test_describe_returns_key_as_written(
     endpoint: SnowflakeEmulator, connect: Connect, keys: Keys, run: Run
 ) -> None:
     written = "\n".join(textwrap.wrap(body(keys.rsa), 64))
@@ -62,14 +60,14 @@ async def test_a_key_is_described_as_it_was_written(
 
 
 def body(key: PrivateKey) -> str:
-    """A public key as SQL has it."""
+    """Return the public key in the base64 form that SQL statements use."""
     public = key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
     return base64.b64encode(public).decode()
 
 
-# https://docs.snowflake.com/en/user-guide/key-pair-auth: the algorithms
+# Supported algorithms: https://docs.snowflake.com/en/user-guide/key-pair-auth
 @pytest.mark.parametrize("curve", [ec.SECP256R1, ec.SECP384R1, ec.SECP521R1])
-async def test_a_key_on_a_known_curve_logs_in(
+async def test_key_on_supported_curve_logs_in(
     endpoint: SnowflakeEmulator, connect: Connect, run: Run, curve: type[ec.EllipticCurve]
 ) -> None:
     key = ec.generate_private_key(curve())
@@ -77,14 +75,12 @@ async def test_a_key_on_a_known_curve_logs_in(
     await connect(endpoint, user="MADE", private_key=der(key))
 
 
-def test_a_key_on_another_curve_is_refused(run: Run) -> None:
+def test_key_on_unsupported_curve_is_rejected(run: Run) -> None:
     with pytest.raises(SqlError, match="unsupported key algorithm"):
         run(f"ALTER USER made SET RSA_PUBLIC_KEY = '{body(ec.generate_private_key(ec.SECP256K1()))}'")
 
 
-async def test_an_access_token_logs_in_until_it_is_removed(
-    endpoint: SnowflakeEmulator, connect: Connect, run: Run
-) -> None:
+async def test_access_token_logs_in_until_removed(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
     run("CREATE NETWORK POLICY here ALLOWED_IP_LIST = ('127.0.0.1')")
     run("ALTER USER made SET NETWORK_POLICY = here")
     [(name, secret)] = run("ALTER USER made ADD PAT t")
@@ -104,14 +100,16 @@ async def test_an_access_token_logs_in_until_it_is_removed(
         ("TYPE = SERVICE", 390100),
     ],
 )
-async def test_what_a_user_is_set_to_keeps_it_out(
+async def test_user_properties_block_login(
     endpoint: SnowflakeEmulator, connect: Connect, run: Run, change: str, number: int
 ) -> None:
     run(f"ALTER USER made SET {change}")
     assert await refused(connect, endpoint, user="MADE", password="the first one") == number
 
 
-async def test_periods_end_by_themselves(endpoint: SnowflakeEmulator, connect: Connect, clock: Clock, run: Run) -> None:
+async def test_lock_and_user_expire_over_time(
+    endpoint: SnowflakeEmulator, connect: Connect, clock: Clock, run: Run
+) -> None:
     run("ALTER USER made SET MINS_TO_UNLOCK = 5 DAYS_TO_EXPIRY = 2")
     clock.now += 301
     await connect(endpoint, user="MADE", password="the first one")
@@ -119,7 +117,7 @@ async def test_periods_end_by_themselves(endpoint: SnowflakeEmulator, connect: C
     assert await refused(connect, endpoint, user="MADE", password="the first one") is not None
 
 
-async def test_the_network_policy_of_the_user_or_else_of_the_account_governs(
+async def test_user_network_policy_applies_with_fallback_to_account(
     endpoint: SnowflakeEmulator, connect: Connect, run: Run
 ) -> None:
     run("CREATE NETWORK POLICY away ALLOWED_IP_LIST = ('203.0.113.0/24')")
@@ -132,7 +130,7 @@ async def test_the_network_policy_of_the_user_or_else_of_the_account_governs(
     await connect(endpoint, user="MADE", password="the first one")
 
 
-async def test_the_defaults_of_the_user_become_current(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
+async def test_user_defaults_become_current(endpoint: SnowflakeEmulator, connect: Connect, run: Run) -> None:
     for sql in (
         "CREATE DATABASE d",
         "CREATE SCHEMA d.s",
@@ -152,7 +150,7 @@ async def test_the_defaults_of_the_user_become_current(endpoint: SnowflakeEmulat
     assert await rows(await connect(endpoint, **made, database="NONE"), current) == [("READER", "W", None, None)]
 
 
-# --- users who are logged in -----------------------------------------------------------------------------------------
+# --- Existing sessions ---
 
 
 @pytest.mark.parametrize(
@@ -166,7 +164,7 @@ async def test_the_defaults_of_the_user_become_current(endpoint: SnowflakeEmulat
         ),
     ],
 )
-async def test_who_may_log_in_no_more_may_ask_no_more(
+async def test_blocked_user_cannot_query_in_existing_session(
     endpoint: SnowflakeEmulator, connect: Connect, run: Run, statements: tuple[str, ...], number: int
 ) -> None:
     connection = await connect(endpoint, user="made", password="the first one")
@@ -180,7 +178,7 @@ async def test_who_may_log_in_no_more_may_ask_no_more(
     "statement",
     ["ALTER USER made ABORT ALL QUERIES", "ALTER USER made SET DISABLED = TRUE", "ALTER WAREHOUSE w ABORT ALL QUERIES"],
 )
-async def test_the_running_queries_of_a_user_or_a_warehouse_can_be_aborted(
+async def test_running_queries_of_user_or_warehouse_can_be_aborted(
     endpoint: SnowflakeEmulator, connect: Connect, run: Run, statement: str
 ) -> None:
     run("CREATE WAREHOUSE w")

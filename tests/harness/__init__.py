@@ -1,1 +1,1 @@
-"""What several test suites start and talk to: processes, the Snowflake endpoint, an API server in memory."""
+"""Helpers shared by test suites. `fakes` has in-memory substitutes, and `processes` has real servers."""

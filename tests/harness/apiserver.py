@@ -1,4 +1,4 @@
-"""An API server's refusals, and its own count of requests."""
+"""Helpers for a real API server: denial messages and request counts."""
 
 from __future__ import annotations
 
@@ -10,13 +10,12 @@ from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 
 WRITES = ("POST", "PUT", "PATCH", "APPLY", "DELETE")
-"""The verbs that write."""
 
 _REQUEST = re.compile(r"apiserver_request_total{(?P<labels>[^}]*)} (?P<count>\S+)")
 
 
 def refusal(request: Callable[[], object]) -> str:
-    """Send a request, and return the API server's reason for refusing it; empty if it was accepted."""
+    """Send a request, and return the API server's denial message, or "" if it was accepted."""
     try:
         request()
     except ApiError as error:
@@ -25,11 +24,10 @@ def refusal(request: Callable[[], object]) -> str:
 
 
 def requests(control_plane: ControlPlane, resources: Collection[str]) -> Counter[str]:
-    """Requests so far by verb (GET, LIST, WATCH, POST, ...), whoever made them.
+    """Count the requests of all clients so far by verb (GET, LIST, WATCH, POST, ...).
 
     Args:
-        control_plane: of the API server.
-        resources: plural names of the resource types that count.
+        resources: Plural names of the resource types to count.
     """
     counted: Counter[str] = Counter()
     for found in _REQUEST.finditer(control_plane.api.request("GET", "/metrics").data.decode()):

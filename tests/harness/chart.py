@@ -1,4 +1,4 @@
-"""What the chart installs beside pods, for tests that run Freehold's processes themselves."""
+"""Installs the chart without its pods, for tests that run Freehold's processes directly."""
 
 from __future__ import annotations
 
@@ -16,17 +16,16 @@ from freehold_devstack.controlplane import ControlPlane
 CHART = Path(__file__).parents[2] / "charts/freehold"
 NAMESPACE = "freehold"
 REGISTRY = "image.registry=registry.example"
-"""The one value that has no default."""
+"""The only chart value without a default."""
 
 
 def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | None = None) -> None:
-    """Install the chart's CRDs, service accounts, roles, policies and flow control, as the release `freehold`.
+    """Install the chart's CRDs, service accounts, roles, policies and flow control as the release `freehold`.
 
-    Certificates are of the mode selfManaged: its Secret is there for those who use it.
+    The certificate mode is selfManaged, so its Secret exists too.
 
     Args:
-        control_plane: where to install.
-        kinds: install only the CRDs of these kinds, such as "Claim". Each costs the API server about 0.1 CPU seconds.
+        kinds: Install only the CRDs of these kinds, such as "Claim". Each costs the API server about 0.1 CPU seconds.
     """
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     for each in _render(control_plane, "crds", "rbac", "policies", "flowcontrol", "certificates"):
@@ -36,18 +35,17 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
 
 
 def only(*kinds: str) -> tuple[set[str], str]:
-    """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables others."""
+    """Return the kinds to install if tests use only these Snowflake kinds, and the option that disables the others."""
     unused = set(OPTIONAL_KINDS) - set(kinds)
     return {each.kind for each in RESOURCES} - unused, f"--disabled-kinds={','.join(sorted(unused))}"
 
 
 def register_webhook(control_plane: ControlPlane, url: str, ca: bytes) -> None:
-    """Have the API server ask a webhook about all that the chart has it ask about.
+    """Register a webhook with the chart's admission rules.
 
     Args:
-        control_plane: of the API server.
-        url: of the webhook, in place of the chart's Service.
-        ca: PEM of whoever signed its certificate.
+        url: Replaces the chart's Service.
+        ca: PEM of the CA that signed the webhook's certificate.
     """
     (found,) = (
         each for each in _render(control_plane, "admission") if each["kind"] == "ValidatingWebhookConfiguration"

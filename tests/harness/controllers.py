@@ -1,4 +1,4 @@
-"""Controllers as processes, with the permissions that the chart gives them."""
+"""Runs controllers as processes, with the chart's RBAC."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ START_SECONDS = 120.0
 
 
 class Controller:
-    """One process of a domain; `again` makes further members."""
+    """One controller process. Use `new_replica` for more replicas."""
 
     def __init__(
         self,
@@ -34,14 +34,14 @@ class Controller:
         namespace: str = NAMESPACE,
         fullname: str = "freehold",
     ) -> None:
-        """
+        """Configure the process without starting it.
+
         Args:
-            control_plane: where it works.
             domain: account or schema.
-            folder: for its log.
-            options: of the command line, beside the ones that every process needs.
-            namespace: of its release.
-            fullname: what the names of its release's objects begin with.
+            folder: Holds the log.
+            options: Extra command-line options.
+            namespace: Namespace of the release.
+            fullname: Name prefix of the release's objects.
         """
         self.log = folder / f"{namespace}-{domain}.log"
         self._control_plane = control_plane
@@ -54,29 +54,28 @@ class Controller:
 
     @property
     def pid(self) -> int:
-        """Number of the process."""
         return self._process.pid
 
     @property
     def program(self) -> tuple[str, ...]:
-        """The command before its options."""
+        """The command without its options."""
         return (str(BIN / f"freehold-{self._domain}"),)
 
     def kubeconfig(self) -> Path:
-        """By which it reaches the API server."""
+        """Return a kubeconfig for the controller's service account."""
         return self._control_plane.kubeconfig_for(self._namespace, f"{self._fullname}-{self._domain}")
 
     def start(self) -> None:
-        """Start it, and wait until it is ready."""
+        """Start the process and wait until it is ready."""
         self.begin()
         self.ready()
 
     def ready(self) -> None:
-        """Wait until it is ready."""
+        """Wait until the readiness probe succeeds."""
         until(lambda: self.why_not() is None, START_SECONDS, f"the {self._domain} controller to be ready", self._logged)
 
     def begin(self) -> None:
-        """Start it, without waiting."""
+        """Start the process without waiting."""
         (self._port,) = free_ports(1)
         self._process = self._control_plane.spawn(
             [
@@ -91,7 +90,7 @@ class Controller:
         )
 
     def again(self, *options: str) -> Controller:
-        """Another process of it, with further options."""
+        """Return another replica with extra options. It is not started."""
         more = (*self._options, *options)
         return Controller(
             self._control_plane,
@@ -103,17 +102,17 @@ class Controller:
         )
 
     def kill(self) -> None:
-        """End it as a power cut would."""
+        """Kill the process with SIGKILL."""
         self._process.kill()
         self._process.wait()
 
     def stop(self) -> int:
-        """End it in good order; answers with its exit code."""
+        """Stop the process with SIGTERM, and return its exit code."""
         self._process.send_signal(signal.SIGTERM)
         return self._process.wait()
 
     def why_not(self) -> str | None:
-        """Why it isn't ready; None when it is."""
+        """Return the reason the process is not ready, or None if it is."""
         assert self._process.poll() is None, self._logged()
         try:
             with urllib.request.urlopen(f"http://127.0.0.1:{self._port}/readyz", timeout=5):
@@ -124,12 +123,12 @@ class Controller:
             return str(error)
 
     def metrics(self) -> str:
-        """What it counts, in the text form of Prometheus."""
+        """Return the metrics in the Prometheus text format."""
         with urllib.request.urlopen(f"http://127.0.0.1:{self._port}/metrics", timeout=5) as response:
             return str(response.read().decode())
 
     def reconciles(self, kind: str) -> float:
-        """How many reconciles of resources of a kind have ended."""
+        """Return the number of completed reconciles for a kind."""
         families = text_string_to_metric_families(self.metrics())
         (found,) = (family for family in families if family.name == "freehold_reconciles")
         ended = (each for each in found.samples if each.name.endswith("_total"))
@@ -141,7 +140,7 @@ class Controller:
 
 @contextmanager
 def running(*controllers: Controller) -> Iterator[None]:
-    """Start controllers side by side, wait until all are ready, and kill them at the end."""
+    """Start controllers in parallel, wait until all are ready, and kill them on exit."""
     with ExitStack() as stack:
         for each in controllers:
             each.begin()

@@ -1,4 +1,4 @@
-"""Kinds that stand for every class of identity, whether or not a release has such kinds: declared as real ones are."""
+"""Stub kinds that cover every class of identity, independent of the real kinds but declared in the same way."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ class TaskSpec(InSchemaSpec):
 
 
 class GrantSpec(SnowflakeSpec):
-    """Privileges on a schema, or on tables in it, for a role."""
+    """Grants privileges on a schema, or on its tables, to a role."""
 
     privileges: list[str]
     schema_name: Name | None = None
@@ -73,7 +73,7 @@ class GrantSpec(SnowflakeSpec):
 
 
 class RoleAssignmentSpec(SnowflakeSpec):
-    """A role for a user."""
+    """Grants a role to a user."""
 
     role_name: Name
     user_name: Name
@@ -124,7 +124,7 @@ def _unknown(spec: GrantSpec) -> tuple[str, ...]:
 
 
 def _fills(slot: Callable[[Any], Binding]) -> Callable[[Any, str, Mapping[str, Kind]], BindingsResolver]:
-    """One slot, which follows from the spec alone."""
+    """Wrap a function that computes a single binding from the spec alone."""
 
     def compute(spec: Any, _namespace: str, _kinds: Mapping[str, Kind]) -> BindingsResolver:
         yield from ()
@@ -174,4 +174,4 @@ POLICY_ATTACHMENT = _slots(PolicyAttachmentSpec, "POLICY ATTACHMENT", _fills(_at
 
 _TEST_KINDS = (TABLE, VIEW, MASKING_POLICY, FUNCTION, TASK, GRANT, ROLE_ASSIGNMENT, OWNERSHIP, POLICY_ATTACHMENT)
 ALL_KINDS: Mapping[str, Kind] = MappingProxyType({**KINDS, **{kind.name: kind for kind in _TEST_KINDS}})
-"""These and the real ones."""
+"""The real kinds and the stub kinds."""

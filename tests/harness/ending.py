@@ -1,4 +1,4 @@
-"""The end of a long run that is told to end: by SIGTERM as by Ctrl-C, so that all that it has begun ends with it."""
+"""Signal handling for long runs, so that SIGTERM triggers the same cleanup as Ctrl-C."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import signal
 
 
 def end_on_sigterm() -> None:
-    """From now on, take SIGTERM for SIGINT, and SIGINT for what it is, also where whoever started us had it ignored, as
-    a shell does with what runs in its background."""
+    """Treat SIGTERM as SIGINT, and restore the default SIGINT handler, which shells disable for background jobs."""
     signal.signal(signal.SIGINT, signal.default_int_handler)
     signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))

@@ -1,4 +1,4 @@
-"""The Snowflake endpoint as a process of its own, and its control side: journal, faults, statements of strangers."""
+"""The Snowflake emulator as a process, with access to its journal, fault injection and external statements."""
 
 from __future__ import annotations
 
@@ -18,14 +18,15 @@ START_SECONDS = 60.0
 
 
 class Endpoint(JournalReader):
-    """A running endpoint."""
+    """A running emulator process."""
 
     def __init__(self, folder: Path, seed: Mapping[str, Any], host: str = "127.0.0.1") -> None:
-        """
+        """Start the emulator and wait until it is ready.
+
         Args:
-            folder: for its files.
-            seed: accounts, users, roles and grants to begin with.
-            host: address to listen on.
+            folder: Holds its files.
+            seed: Initial accounts, users, roles and grants.
+            host: Address to listen on.
         """
         (folder / "seed.yaml").write_text(yaml.safe_dump(dict(seed)))
         ready = folder / "ready.json"
@@ -55,32 +56,28 @@ class Endpoint(JournalReader):
 
     @property
     def sequence(self) -> int:
-        """Number of the latest entry of the journal: what comes after it is news."""
+        """Sequence number of the latest journal entry."""
         return self.control.latest
 
     def since(self, sequence: int = 0) -> list[JournalEntry]:
         return self.control.since(sequence)
 
     def logins(self, user: str) -> list[str | None]:
-        """The outcomes of a user's log-ins."""
+        """Return the outcomes of a user's logins."""
         return [entry.outcome for entry in self.since() if entry.kind == "login" and entry.text.endswith(user)]
 
     def fault(self, match: str, action: str, **facts: Any) -> None:
-        """Have the next matching statements go wrong; see `freehold_devstack.snowflake.faults.Fault`."""
+        """Inject a fault into the next matching statements; see `freehold_devstack.snowflake.faults.Fault`."""
         self.control.fault(match, action, **facts)
 
     def clear_faults(self) -> None:
         self.control.clear_faults()
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN", account: str | None = None) -> list[dict[str, Any]]:
-        """Run a statement as a stranger.
-
-        Returns:
-            Its rows, by lower-case column.
-        """
+        """Run a statement outside of Freehold, and return its rows with lowercase column names."""
         rows = self.control.sql(statement, role=role, account=account)
         return [{name.lower(): cell for name, cell in row.items()} for row in rows]
 
     def exists(self, object_type: str, name: str) -> bool:
-        """Whether an object of the account's top level exists."""
+        """Return whether an account-level object exists."""
         return any(row["name"] == name for row in self.sql(f"SHOW {object_type}S"))

@@ -1,6 +1,6 @@
-"""Custom resources as etcd holds them, read and written past the API server, as a backup and its restore would.
+"""Reads and writes custom resources directly in etcd, bypassing the API server like a backup and restore.
 
-Source: "Why gRPC gateway" in etcd's documentation; keys and values are in base64 there.
+Source: "Why gRPC gateway" in etcd's documentation. The gateway encodes keys and values in base64.
 """
 
 from __future__ import annotations
@@ -16,16 +16,16 @@ from freehold.kinds.resource import ResourceType
 from freehold_devstack.controlplane import ControlPlane
 
 _BATCH = 100
-"""Writes of one transaction; etcd takes 128."""
+"""Writes per transaction. etcd allows 128."""
 
 
 def key(path: ResourceType, *names: str) -> str:
-    """Where the API server keeps a custom resource, by its namespace, if it has one, and its name."""
+    """Return the etcd key of a custom resource. `names` are its namespace, if any, and its name."""
     return "/".join(("/registry", path.group, path.plural, *names))
 
 
 class Etcd:
-    """The etcd of a control plane. Every method raises RuntimeError when that refuses."""
+    """Client for a control plane's etcd. Every method raises RuntimeError if etcd rejects the request."""
 
     def __init__(self, control_plane: ControlPlane) -> None:
         _, *arguments = control_plane.state.component("etcd").command
@@ -36,7 +36,7 @@ class Etcd:
         )
 
     def get(self, key: str) -> str:
-        """The JSON at a key."""
+        """Return the JSON at a key."""
         (found,) = self._call("range", {"key": _encoded(key)})["kvs"]
         return b64decode(found["value"]).decode()
 
@@ -47,11 +47,11 @@ class Etcd:
             self._call("txn", {"success": puts[start : start + _BATCH]})
 
     def delete(self, prefix: str) -> None:
-        """Remove all whose key begins so, whatever finalizers it has."""
+        """Delete all keys with this prefix, ignoring finalizers."""
         self._call("deleterange", {"key": _encoded(prefix), "range_end": _encoded(f"{prefix}~")})
 
     def compact(self) -> None:
-        """Forget all history up to now."""
+        """Compact all history up to the current revision."""
         now = self._call("range", {"key": _encoded("/")})["header"]["revision"]
         self._call("compaction", {"revision": now, "physical": True})
 

@@ -1,4 +1,4 @@
-"""How others judge a resource by what its controller writes: kstatus (Flux, kubectl apply sets) and Argo CD."""
+"""Resource health as GitOps tools compute it: kstatus (Flux, kubectl apply sets) and Argo CD."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ GUIDE = Path(__file__).parents[2] / "docs/guides/gitops.md"
 
 
 def kstatus(resource: Mapping[str, Any]) -> str:
-    """The status of a resource by the rules of kstatus for kinds that it doesn't know.
+    """Return the status of a resource by kstatus's generic rules.
 
     Source: kubernetes-sigs/cli-utils, `pkg/kstatus/status/generic.go` and `status.go`, in the order of `Compute`.
     """
@@ -36,7 +36,7 @@ def kstatus(resource: Mapping[str, Any]) -> str:
 
 
 def argo_script() -> str:
-    """The health check for Argo CD that the guide tells people to install, in Lua."""
+    """Return the Lua health check for Argo CD from the GitOps guide."""
     blocks = GUIDE.read_text().split("```yaml\n")[1:]
     (config,) = (found for found in map(_first, blocks) if found.get("kind") == "ConfigMap")
     customizations = yaml.safe_load(config["data"]["resource.customizations"])
@@ -49,7 +49,7 @@ def _first(block: str) -> Mapping[str, Any]:
 
 
 def argo(resource: Mapping[str, Any]) -> tuple[str, str]:
-    """Status and message that Argo CD, whose interpreter speaks Lua 5.1, shows of a resource."""
+    """Return the status and message that Argo CD shows for a resource. Argo CD uses Lua 5.1."""
     runtime = LuaRuntime(unpack_returned_tuples=False)
     check: Any = runtime.execute(f"return function(obj) {argo_script()} end")
     found = check(runtime.table_from(resource, recursive=True))

@@ -1,4 +1,4 @@
-"""The history of Leases, for the judge of placement."""
+"""Records the history of Leases, for checks of shard ownership."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.harness.placement import Sighted
 
 
 def latest(history: Sequence[Sighted], controller: str) -> ShardAssignment:
-    """The assignment of a controller as it was seen last; all is free before the first."""
+    """Return a controller's last observed assignment, or an empty one if there is none."""
     return next(
         (ShardAssignment.from_lease(lease) for _, lease in reversed(history) if lease.name == controller),
         ShardAssignment(),
@@ -24,7 +24,7 @@ def latest(history: Sequence[Sighted], controller: str) -> ShardAssignment:
 
 @asynccontextmanager
 async def recorded(kube: KubeClient, namespace: str) -> AsyncIterator[list[Sighted]]:
-    """Every version of the Leases in a namespace, as it comes."""
+    """Yield a list that collects every version of the Leases in a namespace."""
     history: list[Sighted] = []
 
     def note(_before: Object | None, after: Object | None) -> None:
@@ -37,5 +37,5 @@ async def recorded(kube: KubeClient, namespace: str) -> AsyncIterator[list[Sight
         await leases.synced.wait()
         yield history
     finally:
-        # Not awaited: the client is to close the watch's connection, whose own goodbye by TLS could outlast the loop.
+        # Not awaited: the client must close the watch's connection, whose own TLS shutdown could outlast the loop.
         watching.cancel()

@@ -1,4 +1,4 @@
-"""An API server in memory, for tests of decisions: objects, compare-and-set, and failures on demand."""
+"""In-memory API server with optimistic concurrency and fault injection."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ T = TypeVar("T")
 
 def copied(value: T) -> T:
     """Return a deep copy of plain data, several times faster than `copy.deepcopy`."""
-    copy: T = pickle.loads(pickle.dumps(value))  # noqa: S301  # our own bytes
+    copy: T = pickle.loads(pickle.dumps(value))  # noqa: S301  # trusted input
     return copy
 
 
 def _selects(selector: str | None, labels: Mapping[str, str]) -> bool:
-    """Of the forms `label=value` and `!label`."""
+    """Match a selector of the form `label=value` or `!label`."""
     if not selector:
         return True
     label, _, value = selector.partition("=")
@@ -34,13 +34,12 @@ def _selects(selector: str | None, labels: Mapping[str, str]) -> bool:
 
 
 class MemoryKube(KubeClient):
-    """The verbs of `Kube` over a dictionary.
+    """Kubernetes client backed by a dictionary.
 
     Attributes:
-        objects: what is stored.
-        writes: (verb, plural, name) of every write that succeeded.
-        before: called with (verb, plural, name) before a request is handled; may raise, or change what is stored.
-        clock: the server's time.
+        writes: (verb, plural, name) of every successful write.
+        before_request: Called with (verb, plural, name) before each request. It may raise or change `objects`.
+        clock: The server's time.
     """
 
     def __init__(self) -> None:
@@ -64,7 +63,7 @@ class MemoryKube(KubeClient):
         self.clock += time
 
     def put(self, path: ResourceType, name: str, namespace: str = "", **parts: Any) -> Object:
-        """Store an object as somebody else would."""
+        """Store an object directly, as an external change."""
         metadata = {"name": name, **({"namespace": namespace} if namespace else {}), **parts.pop("metadata", {})}
         body = {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata, **parts}
         return self._store(path, body)
@@ -133,7 +132,7 @@ class MemoryKube(KubeClient):
     def _find_as_read(
         self, path: ResourceType, namespace: str | None, name: str, written: Mapping[str, Any]
     ) -> dict[str, Any]:
-        """What is there, of which a write says the version that it is meant for."""
+        """Return the stored object, or raise Conflict if its resourceVersion differs from that of `written`."""
         stored = self._find(path, namespace, name)
         if stored["metadata"]["resourceVersion"] != written["metadata"]["resourceVersion"]:
             raise Conflict(409, "Conflict", f"{name} has been modified")

@@ -1,4 +1,4 @@
-"""The examples in the documentation."""
+"""Extracts code examples from the documentation."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ DOCS = Path(__file__).parents[2] / "docs"
 
 
 def fenced(page: Path) -> list[tuple[str, str]]:
-    """Language and text of each fenced block, also of those in lists."""
+    """Return the language and text of each fenced block, including blocks inside lists."""
     found = re.findall(r"^ *```(\w*)\n(.*?)^ *```", page.read_text(), re.MULTILINE | re.DOTALL)
     return [(language, dedent(text)) for language, text in found]
 
 
 def blocks(page: Path, language: str) -> list[str]:
-    """The texts of the blocks in one language."""
+    """Return the text of each fenced block in one language."""
     return [text for each, text in fenced(page) if each == language]

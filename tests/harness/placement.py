@@ -1,7 +1,7 @@
-"""The judge of placement: what the endpoint's journal shows, held against what the Leases have said. Pure.
+"""Checks the emulator's journal against the shard ownership recorded in Leases. Performs no I/O.
 
-A statement names its sender by the partition and epoch of its query tag. Times are those of the machine that runs both
-the endpoint and the watch of the Leases, never a member's own. A watch that is behind makes the judge milder, no more.
+A statement's query tag identifies its sender by shard and epoch. All times are from the machine that runs the emulator
+and the Lease watch, never from a replica. A lagging watch only makes the check more lenient.
 """
 
 from __future__ import annotations
@@ -17,19 +17,18 @@ from freehold.placement import CONTROLLER_LABEL, ShardAssignment, lease_holder
 from freehold_devstack.snowflake.journal import JournalEntry
 
 Sighted = tuple[float, Object]
-"""A version of a Lease, and the `time.time()` at which a watch has shown it."""
+"""The `time.time()` at which a watch delivered a version of a Lease, and that version."""
 
 Held = tuple[str, int, int]
-"""Controller, partition and epoch."""
+"""Controller, shard and epoch."""
 
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """A member's hold on a partition.
+    """A replica's period of ownership of a shard.
 
     Attributes:
-        member: who has held it.
-        end: when it was released or taken, or the member's Lease has ended, whichever came first.
+        end: The time at which the shard was released or taken over, or the replica's Lease expired, if earlier.
     """
 
     member: str
@@ -37,7 +36,7 @@ class Term:
 
 
 def terms(history: Iterable[Sighted]) -> dict[Held, Term]:
-    """Every hold that the assignments have shown; `history` is all that a watch has shown of the Leases, in order."""
+    """Return every ownership term in `history`, which lists all observed Lease versions in order."""
     lease_ends: dict[str, float] = {}
     present: dict[str, set[Held]] = {}
     found: dict[Held, Term] = {}
@@ -59,7 +58,7 @@ def terms(history: Iterable[Sighted]) -> dict[Held, Term]:
 
 
 def sent(journal: Iterable[JournalEntry]) -> Iterator[tuple[JournalEntry, str, Held]]:
-    """The statements that serve a resource, each with the uid of that, and the hold by which it was sent."""
+    """Yield each statement sent for a resource, with the resource's UID and the sender's shard epoch."""
     for entry in journal:
         if entry.kind == "statement" and '"epoch":' in entry.query_tag:
             tag = json.loads(entry.query_tag)
@@ -71,12 +70,12 @@ def sent(journal: Iterable[JournalEntry]) -> Iterator[tuple[JournalEntry, str, H
 
 
 def violations(journal: Iterable[JournalEntry], history: Iterable[Sighted], *, window: float = 0.0) -> dict[int, str]:
-    """What is wrong with statements, by their number in the journal.
+    """Return the ownership violations by journal sequence number.
 
     Args:
-        journal: the endpoint's entries, in order.
-        history: as for `terms`, at least up to the last of the entries.
-        window: seconds after the end of its hold within which a statement may still arrive.
+        journal: The emulator's entries, in order.
+        history: As for `ownership_terms`. It must reach at least to the last entry.
+        window: Seconds after the end of a term in which a statement may still arrive.
     """
     known, latest, wrong = terms(history), dict[str, Held](), dict[int, str]()
     for entry, uid, held in sent(journal):

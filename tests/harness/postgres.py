@@ -1,4 +1,4 @@
-"""A PostgreSQL server of a test run's own: in a folder that goes with it, reached by a socket there."""
+"""A temporary PostgreSQL server for tests, reached through a Unix socket in its folder."""
 
 from __future__ import annotations
 
@@ -22,20 +22,20 @@ from freehold_devstack import conda
 from freehold_devstack.pki import Pair
 
 SHORT = Path("/") / "tmp"
-"""Where the server's folder is: the path of a socket is short."""
+"""Parent of the server's folder. Socket paths must be short."""
 _AS_JSON = "SELECT coalesce(json_agg(row_to_json(found)), '[]') FROM ({query}) AS found"
 ACCOUNT = "nobody"
-"""Who runs it where we are root, as whom PostgreSQL refuses to run."""
+"""User that runs the server if the tests run as root, which PostgreSQL does not allow."""
 
 
 DONE, NO_SESSION = "00000", "no session"
 
 
 class Refused(Exception):
-    """The server refused a statement.
+    """The server rejected a statement.
 
     Attributes:
-        sqlstate: why; `NO_SESSION` where it let nobody in.
+        sqlstate: The error code, or `NO_SESSION` if the connection failed.
     """
 
     def __init__(self, sqlstate: str) -> None:
@@ -45,7 +45,7 @@ class Refused(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Server:
-    """A server that runs."""
+    """A running server."""
 
     programs: Path
     folder: Path
@@ -55,25 +55,21 @@ class Server:
         """Run statements in one transaction.
 
         Raises:
-            Refused: the server refused one.
+            PsqlError: A statement failed.
         """
         self._psql("BEGIN;" + "".join(f"{_text(each)};\n" for each in statements) + "COMMIT;", database, role)
 
     def query(self, query: Sql | str, database: str = "postgres", role: str = "postgres") -> list[list[Any]]:
-        """What a query answers with.
+        """Return the rows of a query.
 
         Raises:
-            Refused: the server refused it.
+            PsqlError: The query failed.
         """
         text = _AS_JSON.format(query=_text(query))
         return [list(each.values()) for each in json.loads(self._psql(text, database, role))]
 
     def attempt(self, *statements: str, database: str, role: str) -> dict[str, str]:
-        """Run statements, each by itself.
-
-        Returns:
-            the SQLSTATE of each: `DONE`, or why it was refused.
-        """
+        """Run each statement separately, and return its SQLSTATE, which is `SUCCESS` if it succeeded."""
         script = "\\o /dev/null\n" + "".join(f"{each};\n\\echo :SQLSTATE\n" for each in statements)
         try:
             states = self._psql(script, database, role, stop=False).split()
@@ -99,10 +95,10 @@ class Server:
 
 @contextmanager
 def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
-    """A server that runs while the context lasts.
+    """Run a server for the duration of the context.
 
     Args:
-        tls: a port of the loopback interface where it takes passwords as well, and the certificate that it shows there.
+        tls: A loopback port on which to also accept password logins, and the certificate to serve there.
     """
     with tempfile.TemporaryDirectory(prefix="postgres-", dir=SHORT) as name:
         folder, user = Path(name), _account()
@@ -127,7 +123,7 @@ def server(tls: tuple[int, Pair] | None = None) -> Iterator[Server]:
 
 @functools.cache
 def _programs(user: int | None) -> Path:
-    """Return the folder of PostgreSQL's programs. Another user cannot read our cache, and gets a temporary copy."""
+    """Return the folder of PostgreSQL's programs. Another user cannot read the cache, and gets a temporary copy."""
     if user is None:
         return conda.POSTGRESQL.ensure() / "bin"
     folder = Path(tempfile.mkdtemp(prefix="postgres-", dir=SHORT))
@@ -150,5 +146,5 @@ def _text(statement: Sql | str) -> str:
 
 
 def quoted(names: Iterable[str]) -> Sequence[str]:
-    """Names as they are written in statements."""
+    """Quote names as SQL identifiers."""
     return [f'"{each.replace(chr(34), chr(34) * 2)}"' for each in names]

@@ -1,4 +1,4 @@
-"""PostgreSQL's kinds in one namespace of a cluster that runs real servers."""
+"""Manages PostgreSQL resources in one namespace of a cluster with real servers."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ WRONG_PASSWORD = "password authentication failed"
 
 @dataclass(frozen=True)
 class Tenant:
-    """Who works in a namespace. Resources are named as kubectl names them: postgrescluster/orders."""
+    """A user of one namespace. Resources are named as in kubectl: postgrescluster/orders."""
 
     stage: PostgresStage
     namespace: str
@@ -27,11 +27,11 @@ class Tenant:
         ).stdout
 
     def cluster(self, name: str, **spec: object) -> str:
-        """Declare a cluster; returns the resource."""
+        """Apply a PostgresCluster, and return its resource name."""
         return self._apply("PostgresCluster", name, {"class": "standard", "clusterDeletionPolicy": "Delete", **spec})
 
     def database(self, name: str, cluster: str, /, **entry: object) -> str:
-        """Declare a PostgresDatabase with one database of its own name; returns the resource."""
+        """Apply a PostgresDatabase with one database of the same name, and return its resource name."""
         spec = {"clusterRef": {"name": cluster}, "databases": [{"name": name, **entry}]}
         return self._apply("PostgresDatabase", name, spec)
 
@@ -42,7 +42,7 @@ class Tenant:
         return self.stage.superuser(self.namespace, cluster)
 
     def answer(self, login: Login, query: str) -> str:
-        """The rows of a query, once it is answered: a Service follows its pods with a delay."""
+        """Return the rows of a query, retrying because a Service's endpoints lag behind its pods."""
         answers: list[str] = []
 
         def answered() -> bool:
@@ -54,11 +54,11 @@ class Tenant:
         return answers[0]
 
     def fill(self, database: str) -> None:
-        """Have its owner put data into a database."""
+        """Create a table with test data as the database's owner."""
         self.stage.sql(self.login(database, "admin"), "CREATE TABLE items AS SELECT 'teapot' AS name")
 
     def filled(self, database: str) -> bool:
-        """Whether an application finds that data."""
+        """Return whether an application can read the test data."""
         return self.answer(self.login(database, "rw"), "TABLE items") == "teapot"
 
     def get(self, resource: str) -> Any:
@@ -74,11 +74,11 @@ class Tenant:
         self.stage.ready(self.namespace, *resources)
 
     def shows(self, resource: str, path: str, value: str) -> None:
-        """Wait until a field has that value."""
+        """Wait until a field has a value."""
         self.kubectl("wait", resource, f"--for=jsonpath={{{path}}}={value}", f"--timeout={PATIENCE}s")
 
     def says(self, resource: str, reason: str, condition: str = "Ready") -> None:
-        """Wait until a condition has that reason."""
+        """Wait until a condition has a reason."""
         self.shows(resource, f'.status.conditions[?(@.type=="{condition}")].reason', reason)
 
     def _apply(self, kind: str, name: str, spec: object) -> str:

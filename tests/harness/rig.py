@@ -1,4 +1,4 @@
-"""The reconciler and the endpoint's engine in one process, for stories about what Snowflake makes of statements."""
+"""Runs the reconciler against the emulator's engine in one process, for tests of Snowflake's behavior."""
 
 from __future__ import annotations
 
@@ -27,22 +27,23 @@ from tests.unit.reconciler.world import ACCOUNT, DEFINITIONS, Api, Copies, Fuse,
 
 
 class Rig:
-    """Resources of one namespace, whose ProviderConfig works as the role R.
+    """Reconciles the resources of one namespace, whose ProviderConfig uses the role R.
 
     Attributes:
-        kube: the API server.
-        role, warehouse: of sessions.
-        before: called with each statement that writes; may raise.
-        seconds: the time by which statements without an answer are over.
-        events: reason and note of each one so far.
-        watched: the kinds of which the controller has live copies.
+        kube: The in-memory API server.
+        role, warehouse: Used by new sessions.
+        before_write: Called with each write statement. It may raise.
+        seconds: The clock that determines when in-flight statements time out.
+        events: Reason and note of each Event so far.
+        cached_kinds: Kinds for which the controller has an informer cache.
     """
 
     def __init__(self, statements: Iterable[str], *accounts: SeedAccount) -> None:
-        """
+        """Set up the account and the ProviderConfig.
+
         Args:
-            statements: what ACCOUNTADMIN has run, who makes the role by them.
-            accounts: what there is before; the first is ours. An empty one by default.
+            statements: Run first, as ACCOUNTADMIN. They must create the role.
+            accounts: Initial accounts, of which Freehold uses the first. One empty account by default.
         """
         self._engine = Engine(clock=itertools.count(1_800_000_000, 0.001).__next__)
         self._engine.add_accounts(*(accounts or [SeedAccount()]))
@@ -64,7 +65,7 @@ class Rig:
         self.kube.put(PROVIDER_CONFIG.path, "default", "n", spec=config, status={"account": ACCOUNT.model_dump()})
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
-        """Run a statement as somebody else."""
+        """Run a statement outside of Freehold."""
         return list(self._engine.run_as(statement, role=role).records())
 
     async def connect(self) -> Wire:
@@ -74,7 +75,7 @@ class Rig:
         return wire
 
     def client(self) -> Client:
-        """The client layer of a process that has just started."""
+        """Return a new Snowflake client, as after a process restart."""
         return Client(self, self._execute, itertools.count(0.0, 0.001).__next__)
 
     def apply(self, kind: str, name: str, spec: Mapping[str, Any], **metadata: Any) -> Key:
@@ -84,7 +85,7 @@ class Rig:
         return Key(kind, "n", name)
 
     def stored(self, key: Key) -> dict[str, Any]:
-        """A resource, to be read or changed; empty where it is gone."""
+        """Return the mutable stored resource, or an empty dictionary if it does not exist."""
         return self.kube.objects.get((KINDS[key.kind].resource.path.plural, "n", key.name), {})
 
     def delete(self, key: Key) -> Key:
@@ -92,7 +93,7 @@ class Rig:
         return key
 
     async def work(self, *keys: Key, read_only: bool = False, together: bool = False) -> list[str]:
-        """One pass over each resource, in turn or together; answers with the statements that changed the account."""
+        """Reconcile each resource once, sequentially or concurrently, and return the successful write statements."""
         self._written = []
         async with self.client() as client:
             found = services(self.kube, client, lambda: 0.0, self.events, read_only=read_only)
@@ -114,7 +115,7 @@ class Rig:
         return self._written
 
     def trouble(self, key: Key) -> str:
-        """Reason and message of a resource that isn't in sync; empty where it is."""
+        """Return the reason and message of a resource that is not in sync, or "" if it is."""
         (synced,) = (each for each in self.stored(key)["status"]["conditions"] if each["type"] == "Synced")
         return "" if synced["status"] == "True" else f"{synced['reason']}: {synced['message']}"
 
@@ -125,7 +126,7 @@ class Rig:
     async def _execute(self, wire: Wire, statement: Sql, query_tag: str) -> StatementResult:
         if statement.text.startswith((*READS, "LIST")):
             return await wire.execute(statement, query_tag)
-        await asyncio.sleep(0)  # others go on while a statement is on its way
+        await asyncio.sleep(0)  # let other reconciles run while a statement is in flight
         self.before(statement.text)
         result = await wire.execute(statement, query_tag)
         self._written.append(statement.text)

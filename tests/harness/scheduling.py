@@ -38,7 +38,7 @@ FIRST = (
 
 
 def group_of(nodeid: str) -> str:
-    """Return the group of a test: its folder for an integration test, whose servers are costly, and else its file."""
+    """Return a test's group: its folder for an integration test, whose servers are costly, and otherwise its file."""
     file = PurePosixPath(nodeid.partition("::")[0])
     if str(file.parent) == "tests/e2e" and file.stem.removeprefix("test_") in SHARED_CLUSTER:
         return "tests/e2e, shared cluster"
@@ -50,7 +50,7 @@ def group_of(nodeid: str) -> str:
 
 
 def rank(group: str) -> int:
-    """Return the position of a group in the order of starting."""
+    """Return the position of a group in the start order."""
     return next((position for position, prefix in enumerate(FIRST) if group.startswith(prefix)), len(FIRST))
 
 

@@ -1,4 +1,4 @@
-"""A Terraform state with a resource of every supported type, and its import."""
+"""A Terraform state with a resource of every supported type, and a helper that imports it."""
 
 from __future__ import annotations
 

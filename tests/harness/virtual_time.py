@@ -1,4 +1,4 @@
-"""An event loop on which waiting takes no time."""
+"""An event loop with a virtual clock, on which waiting takes no real time."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import selectors
 
 
 class VirtualTime(selectors.SelectSelector):
-    """Lets an event loop's clock jump where it would wait."""
+    """Selector that advances the loop's clock instead of blocking."""
 
     now = 0.0
 

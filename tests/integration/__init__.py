@@ -1,1 +1,4 @@
-"""Tests against real servers. A folder with servers of its own is a package, so that they end with its tests."""
+"""Tests against real servers.
+
+A folder that starts its own servers is a package, so that the servers stop when its tests finish.
+"""

@@ -1,4 +1,4 @@
-"""One control plane with Freehold's CRDs, shared by all workers of a test run; namespaces of their own for tests."""
+"""A control plane with Freehold's CRDs that all test workers share, and a namespace per test."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ import yaml
 from freehold_devstack.api import ApiError
 from freehold_devstack.controlplane import ControlPlane
 
-CRDS = (Path(__file__).parents[2] / "crds").resolve()  # kubectl follows no links
+CRDS = (Path(__file__).parents[2] / "crds").resolve()  # kubectl does not follow symlinks
 
 
 @pytest.fixture(scope="session")
 def control_plane() -> ControlPlane:
-    """The run's control plane: the first worker to ask starts it, the end of the run ends it."""
+    """Return the shared control plane. The first worker to need it starts it, and it stops when the run ends."""
     in_worker = "PYTEST_XDIST_WORKER" in os.environ
     run = os.environ.get("PYTEST_XDIST_TESTRUNUID", secrets.token_hex(6))[:12]
     shared = ControlPlane(f"tests-{run}", owner=os.getppid() if in_worker else os.getpid())
@@ -31,7 +31,7 @@ def control_plane() -> ControlPlane:
             if definition["metadata"]["name"] not in installed:
                 shared.api.create(definition)
         except ApiError as error:
-            if error.status != HTTPStatus.CONFLICT:  # another worker was faster
+            if error.status != HTTPStatus.CONFLICT:  # another worker created it first
                 raise
     shared.await_definitions()
     return shared
@@ -39,7 +39,7 @@ def control_plane() -> ControlPlane:
 
 @pytest.fixture
 def namespace(control_plane: ControlPlane) -> str:
-    """A new namespace. It stays, because deleting it takes two requests for each kind that the API server has."""
+    """Create a namespace. It is never deleted, because deletion costs two requests per API kind."""
     name = f"test-{secrets.token_hex(4)}"
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     return name

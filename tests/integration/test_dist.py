@@ -1,4 +1,4 @@
-"""What `make dist` writes."""
+"""Tests of the artifacts that `make dist` builds."""
 
 import subprocess
 from pathlib import Path
@@ -16,7 +16,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return made
 
 
-def test_wheels_and_chart_have_one_version_and_each_file_its_checksum(folder: Path) -> None:
+def test_wheels_and_charts_share_version_and_have_checksums(folder: Path) -> None:
     checked = subprocess.check_output(("sha256sum", "--check", "SHA256SUMS"), cwd=folder, text=True)
     number = version.current()
     wheels = (f"freehold{each}-{number}-py3-none-any.whl" for each in ("", "_controllers", "_webhook"))
@@ -24,9 +24,9 @@ def test_wheels_and_chart_have_one_version_and_each_file_its_checksum(folder: Pa
     assert set(checked.splitlines()) == {f"{each}: OK" for each in (*wheels, *charts, "freehold.yaml")}
 
 
-def test_a_new_cluster_takes_the_manifest_by_plain_kubectl_apply(folder: Path) -> None:
+def test_manifest_installs_on_new_cluster_with_kubectl_apply(folder: Path) -> None:
     with ControlPlane() as control_plane:
-        # Pods that the namespace's Pod Security level would refuse are a warning about their Deployment.
+        # A Pod Security violation only shows as a warning on the Deployment.
         applied = control_plane.kubectl("apply", "--warnings-as-errors", "-f", str(folder / "freehold.yaml")).stdout
         deployments = control_plane.kubectl("get", "deployments", f"--namespace={dist.NAMESPACE}", "--output=wide")
     assert "claims.freehold.dev created" in applied

@@ -1,4 +1,4 @@
-"""The distributions as they are installed: each with what it needs, and nothing that it must not have."""
+"""Tests that each Python distribution installs its required dependencies and no forbidden ones."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ UV = Path(sys.executable).with_name("uv")
 
 
 def _install(folder: Path, *requirements: str) -> Path:
-    """A fresh environment with some of the workspace's members, at the versions and hashes of the lock file."""
+    """Install workspace packages into a new virtual environment, constrained by the lock file."""
     environment = folder / "environment"
     subprocess.run([UV, "venv", "--quiet", "--python", sys.executable, environment], check=True)
     subprocess.run(
@@ -30,20 +30,20 @@ def _packages(environment: Path) -> set[str]:
     return {each["name"] for each in json.loads(listed.stdout)}
 
 
-def test_the_webhooks_environment_holds_no_database_driver_and_no_operator_framework(tmp_path: Path) -> None:
+def test_webhook_installs_no_database_driver_or_operator_framework(tmp_path: Path) -> None:
     environment = _install(tmp_path, "./shared", "./webhook")
     assert _packages(environment) & {"snowflake-connector-python", "kopf", "psycopg"} == set()
     subprocess.run([environment / "bin/freehold-webhook", "--help"], check=True, capture_output=True)
 
 
-def test_the_controllers_start_from_their_own_distribution(tmp_path: Path) -> None:
+def test_controllers_start_from_their_distribution(tmp_path: Path) -> None:
     environment = _install(tmp_path, "./shared[snowflake]", "./controllers")
     assert "snowflake-connector-python" in _packages(environment)
     for program in ("freehold-account", "freehold-schema", "freehold-postgres"):
         subprocess.run([environment / "bin" / program, "--help"], check=True, capture_output=True)
 
 
-def test_the_command_line_installs_without_a_driver(tmp_path: Path) -> None:
+def test_cli_works_without_snowflake_driver(tmp_path: Path) -> None:
     environment = _install(tmp_path, "./shared")
     assert "snowflake-connector-python" not in _packages(environment)
     sample = ROOT / "docs/samples/database.yaml"

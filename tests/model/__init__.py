@@ -1,1 +1,1 @@
-"""The model test: users, strangers, faults and restarts at random, and what must hold whatever they do."""
+"""Model test: checks invariants under random user actions, external changes, faults and restarts."""

@@ -1,4 +1,4 @@
-"""A Snowflake account that strangers work in, too: the devstack's own, in this process."""
+"""A Snowflake account on the emulator's engine, and a client that connects to it without a network."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from freehold_devstack.snowflake.results import Cell, ResultColumn
 from freehold_devstack.snowflake.seed import SeedAccount, SeedRole
 
 OURS, THEIRS = "R", "S"
-"""The role that Freehold works in, and one of others."""
+"""Freehold's role, and the role of other users."""
 
 ROLES = {role: {"granted_to": ["SYSADMIN"]} for role in (OURS, THEIRS)}
 STATEMENTS = [
     f"GRANT CREATE DATABASE, CREATE ROLE, CREATE WAREHOUSE, RESOLVE ALL ON ACCOUNT TO ROLE {OURS}",
 ]
-"""What an account begins with."""
+"""Statements that initialize an account."""
 
 SEED = SeedAccount(roles={name: SeedRole.model_validate(facts) for name, facts in ROLES.items()}, statements=STATEMENTS)
 
@@ -41,17 +41,17 @@ class Wire(Protocol):
 
 
 class Account(Protocol):
-    """An account, as the model needs it."""
+    """The interface of an account that the model test uses."""
 
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
-        """Run a statement as somebody else, at once; one that is refused does nothing."""
+        """Execute a statement synchronously as another user. Return no rows if it fails."""
 
     async def connect(self) -> Wire:
-        """Log in as Freehold does."""
+        """Open a connection with Freehold's role."""
 
 
 class Direct:
-    """A connection without a network."""
+    """A connection that calls the engine directly."""
 
     def __init__(self, engine: Engine, role: str = OURS) -> None:
         self._engine = engine
@@ -69,12 +69,11 @@ class Direct:
         return StatementResult(tuple(rows), query.id)
 
     async def close(self) -> None:
-        """There is nothing to close."""
+        """Do nothing."""
 
 
 class InProcess:
-    """An account of an engine of its own, whose clock ticks at every look at it, so that no two objects are born at
-    the same time."""
+    """An account with a dedicated engine. Its clock advances on every read, so creation times are unique."""
 
     def __init__(self) -> None:
         ticks = (1_800_000_000 + number / 1000 for number in itertools.count())
@@ -93,7 +92,7 @@ class InProcess:
 
 
 def _read(column: ResultColumn, value: Cell) -> object:
-    """A cell as the driver's users get it."""
+    """Convert a cell to the value that the driver would return."""
     return time_of(value) if column.type == "timestamp_ltz" and isinstance(value, int) else value
 
 

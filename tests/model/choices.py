@@ -1,4 +1,4 @@
-"""What the machine chooses from: manifests, annotations, what strangers do, and what goes wrong."""
+"""Hypothesis strategies for manifests, annotations, external changes and faults."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ ALONE = {
     "columns": frozenset({"Table"}),
     "droppedColumns": frozenset({"Table"}),
 }
-"""Fields that not every kind has."""
+"""Fields that only some kinds have, with those kinds."""
 POLICIES = frozenset({"adoptionPolicy", "driftPolicy", "observeOnly", "createOrAlter"})
 THIS = "the spec as it is"
 ANNOTATIONS = {
@@ -49,10 +49,10 @@ ANNOTATIONS = {
 }
 
 EVENTS: tuple[str | int, ...] = ("arrive", "sweep", "restart", 1, 60, 100, 3600)
-"""What happens by itself: statements under way arrive, idle claims are swept, another process begins, seconds pass."""
+"""Background events: in-flight statements arrive, claims are garbage-collected, the process restarts, seconds pass."""
 
 ups = st.sampled_from((0, 0, 0, 1, 1, 2))
-"""How far above the innermost kind of the family."""
+"""Number of levels above the innermost kind of the family."""
 places = st.sampled_from(("a", "a", "a", "b", "c"))
 names = st.sampled_from(("W", "W", "W", "V"))
 
@@ -65,12 +65,12 @@ fields = st.one_of(_values_of("comment"), _values_of("comment", "columns"), _val
 specs = st.lists(fields, max_size=3, unique_by=lambda each: each[0]).map(dict)
 deletions = st.sampled_from(({}, {}, {}, {"default": "Orphan"}, {"maxPerHour": 1}))
 rarely = st.sampled_from((False, False, False, False, True))
-"""What keeps everything else from happening."""
+"""A flag that is rarely true, for settings that block all other activity."""
 notes = st.sampled_from([(name, value) for name, values in ANNOTATIONS.items() for value in values])
 strangers = st.sampled_from(tuple(DEEDS))
 requests = st.one_of(st.integers(-4, -1), st.integers(1, 12))
 moments = st.one_of(st.just(-1), st.integers(-4, -1), st.integers(3, 9))
-"""Of a pass, in which it has looked and not yet acted."""
+"""Request numbers that fall between a reconcile's observation and its write."""
 replacements = st.sampled_from(REPLACEMENTS)
 faults = st.one_of(
     st.tuples(requests, st.sampled_from([each.value for each in What]), strangers),
@@ -79,8 +79,11 @@ faults = st.one_of(
 troubles = st.lists(faults, min_size=1, max_size=2).map(tuple)
 
 Then = bool | tuple[tuple[int, str, str], ...]
-"""What the process does after a step: nothing, a resync of every resource, or a pass over the one at hand in which
-something goes wrong: at which of its requests (`Fault.at`), how, and what a stranger does then if it is that."""
+"""The controller's activity after a step.
+
+False is none, and True is a resync of all resources. A tuple is one reconcile of the step's resource with faults. Each
+fault has a request number (`RequestFault.at`), a type, and the external change to make if it has that type.
+"""
 
 TAKEN = ("creates", "creates in our role")
 

@@ -1,4 +1,4 @@
-"""The API server, which tells of what changes, and its live copies."""
+"""An in-memory API server with change notifications, and caches that are never stale."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.unit.reconciler.world import Api, Copies
 
 
 class Cluster(Api):
-    """An API server that tells of what changes."""
+    """An API server that calls `on_change` with the old and new object on every write."""
 
     def __init__(self) -> None:
         super().__init__(Trouble())
@@ -37,7 +37,7 @@ class Cluster(Api):
 
 
 class Present(Copies):
-    """Live copies that are never behind."""
+    """A cache that reads directly from the API server's store."""
 
     def __init__(self, kube: Cluster, path: ResourceType) -> None:
         super().__init__(kube, path)

@@ -1,4 +1,4 @@
-"""What must hold once nothing goes wrong any more: all is as declared, or a condition says rightly why not."""
+"""Final checks after all faults end: each object matches its spec, or a condition gives a true reason why not."""
 
 from __future__ import annotations
 
@@ -17,23 +17,21 @@ from tests.model.rules import Rules, annotated, claimed_by, declared_inside, hol
 from tests.model.world import World
 
 OUR_COMMENTS = ("a", "b", "c")
-"""Which no stranger writes."""
+"""Comments that external changes never set."""
 
 ROUNDS = 12
-"""After which nothing may change any more."""
+"""Maximum reconcile rounds until the state must be stable."""
 
 
 @dataclass(frozen=True, slots=True)
 class Scene:
-    """What there is about a resource.
+    """The final state of one resource.
 
     Attributes:
-        world: everything.
-        resource: the resource.
-        thing: what it stands for; None where that lies in what isn't declared any more.
-        object_: the object of that name.
-        claim: the claim to that name, whoever holds it.
-        commented: whether its comment was set last for this resource, which has made it.
+        ref: Name of the managed object, or None if its parent is no longer declared.
+        object_: The existing object with that name.
+        claim: The claim on that name, regardless of its holder.
+        commented: True if this resource created the object and was the last to set its comment.
     """
 
     world: World
@@ -53,7 +51,7 @@ class Scene:
 
     @property
     def proved(self) -> bool:
-        """Whether the object is this resource's."""
+        """True if the resource's claim proves ownership of the existing object."""
         evidence = self.claim.evidence if self.claim and self.mine else None
         return evidence is not None and self.object_ is not None and evidence.created_on == self.object_.born
 
@@ -63,14 +61,14 @@ class Scene:
 
     @property
     def foreign(self) -> bool:
-        """Whether the object, or one that contains it, belongs to another role."""
+        """True if another role owns the object or one of its containers."""
         containers = self.thing.containers if self.thing else ()
         found = (self.object_, *(there(self.world.account, each) for each in containers))
         return any(each is not None and each.owner != OURS for each in found)
 
     @property
     def lacking(self) -> bool:
-        """Whether something that it refers to, or that is to contain its object, isn't as it should be."""
+        """True if a referenced resource or a container of the object is missing or unusable."""
         users, containers = self.world.users, self.thing.containers if self.thing else ()
         referred = [users.get(each) for each in users.referred(self.resource)]
         return (
@@ -81,7 +79,7 @@ class Scene:
 
     @property
     def forbidden(self) -> bool:
-        """Whether our role may not make such objects."""
+        """True if our role lacks the privilege to create this type of object."""
         return (
             self.thing is not None
             and not self.thing.containers
@@ -90,24 +88,24 @@ class Scene:
 
     @property
     def filled(self) -> bool:
-        """Whether something would go with the object."""
+        """True if dropping the object would also remove other objects."""
         thing = self.thing
         return thing is not None and bool(inside(self.world.account, thing) or declared_inside(self.world, thing))
 
     @property
     def capped(self) -> bool:
-        """Whether only so many objects may be dropped in an hour."""
+        """True if the ProviderConfig limits drops per hour."""
         return "maxPerHour" in (self.world.users.config_of(self.resource.key).spec.get("deletion") or {})
 
     @property
     def left_out(self) -> bool:
-        """Whether it has a column that manifests declare at times, and its own doesn't."""
+        """True if the table has a column that earlier manifests may have declared but the current one omits."""
         declared = {each["name"] for each in self.resource.spec.get("columns", ())}
         return self.object_ is not None and bool({name for name, _ in self.object_.columns} - declared - {"THEIRS"})
 
     @property
     def differing(self) -> tuple[str, ...]:
-        """Fields that aren't as declared."""
+        """Fields and columns that differ from the spec."""
         found, spec = self.object_, self.resource.spec
         if found is None:
             return ()
@@ -144,11 +142,11 @@ JUST: Mapping[Reason, Callable[[Scene], bool]] = {
         or it.capped
     ),
 }
-"""When a reason for not being Ready is true."""
+"""For each reason of Ready=False, the predicate that must be true."""
 
 
 def settle(world: World, rules: Rules) -> None:
-    """Let all faults be over, and time pass, until nothing changes any more."""
+    """End all faults, reconcile and advance time until the state is stable, then verify every resource."""
     world.arrive()
     world.read_only = False
     world.restart()
@@ -161,7 +159,7 @@ def settle(world: World, rules: Rules) -> None:
             rules.ended(each.key, answered=True)
         world.sweep()
         after = _state(world)
-        # Once may be for what is waited for.
+        # One unchanged round may only mean that the controller is waiting.
         calm = calm + 1 if after == before else 0
         if calm > 1:
             break
@@ -172,7 +170,7 @@ def settle(world: World, rules: Rules) -> None:
 
 
 def _state(world: World) -> dict[str, dict[Any, Any]]:
-    """All that stands still at the end. Whoever may not create an object tries again and again, and counts that."""
+    """Return the state that must become stable. It excludes create attempts, which a forbidden CREATE keeps counting."""
     versions = {place: body["metadata"]["resourceVersion"] for place, body in world.kube.objects.items()}
     claims = {("claims", "", each.name): _but_for_attempts(each.spec) for each in world.users.claims}
     things = [thing for each in world.users.resources if (thing := world.users.thing_of(each))]
@@ -210,8 +208,11 @@ def _scene(world: World, rules: Rules, resource: Object) -> Scene:
 
 
 def _meant(world: World, resource: Object) -> Thing | None:
-    """What the conditions speak of: while a resource goes, or something that it refers to isn't ready, what it owns so
-    far, whatever its names come to by now."""
+    """Return the name of the object that the conditions describe.
+
+    While the resource is terminating or a dependency is not ready, that is the claimed object, even if the spec now
+    resolves to another name.
+    """
     told = {each.type: each.reason for each in get_conditions(resource)}
     claims = (ClaimSpec.model_validate(each.spec) for each in world.users.claims)
     owned = next((claimed_by(each) for each in claims if holder_of(each) == resource.key), None)

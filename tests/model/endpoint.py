@@ -1,4 +1,4 @@
-"""The account behind the endpoint as a process of its own, with the real driver in between."""
+"""An account in an emulator process, reached through the real driver."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ _LIMIT = timedelta(seconds=60)
 
 
 class Remote:
-    """An account that is found empty, whatever was done in it before."""
+    """An account in a shared emulator. Creating an instance drops the objects of earlier runs."""
 
     def __init__(self, endpoint: Endpoint) -> None:
         self._endpoint = endpoint
-        # Roles last: what they own would become another's.
+        # Drop roles last, because dropping a role transfers its objects to another role.
         for kind in ("WAREHOUSE", "DATABASE", "ROLE"):
             for row in self.sql(f"SHOW {kind}S"):
                 if row["owner"] and row["name"] not in ROLES:

@@ -1,4 +1,4 @@
-"""The machine: what may happen at any time. A failing run is printed as the calls that make it up."""
+"""The Hypothesis state machine of the model test. A failing run is printed as a sequence of calls."""
 
 from __future__ import annotations
 
@@ -45,9 +45,9 @@ from tests.model.world import World
 
 
 class Machine(RuleBasedStateMachine):
-    """Users, strangers, faults and restarts.
+    """Random user actions, external changes, faults and restarts.
 
-    Most steps say what the process does right after them, so that what is done meets what has come of the steps before.
+    Most rules take the controller's follow-up activity as `then`, so that later steps see the results of earlier ones.
     """
 
     account: Callable[[], Account] = InProcess
@@ -76,13 +76,13 @@ class Machine(RuleBasedStateMachine):
             self.world.stranger(taken, self._thing(0, "W"))
         self.apply(0, "a", "W", spec, by_name=False, webhook=True, then=then)
 
-    # --- users
+    # --- User actions ---
 
     @rule(up=ups, place=places, name=names, spec=specs, by_name=st.booleans(), webhook=st.booleans(), then=thens)
     def apply(
         self, up: int, place: str, name: str, spec: dict[str, Any], *, by_name: bool, webhook: bool, then: Then
     ) -> None:
-        """kubectl apply of a whole manifest, which names what contains its object, or refers to it."""
+        """Apply a whole manifest that identifies its parents by name or by reference."""
         key = self._key(up, place)
         parents = self._parents(key.kind, by_name=by_name)
         self.world.users.apply(key, self._manifest(key.kind, {**spec, **parents, "name": name}), webhook=webhook)
@@ -90,7 +90,7 @@ class Machine(RuleBasedStateMachine):
 
     @rule(up=ups, place=places, field=fields, webhook=st.booleans(), then=thens)
     def edit(self, up: int, place: str, field: tuple[str, Any], webhook: bool, then: Then) -> None:
-        """kubectl edit of one field."""
+        """Edit one field."""
         key = self._key(up, place)
         if found := self.world.users.get(key):
             spec = {**found.spec, **found.spec.get("managementPolicies", {}), field[0]: field[1]}
@@ -116,7 +116,7 @@ class Machine(RuleBasedStateMachine):
 
     @rule(up=ups, at=moments, deed=replacements, going=st.booleans(), comment=st.sampled_from(("a", "b", "c")))
     def interrupt(self, up: int, at: int, deed: str, going: bool, comment: str) -> None:
-        """A stranger puts something else in an object's place while it is dropped or altered."""
+        """Make an external change while the controller drops or alters the object."""
         then = ((at, What.STRANGER.value, deed),)
         if going:
             self.delete(up, "a", forced=True, then=then)
@@ -125,7 +125,7 @@ class Machine(RuleBasedStateMachine):
 
     @rule(up=st.sampled_from((1, 1, 2)), then=thens)
     def move(self, up: int, then: Then) -> None:
-        """What contains objects is left behind, and another one declared in its place: what refers to it means that."""
+        """Abandon a parent and declare a different one under the same resource name, which redirects references to it."""
         key = self._key(up, "a")
         self.world.users.annotate(key, "abandon-on-delete", "true")
         self.world.users.delete(key)
@@ -135,14 +135,14 @@ class Machine(RuleBasedStateMachine):
 
     @rule(up=ups, at=moments, comment=st.sampled_from(("a", "b")))
     def forget(self, up: int, at: int, comment: str) -> None:
-        """A process dies of sending a field, which has left the spec when the next one looks."""
+        """Crash after setting a field, and remove the field from the spec before the next reconcile."""
         self.edit(up, "a", ("comment", comment), webhook=False, then=((at, What.DEATH_AFTER.value, "alters"),))
         self.edit(up, "a", ("comment", None), webhook=False, then=True)
 
     @precondition(lambda self: "Table" in self.family)
     @rule(first=st.sampled_from(COLUMNS[1:]), second=st.sampled_from(COLUMNS), then=thens)
     def evolve(self, first: list[dict[str, str]], second: list[dict[str, str]], then: Then) -> None:
-        """A table gets a column, which is then widened, renamed or left out of the manifest."""
+        """Add a column to the table, then widen it, rename it or omit it from the manifest."""
         self.edit(0, "a", ("columns", first), webhook=False, then=True)
         self.edit(0, "a", ("columns", second), webhook=False, then=then)
 
@@ -154,18 +154,18 @@ class Machine(RuleBasedStateMachine):
         kind_goes=rarely,
     )
     def configure(self, up: int, namespace: str, deletion: dict[str, Any], abandon: bool, kind_goes: bool) -> None:
-        """Change what a ProviderConfig says of deletion, and have a CustomResourceDefinition deleted or applied."""
+        """Change a ProviderConfig's deletion settings, and delete or apply a CustomResourceDefinition."""
         self.world.users.provide(namespace, deletion, abandon=abandon)
         self.world.users.define(self._kind(up), deleting=kind_goes)
 
-    # --- others in the account
+    # --- External changes ---
 
     @rule(up=ups, place=places, name=names, deed=strangers, then=thens)
     def stranger(self, up: int, place: str, name: str, deed: str, then: Then) -> None:
         self.world.stranger(deed, self._thing(up, name))
         self._go_on(self._key(up, place), then)
 
-    # --- processes
+    # --- Controller activity ---
 
     @rule(up=ups, place=places, then=troubles)
     def reconcile(self, up: int, place: str, then: Then) -> None:
@@ -187,7 +187,7 @@ class Machine(RuleBasedStateMachine):
             self.world.read_only = read_only
             self.world.restart()
 
-    # --- what is meant
+    # --- Names and manifests ---
 
     def _kind(self, up: int) -> str:
         return self.family[max(len(self.family) - 1 - up, 0)]
@@ -200,7 +200,7 @@ class Machine(RuleBasedStateMachine):
         return Thing(kind, (*("W",) * self.family.index(kind), name))
 
     def _parents(self, kind: str, *, by_name: bool) -> dict[str, Any]:
-        """Fields by which a manifest says what contains its object."""
+        """Return the spec fields that identify the object's parents."""
         namespace, name = PLACES["a"]
         outer = [each.lower() for each in self.family[: self.family.index(kind)]]
         if by_name:
@@ -214,7 +214,7 @@ class Machine(RuleBasedStateMachine):
         policies = {name: known.pop(name) for name in POLICIES & known.keys()}
         return {**known, **({"managementPolicies": policies} if policies else {})}
 
-    # --- what the process does
+    # --- Reconciling ---
 
     def _go_on(self, key: Key, then: Then) -> None:
         if isinstance(then, tuple):

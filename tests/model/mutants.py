@@ -1,4 +1,7 @@
-"""Faults put into the reconciler, each of which the model must find: `python -m tests.model.mutants [NAME ...]`."""
+"""Bugs injected into the reconciler, all of which the model test must detect.
+
+Usage: `python -m tests.model.mutants [NAME ...]`.
+"""
 
 from __future__ import annotations
 
@@ -28,39 +31,39 @@ from tests.model.machine import Machine
 from tests.model.test_model import run
 
 _DAYS = 5000
-"""After how many a mutant has survived: as many as `make model` plays."""
+"""Runs after which a mutant counts as surviving. `make model` uses the same number."""
 
 
 async def _nothing(*_: object, **__: object) -> None:
-    """In place of a step that is left out."""
+    """Replace an asynchronous step with a no-op."""
 
 
 def _no(*_: object, **__: object) -> None:
-    """In place of what is in the way."""
+    """Replace a check for blockers with one that finds none."""
 
 
 async def _tell_nobody(self: ClaimHandle, *_: object) -> None:
-    """In place of the mark that an attempt is about to be made."""
+    """Record a create attempt as failed instead of pending."""
     await self._write(mark=CreateAttempt(attempt=1, outcome="refused"))
 
 
 def _at_any_time(subject: ReconcileInput, _view: ObservedState) -> bool:
-    """Whether an attempt may have made an object, whenever that was made."""
+    """Attribute an object to a pending create attempt regardless of its creation time."""
     return subject.claim is not None and has_pending_create(subject.claim)
 
 
 def _believing(subject: ReconcileInput, view: ObservedState | None) -> object:
-    """What to do about the object of a resource that goes, if what isn't seen isn't there."""
+    """Decide on deletion as if an invisible object were proved absent."""
     return decide_deletion(subject, Absence.PROVED if view is Absence.UNPROVED else view)
 
 
 def _unpinned(held: Sequence[Claim], identities: Sequence[Identity]) -> StaleClaims:
-    """What a resource has claimed beside what it stands for, if that kept it from nothing."""
+    """Return the stale claims without any that block an identity change."""
     return replace(find_stale_claims(held, identities), pinned=())
 
 
 def _all_given_up(spec: Any, live: Mapping[str, Any], tracked: Collection[str]) -> object:
-    """What becomes of the columns that a spec doesn't ask for, if that were to give them up."""
+    """Drop undeclared columns as if they were listed in droppedColumns."""
     others = [name for name in live if name not in (spec.dropped_columns or ())]
     return evolution.diff_dropped_columns(
         spec.model_copy(update={"dropped_columns": others}), list(live.values()), tracked
@@ -82,11 +85,11 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "columns that nobody gave up are dropped": lambda: patch.object(evolution, "_diff_undeclared", _all_given_up),
     "what was sent isn't remembered": lambda: patch.object(StatusWriter, "track_fields", _nothing),
 }
-"""What is broken, and by what."""
+"""Patches by description of the injected bug."""
 
 
 def fate(mutant: str) -> str | None:
-    """What the model says of a mutant; None when it finds nothing wrong. Only a broken rule counts."""
+    """Return the first line of the invariant violation that a mutant causes, or None if it survives."""
     with MUTANTS[mutant]():
         try:
             run(Machine, _DAYS, phases=(hypothesis.Phase.generate,))
@@ -96,7 +99,7 @@ def fate(mutant: str) -> str | None:
 
 
 def main(chosen: Annotated[list[str] | None, typer.Argument(help="Which ones; by default, all.")] = None) -> None:
-    """Print what each mutant dies of, and fail when one survives."""
+    """Print the violation that each mutant causes, and fail if any survives."""
     survivors = 0
     for mutant in chosen or MUTANTS:
         died_of = fate(mutant)

@@ -1,4 +1,4 @@
-"""Objects in the account, whoever may see them: what they are called, what they are, what they hold."""
+"""Names, properties and contents of the objects in the account, as seen by an administrator."""
 
 from __future__ import annotations
 
@@ -12,18 +12,17 @@ from freehold.kinds.registry import KINDS
 from tests.model.account import FACTS, OURS, Account, time_of
 
 FAMILIES = (("Warehouse",), ("AccountRole",), ("Database",), ("Database", "Schema"), ("Database", "Schema", "Table"))
-"""Kinds that are declared together, each inside the one before."""
+"""Kinds that are declared together. Each kind is contained in the previous one."""
 
 _BY_TYPE = {KINDS[name].object_type: name for family in FAMILIES for name in family}
 
 
 @dataclass(frozen=True, slots=True)
 class Thing:
-    """What an object is called.
+    """The kind and name of an object.
 
     Attributes:
-        kind: kind of its resources.
-        parts: stored name parts, outermost first.
+        parts: Name parts in Snowflake, outermost first.
     """
 
     kind: str
@@ -31,7 +30,7 @@ class Thing:
 
     @classmethod
     def read(cls, type_: str, name: str) -> Thing:
-        """From a statement: its type in SQL, and its name in quotes."""
+        """Parse the object type and quoted name of a statement."""
         return cls(_BY_TYPE[type_], tuple(part.strip('"') for part in name.split(".")))
 
     @property
@@ -40,7 +39,7 @@ class Thing:
 
     @property
     def name(self) -> str:
-        """In SQL."""
+        """The quoted, fully qualified name."""
         return ".".join(f'"{part}"' for part in self.parts)
 
     @property
@@ -49,7 +48,7 @@ class Thing:
 
     @property
     def containers(self) -> tuple[Thing, ...]:
-        """The database and the schema that it lies in."""
+        """The database and schema that contain the object."""
         kinds = ("Database", "Schema")
         return tuple(Thing(kinds[at], self.parts[: at + 1]) for at in range(len(self.parts) - 1))
 
@@ -59,14 +58,11 @@ class Thing:
 
 @dataclass(frozen=True, slots=True)
 class Incarnation:
-    """An object that is there.
+    """An existing object.
 
     Attributes:
-        born: its created_on, which no other object has.
-        owner: role.
-        comment: its comment.
-        transient: whether it is a transient one.
-        columns: types of a table's columns.
+        created_on: Creation time, which is unique in the account.
+        columns: Name and type of each column of a table.
     """
 
     born: datetime
@@ -77,7 +73,7 @@ class Incarnation:
 
 
 def there(account: Account, thing: Thing) -> Incarnation | None:
-    """The object of a name."""
+    """Return the object with this name, or None."""
     row = next((row for row in _shown(account, thing.type) if _parts(row) == thing.parts), None)
     if row is None:
         return None
@@ -88,7 +84,7 @@ def there(account: Account, thing: Thing) -> Incarnation | None:
 
 
 def inside(account: Account, thing: Thing) -> frozenset[str]:
-    """What somebody may miss when an object is dropped, each with its time of creation."""
+    """Return the name and creation time of each object that this one contains or, for a role, owns."""
     match thing.kind:
         case "AccountRole":
             grants = account.sql(f"SHOW GRANTS TO ROLE {thing.name}")
@@ -105,12 +101,12 @@ def inside(account: Account, thing: Thing) -> frozenset[str]:
 
 
 def sees_all(account: Account) -> bool:
-    """Whether Freehold's role sees every object."""
+    """Return True if Freehold's role can see every object."""
     return may(account, "RESOLVE ALL")
 
 
 def may(account: Account, privilege: str) -> bool:
-    """Whether Freehold's role has a privilege on the account."""
+    """Return True if Freehold's role has an account-level privilege."""
     return any(row["privilege"] == privilege for row in account.sql(f"SHOW GRANTS TO ROLE {OURS}"))
 
 

@@ -1,4 +1,4 @@
-"""What must hold at every moment: of each statement, of each write of a claim, and when a resource is let go."""
+"""Invariants that are checked on every statement, claim write and finalizer removal."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def annotated(resource: Object, name: str) -> str | None:
 
 
 def policies(resource: Object) -> SnowflakeSpec:
-    """What a resource says of how far Freehold may go."""
+    """Return the common policy fields of a resource's spec."""
     return SnowflakeSpec.model_validate({k: v for k, v in resource.spec.items() if k in _COMMON})
 
 
@@ -33,19 +33,19 @@ def holder_of(claim: ClaimSpec) -> Key:
 
 
 def claimed_by(claim: ClaimSpec) -> Thing:
-    """The object of a claim."""
+    """Return the name of the claimed object."""
     return Thing(claim.holder.kind, claim.identity.identity.parts)
 
 
 def declared_inside(world: World, thing: Thing) -> list[str]:
-    """The claims of resources that are there to what lies in an object."""
+    """Return the FQNs of objects inside this one that existing resources have claimed."""
     claims = [ClaimSpec.model_validate(each.spec) for each in world.users.claims]
     found = [each for each in claims if thing.holds(claimed_by(each)) and world.users.get(holder_of(each))]
     return [each.identity.fqn for each in found]
 
 
 def left_on_purpose(world: World, resource: Object, claim: ClaimSpec) -> bool:
-    """Whether the user wants the object to stay when its resource goes."""
+    """Return True if the user wants to keep the object when its resource is deleted."""
     spec, config = policies(resource), world.users.config_of(resource.key)
     orphaned = (config.spec.get("deletion") or {}).get("default") == "Orphan"
     adopted = claim.evidence is not None and claim.evidence.how == "adopted"
@@ -60,11 +60,11 @@ def left_on_purpose(world: World, resource: Object, claim: ClaimSpec) -> bool:
 
 
 class Rules(Witness):
-    """The invariants.
+    """Asserts the invariants as events occur.
 
     Attributes:
-        makers: the resource for which an object was made by us, by the object's created_on.
-        commented: the resource for which its comment was set last, likewise.
+        creators: The resource that created each object, by the object's created_on.
+        commented: The resource that last set each object's comment, by the object's created_on.
     """
 
     def __init__(self, world: World) -> None:
@@ -79,7 +79,7 @@ class Rules(Witness):
         self._refused: set[str] = set()
 
     def begin(self, key: Key) -> None:
-        """A pass over a resource begins."""
+        """Record the state at the start of a reconcile."""
         self._working_on = found = self._world.users.get(key)
         thing = self._world.users.thing_of(found) if found else None
         self._content = inside(self._world.account, thing) if thing else frozenset()
@@ -88,22 +88,21 @@ class Rules(Witness):
         self._refused.clear()
 
     def ended(self, key: Key, *, answered: bool) -> None:
-        """It ends.
+        """Check the invariants at the end of a reconcile.
 
         Args:
-            key: the resource.
-            answered: whether each request of it was answered as it should be.
+            fault_free: True if no request of the reconcile had a fault.
         """
         new = self._unknown_to(key) - self._unknown
         assert not (answered and new & self._refused), f"{key} doesn't know what has come of a CREATE that was refused"
 
     def _unknown_to(self, key: Key) -> frozenset[str]:
-        """The objects that a resource's CREATEs may have made, for all that it knows."""
+        """Return the FQNs for which a resource has a create attempt with an unknown outcome."""
         claims = [ClaimSpec.model_validate(each.spec) for each in self._world.users.claims]
         mine = [each for each in claims if holder_of(each) == key and each.mark and each.mark.since]
         return frozenset(each.identity.fqn for each in mine)
 
-    # --- statements
+    # --- Statements ---
 
     def asked(self, text: str) -> None:
         found = self._working_on
@@ -148,12 +147,12 @@ class Rules(Witness):
             assert column in self._working_on.spec.get("droppedColumns", ()), f"{deed} was asked for by nobody"
 
     def _may_go(self, deed: Deed) -> None:
-        """Nobody misses what goes with an object."""
+        """Assert that a DROP removes no declared objects, and no other contents unless it is forced."""
         declared = declared_inside(self._world, deed.thing)
         assert not declared, f"{deed} takes along what others have declared: {declared}"
         assert self._working_on is not None
         forced = annotated(self._working_on, "force-destroy") == "true" and deed.thing.kind != "AccountRole"
-        # What comes while we work can't be kept apart from the DROP.
+        # Objects created during the reconcile race with the DROP, which is unavoidable.
         lost = () if forced else self._content & inside(self._world.account, deed.thing)
         assert not lost, f"{deed} takes along {lost}"
 
@@ -177,7 +176,7 @@ class Rules(Witness):
             assert claim.mark, f"nobody would take what a late {deed} makes for ours"
             assert claim.mark.since or claim.evidence, f"nobody would take what a late {deed} makes for ours"
 
-    # --- claims
+    # --- Claims ---
 
     def claim(self, before: Object | None, after: Object | None) -> None:
         was = ClaimSpec.model_validate(before.spec) if before else None
@@ -225,16 +224,16 @@ class Rules(Witness):
         if was.mark and was.mark.since:
             assert not self._under_way("CREATE", thing), f"{key} has let go of what is about to be its own"
         object_ = there(self._world.account, thing)
-        # What a stranger has brought back since we looked can't be kept apart from that either.
+        # An external UNDROP after our observation is also an unavoidable race.
         if object_ and was.evidence and not self._absent:
             assert object_.born != was.evidence.created_on, f"{key} has let go of what is its own"
         if object_ and was.mark and was.mark.since and self.makers.get(object_.born) == key:
             assert object_.owner != OURS, f"{key} has let go of what its lost CREATE has made"
 
-    # --- resources
+    # --- Resources ---
 
     def released(self, resource: Object) -> None:
-        # Whoever comes after it under its name has sent nothing yet.
+        # A new resource with the same name has not set any comment yet.
         self.commented = {born: key for born, key in self.commented.items() if key != resource.key}
         if self._world.users.terminates(resource.kind):
             return
@@ -248,7 +247,7 @@ class Rules(Witness):
         return any((each.deed.verb, each.deed.thing) == (verb, thing) for each in self._world.late)
 
     def _owned(self, key: Key) -> set[Thing]:
-        """What may be a resource's by its claims."""
+        """Return the objects that a resource may own according to its claims."""
         claims = [ClaimSpec.model_validate(each.spec) for each in self._world.users.claims]
         return {claimed_by(each) for each in claims if holder_of(each) == key and each.may_own_object}
 

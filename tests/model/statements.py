@@ -1,4 +1,4 @@
-"""Statements on their way to the account: what they do, who is told of it, and those that arrive late."""
+"""Parsed write statements, delayed statements, and the listener interface for the model's events."""
 
 from __future__ import annotations
 
@@ -25,13 +25,12 @@ _WRITE = re.compile(r'(\w+)(?: OR ALTER)?(?: TRANSIENT)? (WAREHOUSE|DATABASE|SCH
 
 @dataclass(frozen=True, slots=True)
 class Deed:
-    """A statement of ours that writes.
+    """A write statement sent by the controller.
 
     Attributes:
         verb: CREATE, ALTER or DROP.
-        thing: the object.
-        sender: the resource that it serves.
-        text: the statement.
+        ref: Name of the affected object.
+        sender: The resource being reconciled.
     """
 
     verb: str
@@ -41,7 +40,7 @@ class Deed:
 
     @classmethod
     def read(cls, text: str, query_tag: str) -> Deed | None:
-        """None for what only reads."""
+        """Parse a statement. Return None for a read."""
         if text.startswith(READS):
             return None
         found = _WRITE.match(text)
@@ -52,13 +51,12 @@ class Deed:
 
 @dataclass(frozen=True, slots=True)
 class Late:
-    """A statement whose answer nobody hears any more, and which has yet to arrive.
+    """A statement that is still in flight after its sender stopped waiting for the response.
 
     Attributes:
-        deed: the statement.
-        carry_out: has it arrive.
-        until: monotonic time by which it has arrived, or never will.
-        meant: what was there when it was sent.
+        deliver: Executes the statement.
+        deadline: Monotonic time after which the statement can no longer arrive.
+        intended: The object that existed when the statement was sent.
     """
 
     deed: Deed
@@ -68,33 +66,33 @@ class Late:
 
 
 class Witness:
-    """Is told whatever happens; the model's rules are its methods."""
+    """Receives the model's events. Subclasses check invariants."""
 
     def statement(self, deed: Deed) -> None:
-        """A statement that writes is about to be carried out."""
+        """Called before a write statement is executed."""
 
     def asked(self, text: str) -> None:
-        """Any statement is about to be sent."""
+        """Called before any statement is sent."""
 
     def created(self, deed: Deed) -> None:
-        """A CREATE has succeeded."""
+        """Called after a CREATE succeeds."""
 
     def arrives(self, late: Late) -> None:
-        """A late statement is about to be carried out."""
+        """Called before a delayed statement is executed."""
 
     def claim(self, before: Object | None, after: Object | None) -> None:
-        """A claim is written."""
+        """Called when a claim is written."""
 
     def released(self, resource: Object) -> None:
-        """Our finalizer is gone."""
+        """Called when Freehold's finalizer is removed."""
 
 
 Execute = Callable[[Wire, Sql, str], Coroutine[Any, Any, StatementResult]]
-"""Has a statement with its query tag go over a connection, whatever happens to it."""
+"""Hook that executes a statement with its query tag on a connection, and may inject faults."""
 
 
 class Watched:
-    """A connection to which things happen."""
+    """A connection that passes every statement through an `ExecuteHook`."""
 
     lost = False
 
@@ -111,12 +109,12 @@ class Watched:
 
 
 class Client(SnowflakeClient):
-    """The client layer over such connections."""
+    """The real Snowflake client on top of intercepted connections."""
 
     def __init__(self, account: Account, execute: Execute, clock: Callable[[], float]) -> None:
         super().__init__("model", clock=clock)
         self._account, self._execute = account, execute
 
-    async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # the parent's own word
+    async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # overrides the base class
         wire = await self._account.connect()
-        return Session(Watched(wire, self._execute), FACTS)  # type: ignore[arg-type]  # all that is asked of one
+        return Session(Watched(wire, self._execute), FACTS)  # type: ignore[arg-type]  # duck-typed

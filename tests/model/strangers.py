@@ -1,4 +1,4 @@
-"""What others do in the account: statements with the roles that send them."""
+"""Changes that other users make in the account."""
 
 from __future__ import annotations
 
@@ -46,14 +46,15 @@ DEEDS: Mapping[str, tuple[tuple[str, str], ...]] = {
     "forbids us to create": (("REVOKE CREATE {type} ON ACCOUNT FROM ROLE R", ADMIN),),
     "lets us create": (("GRANT CREATE {type} ON ACCOUNT TO ROLE R", ADMIN),),
 }
-"""By what it is; of the statements those do nothing that the kind of the object doesn't have."""
+"""Pairs of statement and role, by name of the change. Statements that do not apply to the object's kind have no effect.
+"""
 
 REPLACEMENTS = ("replaces", "replaces in our role", "drops and undrops", "drops", "takes ownership")
-"""What does the most harm between two looks."""
+"""The most harmful changes between two observations."""
 
 
 def act(account: Account, deed: str, thing: Thing) -> None:
-    """Have others do something to an object, as far as Snowflake lets them."""
+    """Apply an external change to an object, ignoring statements that Snowflake rejects."""
     last = thing.parts[-1]
     words = {
         "type": thing.type,

@@ -1,5 +1,4 @@
-"""The model test, with an account in this process, and over the real driver: the same runs each time, or those of
-MODEL_SEED."""
+"""Runs the model test in-process and through the real driver. The runs are deterministic and vary with MODEL_SEED."""
 
 from __future__ import annotations
 
@@ -24,18 +23,12 @@ SEED = os.environ.get("MODEL_SEED")
 def run(
     machine: type[RuleBasedStateMachine], runs: int, phases: Collection[hypothesis.Phase] = tuple(hypothesis.Phase)
 ) -> None:
-    """Play a machine.
-
-    Args:
-        machine: which one.
-        runs: how often, each time from the beginning.
-        phases: what else is done; by default, a run that fails is made as short as it can be.
-    """
+    """Run a state machine `runs` times. The default phases include shrinking a failing run."""
     settings = hypothesis.settings(
         max_examples=runs,
         stateful_step_count=STEPS,
         derandomize=SEED is None,
-        # What a run has found is kept as a test, and not in a folder.
+        # Failing examples become regression tests, so no example database is needed.
         database=None,
         phases=phases,
         deadline=None,
@@ -47,11 +40,11 @@ def run(
     run_state_machine_as_test(seeded, settings=settings)
 
 
-def test_whatever_happens_nothing_but_what_is_ours_is_touched_and_all_ends_as_declared() -> None:
+def test_only_owned_objects_change_and_state_converges() -> None:
     run(Machine, RUNS)
 
 
-def test_the_same_holds_over_the_driver_and_the_protocol(tmp_path: Path) -> None:
+def test_invariants_hold_through_real_driver(tmp_path: Path) -> None:
     endpoint = Endpoint(tmp_path, ACCOUNT)
 
     class Wired(Machine):

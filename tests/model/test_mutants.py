@@ -1,4 +1,4 @@
-"""For each mutant a day on which the model finds it, so that its rules are known to bite whatever chance draws."""
+"""A fixed scenario for each mutant, which proves that the invariants detect it without relying on random runs."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ def play(day: Sequence[Step]) -> None:
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)
-def test_a_day_that_ends_well_breaks_a_rule_with_a_mutant(mutant: str) -> None:
+def test_passing_scenario_violates_invariant_with_mutant(mutant: str) -> None:
     play(DAYS[mutant])
     with MUTANTS[mutant](), pytest.raises(AssertionError):
         play(DAYS[mutant])

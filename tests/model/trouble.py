@@ -1,4 +1,4 @@
-"""What goes wrong at the requests of a pass, whether the API server's or Snowflake's."""
+"""Fault injection for a reconcile's requests to the API server and to Snowflake."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.unit.reconciler.world import Died, Fuse
 
 
 class What(StrEnum):
-    """What happens; a request is carried out before, after or long after the process hears, or doesn't hear, of it."""
+    """Type of a fault. A crash or timeout occurs before or after the request is executed, or the request arrives late."""
 
     DEATH_BEFORE = "death before"
     DEATH_AFTER = "death after"
@@ -33,13 +33,12 @@ _AFTER = frozenset({What.DEATH_AFTER, What.SILENCE_AFTER})
 
 @dataclass(frozen=True)
 class Fault:
-    """One thing that goes wrong.
+    """One fault.
 
     Attributes:
-        at: number of the request, from 1; if it is negative, of the statement that writes. Strangers then come after so
-            many writes to either server.
-        what: how.
-        stranger: what a stranger does right before the request.
+        at: Number of the request, starting at 1. A negative number counts only write statements. For an external
+            change, a negative number counts completed writes to either server.
+        external_change: Runs just before the request.
     """
 
     at: int
@@ -48,10 +47,10 @@ class Fault:
 
 
 class Trouble(Fuse):
-    """All that goes wrong in one pass.
+    """Injects the faults of one reconcile.
 
     Attributes:
-        struck: whether an answer was other than it should be, or none.
+        triggered: True once a request has failed or lost its response.
     """
 
     def __init__(self, *faults: Fault) -> None:
@@ -62,7 +61,7 @@ class Trouble(Fuse):
         self._written = self._sent = 0
         self._now: What | None = None
 
-    # --- requests to the API server, as `Api` makes them
+    # --- Hooks for requests to the in-memory API server ---
 
     def before(self) -> None:
         self._begin(writes=False)
@@ -81,13 +80,13 @@ class Trouble(Fuse):
         if self._now is What.SILENCE_AFTER:
             raise Unavailable(0, "", "no answer")
 
-    # --- statements
+    # --- Hooks for statements ---
 
     def before_statement(self, *, writes: bool) -> bool:
-        """Count a statement.
+        """Count a statement and raise its fault, if any.
 
         Returns:
-            Whether it is to be carried out late, in answer to which `silence` is raised.
+            True if the statement must be delayed. The caller then calls `lose_response`.
         """
         self._begin(writes=writes)
         match self._now:
@@ -107,7 +106,7 @@ class Trouble(Fuse):
             self.silence()
 
     def silence(self) -> None:
-        """Let nobody hear an answer."""
+        """Raise a crash or an unknown outcome in place of the response."""
         if self._now in _DEATHS:
             raise Died
         raise OutcomeUnknown("no answer", error_class=ErrorClass.TRANSIENT)
@@ -115,7 +114,8 @@ class Trouble(Fuse):
     def _begin(self, *, writes: bool) -> None:
         self.count += 1
         self._sent += writes
-        # Between our last look and the statement that follows it, nothing can keep strangers apart from us.
+        # The race between the last observation and the following write is unavoidable, so no external change occurs
+        # there.
         for each in [] if writes else [each for each in self._strangers if self._has_come(each)]:
             self._strangers.remove(each)
             each.stranger()

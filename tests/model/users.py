@@ -1,4 +1,4 @@
-"""People with kubectl, and what they may find in the API server."""
+"""Simulated kubectl actions and queries against the in-memory API server."""
 
 from __future__ import annotations
 
@@ -26,15 +26,14 @@ PREFIX = "freehold.dev/"
 
 _RESOURCES = frozenset(kind.resource.path.plural for kind in KINDS.values())
 _FIXED = ("name", "databaseName", "databaseRef", "schemaName", "schemaRef")
-"""Fields that the API server lets nobody change."""
+"""Fields that the API server makes immutable."""
 
 
 class Users:
-    """What people do and see.
+    """User actions and queries.
 
     Args:
-        kube: the API server.
-        wait: runs what is to be awaited.
+        wait: Runs a coroutine to completion.
     """
 
     def __init__(self, kube: Cluster, wait: Callable[[Coroutine[Any, Any, AdmissionResult]], AdmissionResult]) -> None:
@@ -46,10 +45,10 @@ class Users:
         for kind in KINDS.values():
             self.define(kind.name)
 
-    # --- what they do
+    # --- Actions ---
 
     def apply(self, key: Key, spec: Mapping[str, Any], *, webhook: bool) -> None:
-        """kubectl apply; what a resource stands for stays what it was."""
+        """Simulate `kubectl apply`. Immutable fields of an existing resource keep their values."""
         found = self.get(key)
         if found and found.deleting:
             return
@@ -69,7 +68,7 @@ class Users:
         self._kube.put(path, key.name, key.namespace, metadata=metadata, spec=dict(spec), **kept)
 
     def annotate(self, key: Key, name: str, value: str | None) -> None:
-        """kubectl annotate, with our prefix."""
+        """Set an annotation with Freehold's prefix, or remove it if the value is None."""
         if found := self._kube.objects.get(_place(key)):
             kept = {
                 each: text for each, text in found["metadata"].get("annotations", {}).items() if each != PREFIX + name
@@ -77,13 +76,13 @@ class Users:
             found["metadata"]["annotations"] = kept if value is None else {**kept, PREFIX + name: value}
 
     def order(self, key: Key) -> None:
-        """Order that the object be recreated for what its spec says now."""
+        """Set the force-new annotation to the hash of the current spec."""
         if found := self.get(key):
             kind = KINDS[key.kind]
             self.annotate(key, "force-new", fingerprint.spec_hash(kind, kind.spec.model_validate(found.spec)))
 
     def delete(self, key: Key) -> None:
-        """kubectl delete."""
+        """Simulate `kubectl delete`."""
         if stored := self._kube.objects.get(_place(key)):
             stored["metadata"].setdefault("deletionTimestamp", "2026-11-30T13:00:00Z")
             stored["metadata"]["generation"] += 1
@@ -91,13 +90,13 @@ class Users:
                 self._kube.remove(KINDS[key.kind].resource.path, key.name, key.namespace)
 
     def provide(self, namespace: str, deletion: Mapping[str, Any], *, abandon: bool) -> None:
-        """Change a namespace's ProviderConfig."""
+        """Set the deletion settings of a namespace's ProviderConfig."""
         stored = self._kube.objects[PROVIDER_CONFIG.path.plural, namespace, "default"]
         stored["spec"] = {**stored["spec"], "deletion": dict(deletion)}
         stored["metadata"]["annotations"] = {f"{PREFIX}abandon-dependents": "true"} if abandon else {}
 
     def define(self, kind: str, *, deleting: bool = False) -> None:
-        """Apply the definition of a kind, or have it deleted."""
+        """Apply a kind's CustomResourceDefinition, or mark it as terminating."""
         metadata = {"deletionTimestamp": "2026-11-30T13:00:00Z"} if deleting else {}
         self._kube.put(CUSTOM_RESOURCE_DEFINITIONS, KINDS[kind].resource.path.crd_name, metadata=metadata)
 
@@ -107,7 +106,7 @@ class Users:
         admission = AdmissionValidator(ClaimStore(self._kube), live_getter(self._kube), allowed_hosts=())
         return self._wait(admission.review(request)).outcome is Outcome.DENIED
 
-    # --- what there is
+    # --- Queries ---
 
     @property
     def resources(self) -> list[Object]:
@@ -134,20 +133,20 @@ class Users:
         return Object(body) if body else None
 
     def referred(self, resource: Object) -> list[Key]:
-        """What a resource refers to."""
+        """Return the keys of the parents that a resource references."""
         asked = {name: resource.spec.get(f"{name.lower()}Ref") for name in ("Database", "Schema")}
         found = {kind: Reference.model_validate(each) for kind, each in asked.items() if each}
         return [Key(kind, each.namespace or resource.namespace, each.name) for kind, each in found.items()]
 
     def thing_of(self, resource: Object) -> Thing | None:
-        """What a resource stands for; None where that lies in what isn't declared."""
+        """Return the name of the object that a resource manages, or None if a parent is not declared."""
         container: tuple[str, ...] = ()
         for kind in ("Database", "Schema")[: KINDS[resource.kind].level.value - 1]:
             named = resource.spec.get(f"{kind.lower()}Name")
             parent = next((self.get(each) for each in self.referred(resource) if each.kind == kind), None)
             if named is None and parent is None:
                 return None
-            container = (*container, named or parent.spec["name"])  # type: ignore[union-attr]  # it is one of both
+            container = (*container, named or parent.spec["name"])  # type: ignore[union-attr]  # one is set
         return Thing(resource.kind, (*container, resource.spec["name"]))
 
 

@@ -1,4 +1,4 @@
-"""What outlives a process in the model: the API server, the account, time, and statements that are still under way."""
+"""The model's state that survives a controller restart: API server, account, clock and in-flight statements."""
 
 from __future__ import annotations
 
@@ -38,15 +38,12 @@ T = TypeVar("T")
 
 
 class World:
-    """Users, strangers, processes.
+    """Connects a restartable reconciler to the simulated users, the account and the clock.
 
     Attributes:
-        account: Snowflake.
-        kube: the API server.
-        users: who work with that.
-        monotonic: seconds.
-        late: statements under way.
-        read_only: the mode of the next process.
+        monotonic: Current time in seconds.
+        delayed: Statements in flight.
+        read_only: Mode of the process after the next restart.
     """
 
     def __init__(self, account: Account, loop: asyncio.AbstractEventLoop) -> None:
@@ -60,10 +57,10 @@ class World:
         self.kube.changed = self._changed
         self.restart()
 
-    # --- processes
+    # --- Controller ---
 
     def restart(self) -> None:
-        """End the process; another one begins, which knows nothing."""
+        """Replace the process with a new one that has no in-memory state."""
         client = Client(self.account, self.execute, self._now)
         found = services(self.kube, client, self._now, [], read_only=self.read_only)
         paths = (CLAIM.path, PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
@@ -76,12 +73,11 @@ class World:
         self._reconcile = ManagedReconciler(self._services)
 
     def reconcile(self, key: Key, trouble: Trouble | None = None, *, resync: bool = False) -> None:
-        """Have the process work on a resource once.
+        """Reconcile a resource once.
 
         Args:
-            key: the resource.
-            trouble: what goes wrong.
-            resync: whether it is content with live copies, and with what others have seen before.
+            injector: Faults to inject.
+            resync: Allow cached reads and observations from other reconciles.
         """
         self.kube.fuse = trouble or self._quiet
         try:
@@ -120,7 +116,7 @@ class World:
         return result
 
     def sweep(self) -> None:
-        """Remove the claims that bind nobody and tell of nothing."""
+        """Garbage-collect claims that have no holder and record no ownership."""
         for each in [claim.name for claim in self.users.claims]:
             self.wait(garbage_collect(ClaimStore(self.kube), each))
 
@@ -136,13 +132,13 @@ class World:
         elif before and after and FINALIZER in set(before.finalizers) - set(after.finalizers):
             self.witness.released(after)
 
-    # --- strangers and time
+    # --- External changes and time ---
 
     def stranger(self, deed: str, thing: Thing) -> None:
         act(self.account, deed, thing)
 
     def arrive(self) -> None:
-        """Have all that is under way arrive."""
+        """Execute all in-flight statements."""
         waiting, self.late = self.late, []
         for each in waiting:
             self.witness.arrives(each)

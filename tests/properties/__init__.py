@@ -1,1 +1,1 @@
-"""Property tests over all kinds: specs at random, derived from the declarations, and what must hold of each."""
+"""Property tests for all kinds, with random specs derived from the kind declarations."""

@@ -1,7 +1,7 @@
-"""The property tests at length: `python -m tests.properties --cases 1000000 --seed 7`. It ends with JSON.
+"""Long run of the property tests: `python -m tests.properties --cases 1000000 --seed 7`. It ends with a JSON summary.
 
-In each round every kind lives one life, and has pairs of specs filled with hostile texts. A case is one statement that
-holds such texts; lives are counted apart.
+In each round, every kind runs one lifecycle and has pairs of specs filled with hostile strings. A case is one statement
+that contains such strings. Lifecycles are counted separately.
 """
 
 from __future__ import annotations
@@ -24,9 +24,9 @@ from tests.properties.utilities import live_statements
 from tests.properties.world import World
 
 _PAIRS, _DRAWS = 8, 8
-"""Of each kind in a round, and how often the texts of a pair are drawn."""
+"""Spec pairs per kind and round, and draws of hostile strings per pair."""
 _IDLE_ROUNDS = 20
-"""Rounds without a case after which none is hoped for any more."""
+"""Consecutive rounds without a new case after which the run stops."""
 
 
 async def _run(kinds: Sequence[Kind], seed: str, cases: int, first: int) -> bool:
@@ -76,7 +76,7 @@ def _say(text: str) -> None:
 
 
 def main() -> int:
-    """Run the rounds; 1 where something fails, or less than a tenth of a kind's lives are whole."""
+    """Run the rounds. Return 1 on any failure, or if less than a tenth of a kind's lifecycles complete."""
     parser = argparse.ArgumentParser(prog="python -m tests.properties", description=__doc__)
     parser.add_argument("--cases", type=int, default=1_000_000, help="after how many no further round begins")
     parser.add_argument("--seed", default="0")

@@ -1,4 +1,4 @@
-"""Hostile texts in the statements that follow from two specs of an object."""
+"""SQL injection checks for the statements that a pair of specs generates."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ from tests.properties.specs import OWN, Draft, Maker, NoSuch
 
 @dataclass
 class Tally:
-    """What came of hostile texts.
+    """Runs injection checks and counts their results.
 
     Attributes:
-        cases: statements with texts that were drawn for their own spec, each counted once for a pair of specs.
-        statements: all that were checked: also those with no texts but the names of what they refer to.
-        pairs: of valid specs that they follow from.
-        without: how often chance has found no such pair.
-        failures: what people need to know of those that failed.
+        cases: Distinct statements per pair that contain hostile strings of the spec itself.
+        statements: All checked statements, including those that contain only names of referenced objects.
+        pairs: Pairs of valid specs.
+        skipped: Seeds for which no valid pair was found.
+        failures: A message for each failure.
     """
 
     cases: int = 0
@@ -36,14 +36,12 @@ class Tally:
     failures: list[str] = field(default_factory=list)
 
     def check(self, kind: Kind, seed: str, *, draws: int = 1) -> None:
-        """Add a pair of specs, the same one for the same arguments.
+        """Generate and check one pair of specs. The same arguments produce the same pair.
 
         Args:
-            kind: of both.
-            seed: of all that is left to chance.
-            draws: how often their texts are drawn.
+            draws: Number of times to draw the hostile strings.
         """
-        maker, resources = Maker(kind, random.Random(seed)), Resources()  # noqa: S311  # to be repeated, not a secret
+        maker, resources = Maker(kind, random.Random(seed)), Resources()  # noqa: S311  # not for cryptography
         drafts: tuple[Draft, ...] = ()
         try:
             first = maker.spec()
@@ -52,11 +50,11 @@ class Tally:
             self.pairs += 1
             seen: set[str] = set()
             for draw in range(draws):
-                # A hostile text may be no name where the tame one is.
+                # A hostile string may be an invalid name even though its placeholder is valid.
                 with suppress(NoSuch, InvalidName):
                     drafts = maker.redrawn(*drafts) if draw else drafts
                     self._compare(tame, drafts, resources, seen)
-        except (NoSuch, InvalidName):  # the latter of references that contradict one another
+        except (NoSuch, InvalidName):  # InvalidName means that references conflict
             self.without += 1
         except Exception as error:
             specs = (repr(each.hostile.model_dump(by_alias=True, exclude_unset=True)) for each in drafts)
@@ -78,7 +76,7 @@ def _statements(
     kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, resources: Resources, *, hostile: bool
 ) -> Iterator[Sql]:
     old, new = resources.resolved(old, hostile=hostile), resources.resolved(new, hostile=hostile)
-    # A hundred privileges have the same names in their statements as two.
+    # Two targets are enough, because the statements for all privileges contain the same names.
     for target in resources.targets(kind, old, hostile=hostile)[:2]:
         yield planning.build_create(kind, target, old)
         yield from changes.around(kind, target)

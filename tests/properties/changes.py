@@ -1,4 +1,4 @@
-"""The statements of a resource's life as they follow from specs alone."""
+"""Statements of a resource's lifecycle, generated from specs without a server."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from freehold.sql import Sql
 
 
 def around(kind: Kind, target: Target) -> Iterator[Sql]:
-    """What is asked about an object, and the statement that takes it away."""
+    """Yield the queries about an object and the statement that drops or unbinds it."""
     yield kind.build_show(target)
     if kind.filling is None:
         yield kind.build_show_all(target)
@@ -36,7 +36,7 @@ def around(kind: Kind, target: Target) -> Iterator[Sql]:
 
 
 def update(kind: Kind, target: Target, old: SnowflakeSpec, new: SnowflakeSpec) -> tuple[Sql, ...]:
-    """The statements that change an object which is as the one spec says into one that is as the other says."""
+    """Return the statements that change an object from the old spec to the new one."""
     found = tuple(
         each for each in differences(kind, old, new) if each.change in (Change.ALTER, Change.CONFIRMED_DESTRUCTIVE)
     )
@@ -45,7 +45,7 @@ def update(kind: Kind, target: Target, old: SnowflakeSpec, new: SnowflakeSpec) -
 
 
 def differences(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[FieldDiff]:
-    """What differs in it: the old spec stands for what is there."""
+    """Yield the field diffs, using the old spec as the observed state."""
     sent = field_hashes(kind, old)
     for field in (each for each in kind.fields if each.property.managed):
         had = {each.name: value for each, value in values_to_compare(field, old, sent)}
@@ -61,6 +61,6 @@ def differences(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> Iterator[
                     facts.canonical(facts.effective_value(before)),
                     facts.canonical(facts.effective_value(after)),
                 )
-                if observed != meant:  # else it is the same in other words
+                if observed != meant:  # equal canonical values need no change
                     change = facts.change_between(observed, meant)
                     yield FieldDiff(each, facts.canonical(after), observed, change)

@@ -1,4 +1,4 @@
-"""The surroundings of lives, made once."""
+"""Session fixture for the environment of the lifecycle tests."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What people have written into each field: values from the samples and the recorded cases of every kind."""
+"""Realistic field values, collected from the samples and recorded test cases of every kind."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _ROOT = Path(__file__).parents[2]
 
 @cache
 def _written(kind: str) -> Mapping[str, list[Any]]:
-    """The values in each place of a kind's specs."""
+    """Return the values in a kind's known specs, by field path."""
     found: dict[str, list[Any]] = {}
     for path, value in (place for spec in _specs(kind) for place in _places("", spec)):
         values = found.setdefault(path, [])
@@ -51,28 +51,24 @@ def _places(path: str, value: Any) -> Iterator[tuple[str, Any]]:
 
 
 class Corpus:
-    """What fits into the places of one kind's specs.
-
-    Args:
-        kind: its name.
-    """
+    """Known valid values for the fields of the kind with the given name."""
 
     def __init__(self, kind: str) -> None:
         self._kind = kind
         self._known: dict[str, tuple[str, ...]] = {}
 
     def texts(self, node: Node) -> tuple[str, ...]:
-        """Texts that a place with a grammar of its own takes."""
+        """Return valid strings for a field that has its own syntax."""
         if node.path not in self._known:
             of_check = texts.written(node.check) if node.check else ()
-            # SQL that people wrote elsewhere names what isn't there.
+            # SQL from samples and cases references objects that do not exist here.
             ours = _written(self._kind).get(node.path, ()) if not node.check or not texts.is_sql(node.check) else ()
             found = [*(each for each in ours if isinstance(each, str)), *of_check]
             self._known[node.path] = tuple(each for each in dict.fromkeys(found) if _fits(node, each))
         return self._known[node.path]
 
     def maps(self, node: Node) -> tuple[Mapping[str, Any], ...]:
-        """Maps that were written there."""
+        """Return the known map values of a field."""
         return tuple(each for each in _written(self._kind).get(node.path, ()) if isinstance(each, Mapping))
 
 

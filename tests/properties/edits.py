@@ -1,4 +1,4 @@
-"""Valid specs that fit in with their surroundings: the sample of a kind, edited at random field by field."""
+"""Generates valid specs that work in the test environment by randomly editing the fields of a kind's sample."""
 
 from __future__ import annotations
 
@@ -20,39 +20,39 @@ _ATTEMPTS = 3
 _INSISTING = 30
 _REPAIRS = 8
 _MOST_SLOTS = 16
-"""Of one resource; each costs as much as a whole life of another kind."""
+"""Maximum bindings per resource. Each costs as much as a whole lifecycle of another kind."""
 _SECURABLE = frozenset({"objectType", "objectName"})
 
 
 class Editor(Maker):
-    """Edits specs of one kind. All their free texts are hostile."""
+    """Edits specs of one kind. All free-form strings are hostile."""
 
     def first(self, wanted: Sequence[str]) -> Tree:
-        """A spec of a new object.
+        """Return the spec of a new object.
 
         Args:
-            wanted: fields that it is to have, if chance finds how; the last one above all.
+            wanted: Fields to set if possible. The last one has priority.
         """
         tree = dict(self._rng.choice(surroundings.beginnings(self._kind.name, wanted)))
         for name, node in self._root.fields.items():
             if "default" in node.schema:
                 tree.setdefault(name, node.schema["default"])
         named = self._edited(tree, "name", None, _INSISTING) if "name" in tree else tree
-        # The others come with the second spec.
+        # The remaining wanted fields are set in the second spec.
         early = [name for name in wanted if name not in mutable(self._kind.name) or self._rng.random() < 0.7]
         return self._all_edited(named, self._root.fields, early, None)
 
     def second(self, before: Tree, wanted: Sequence[str]) -> Tree:
-        """Another spec that admission lets follow it, with other values in the wanted fields if there are any."""
+        """Return an update that admission allows, with new values in the wanted fields where possible."""
         return self._all_edited(before, mutable(self._kind.name), wanted, before)
 
     def reduced(self, before: Tree, wanted: Sequence[str]) -> Tree:
-        """The same without some or all of the fields that admission lets go, the wanted ones among them."""
+        """Return the spec without some or all of its removable fields, including the wanted ones."""
         tree, share = before, self._rng.choice((0.3, 0.9, 1))
         names = [
             name for name in removable(self._kind.name, self._root) if name in wanted or self._rng.random() < share
         ]
-        # Some go only together, some only after others.
+        # Some fields can only be removed together, and some only after others.
         for going in (names, *([name] for name in names * 2)):
             less = {name: value for name, value in tree.items() if name not in going}
             if less != tree and all(law.holds(less, before) for law in self._root.laws) and self._passes(less, before):
@@ -68,7 +68,7 @@ class Editor(Maker):
         return tree
 
     def _edited(self, tree: Tree, name: str, before: Tree | None, attempts: int) -> Tree:
-        """A spec with another value in a field; the same where none was found."""
+        """Return the spec with a new value in one field, or unchanged if no valid value is found."""
         for _ in range(attempts):
             with suppress(NoSuch):
                 found = self._with(self._root, tree, name, before)
@@ -77,7 +77,7 @@ class Editor(Maker):
         return tree
 
     def _with(self, node: Node, tree: Tree, name: str, before: Tree | None) -> Tree:
-        """An object with another value in a field, and with what its rules call for then in others."""
+        """Return the object with a new value in one field, and with other fields adjusted to satisfy its CEL rules."""
         state = {**tree, name: self._varied(node.fields[name], tree.get(name))}
         if name in _SECURABLE:
             state = self._aimed(node, state)
@@ -97,7 +97,7 @@ class Editor(Maker):
         raise NoSuch(node.path)
 
     def _varied(self, node: Node, old: Any) -> Any:
-        """A value; one with parts mostly differs from the old one in a single part."""
+        """Return a new value. A structured value usually differs from the old one in a single part."""
         rng, single = self._rng, node.item or node
         whole = single.referring or surroundings.values(self._kind.name, node.path) is not None
         if not old or whole or not single.fields or _is_secret(single) or rng.random() < 0.2:
@@ -113,7 +113,7 @@ class Editor(Maker):
         return found
 
     def _passes(self, tree: Tree, before: Tree | None) -> bool:
-        """Whether a spec is valid, and statements can lead to it from the one before."""
+        """Return True if the spec is valid and can be reached from the previous one without recreating the object."""
         kind = self._kind
         try:
             spec = kind.spec.model_validate(tree)
@@ -136,7 +136,7 @@ class Editor(Maker):
         return self._aimed(node, super()._object(node))
 
     def _aimed(self, node: Node, state: dict[str, Any]) -> dict[str, Any]:
-        """What names an object of any type, so that it names one which is there."""
+        """Point `objectType` and `objectName`, if present, at an existing object."""
         if not state.keys() >= _SECURABLE:
             return state
         types = node.fields["objectType"].schema["enum"]
@@ -150,7 +150,7 @@ class Editor(Maker):
             return self._one_of(node, known)
         if node.referring and (kind := node.referring.reference):
             names = list(surroundings.declared(kind))
-            # All that samples name lies in the sample's database.
+            # All objects that the samples name are in the sample database.
             name = names[0] if kind == "Database" else self._rng.choice(names)
             parts = surroundings.parts(kind, name)
             stored = node.schema.get("pattern") == NAME
@@ -161,17 +161,17 @@ class Editor(Maker):
 
     def _list(self, node: Node) -> list[Any]:
         found = super()._list(node)
-        # Of few values most lists would have one twice.
+        # With few possible values, most lists would otherwise contain duplicates.
         return [each for at, each in enumerate(found) if each not in found[:at] or self._rng.random() < 0.1]
 
     def _text(self, node: Node) -> str:
-        self._names.clear()  # the same name twice is of no use here
+        self._names.clear()  # do not reuse names here
         tame = super()._text(node)
         return self._texts.get(tame, tame)
 
 
 def removable(kind: str, root: Node) -> list[str]:
-    """The fields that may leave the spec of an object."""
+    """Return the fields that can be removed from the spec of an existing object."""
     return [name for name in _optional(root) if name in mutable(kind)]
 
 

@@ -1,4 +1,4 @@
-"""The whole life of one resource: created, changed, reduced to what it must say, deleted."""
+"""The full lifecycle of one resource: create, update, remove optional fields and delete."""
 
 from __future__ import annotations
 
@@ -25,25 +25,25 @@ from tests.properties.utilities import check_exports
 from tests.properties.world import NAMESPACE, World
 
 _HANGS_AFTER = 30
-"""Seconds; nothing in a life waits for anything."""
+"""Generous timeout. No step of a lifecycle waits for anything."""
 
 Seen = dict[Target, dict[str, Any]]
-"""The live values of each object or slot, by field."""
+"""Observed field values of each object or binding."""
 
 
 class Refused(Exception):
-    """A valid spec doesn't fit in with its surroundings, for a known reason."""
+    """A valid spec was rejected in the test environment for a known reason."""
 
 
 @dataclass
 class Record:
-    """What came of lives.
+    """Runs lifecycles and counts their results.
 
     Attributes:
-        whole: how many were lived to their end.
-        refused: how many ended early, by why that was right.
-        fields: (`set`, `changed` or `removed`, field) of all that happened in whole ones.
-        failures: what people need to know of those that failed.
+        completed: Number of lifecycles that ran to the end.
+        rejected: Number of lifecycles that ended early, by expected reason.
+        fields: Pairs of action (`set`, `changed` or `removed`) and field that completed lifecycles covered.
+        failures: A message for each failure.
     """
 
     whole: int = 0
@@ -52,15 +52,12 @@ class Record:
     failures: list[str] = field(default_factory=list)
 
     async def live(self, world: World, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
-        """Add a life, the same one for the same arguments.
+        """Generate and run one lifecycle. The same arguments produce the same specs.
 
         Args:
-            world: where it is lived.
-            kind: of the resource.
-            seed: of its specs.
-            wanted: fields that are to take part, the last one above all.
+            wanted: Fields to cover. The last one has priority.
         """
-        life, editor = Life(world, kind), Editor(kind, random.Random(seed))  # noqa: S311  # no secret
+        life, editor = Life(world, kind), Editor(kind, random.Random(seed))  # noqa: S311  # not for cryptography
         try:
             first = editor.first(wanted)
             second = editor.second(first, wanted)
@@ -75,10 +72,10 @@ class Record:
 
 
 class Life:
-    """One resource of a kind.
+    """The lifecycle of one resource.
 
     Attributes:
-        story: its specs so far, each with the statements that followed.
+        history: The specs so far, each followed by the statements that it caused.
     """
 
     def __init__(self, world: World, kind: Kind) -> None:
@@ -88,21 +85,21 @@ class Life:
         self._looks = 0
 
     async def run(self, first: Tree, second: Tree, last: Tree) -> set[tuple[str, str]]:
-        """Live, and tell what has happened to which field.
+        """Run the lifecycle and return the pairs of action and field that it covered.
 
         Args:
-            first: the spec that it is created with.
-            second: the one that it is changed to.
-            last: the same with fewer fields.
+            first: The spec to create the object with.
+            second: The spec to update it to.
+            last: The second spec with fewer fields.
 
         Raises:
-            Refused: it ends early.
-            AssertionError: a property doesn't hold.
+            ExpectedRejection: The lifecycle ended early for a known reason.
+            AssertionError: A property is violated.
         """
         self._world.reset()
         born = await self._bring_about(first)
         assert self._world.written or not born, "nothing was sent"
-        # What isn't read is equal to anything.
+        # A field that is never read would compare equal to any value.
         unread = {f"{self._kind.name}.{name}" for each in born.values() for name in first if each.get(name) is UNKNOWN}
         assert unread <= surroundings.UNTOLD, f"never compared: {unread - surroundings.UNTOLD}"
         full = await self._bring_about(second) if second != first else born
@@ -118,7 +115,7 @@ class Life:
         }
 
     async def _bring_about(self, tree: Tree) -> Seen:
-        """One pass makes the object as a spec says, and the next finds nothing to do."""
+        """Assert that one reconcile applies the spec and that the next one changes nothing."""
         self.story.append(f"spec: {tree}")
         await self._apply(tree)
         await self._rest(tree)
@@ -128,13 +125,14 @@ class Life:
         return await self._seen()
 
     async def _reduce(self, tree: Tree, before: Seen) -> Seen:
-        """Fields that leave a spec keep their values if they have no reset form; then they are anybody's to set."""
+        """Assert that removed fields without a reset form keep their values, and that removed fields become unmanaged."""
         accounts = self._world.accounts
         full = accounts.saved()
         seen = await self._bring_about(tree)
         kept = [each for each in self._observed if self._is_kept(each, tree)]
         self._require_same(kept, seen, before, "before its removal")
-        # A property that several fields make up stays managed with any of them: to set another again would be drift.
+        # A property derived from several fields stays managed while any of them is set. Restoring another would be
+        # drift.
         spec = self._kind.spec.model_validate(tree)
         joint = [each.name for each in self._observed if each.property.derived and each.value(spec) is not None]
         if any(seen[target][name] != before[target][name] for target, name in product(seen, joint)):
@@ -147,7 +145,7 @@ class Life:
         return seen
 
     async def _delete(self, tree: Tree, targets: list[Target]) -> None:
-        """Nothing stays of what the resource has ever stood for."""
+        """Delete the resource and assert that nothing it ever managed remains."""
         world, filling = self._world, self._kind.filling
         self.story.append("deleted")
         await self._apply(tree, deletionTimestamp="2026-11-30T13:00:00Z")
@@ -162,7 +160,9 @@ class Life:
                     assert filling.free(seen.row, OURS), f"{target} hasn't returned"
 
     async def _compare_with_new(self, tree: Tree, seen: Seen) -> None:
-        """ALTERs and reset forms lead where CREATE does: the one judge of them that isn't our own comparison."""
+        """Assert that ALTERs and resets produce the same object as CREATE. This check is independent of Freehold's
+        diff.
+        """
         self._world.reset()
         self.story.append("made anew")
         await self._apply(tree)
@@ -185,7 +185,7 @@ class Life:
         assert not trouble, trouble
 
     async def _rest(self, tree: Tree, *, deep: bool = True) -> None:
-        """A pass finds all well, and only reads."""
+        """Assert that a reconcile only reads and reports no problem."""
         self._looks += deep
         trouble, written = await self._pass(tree, annotations={RECONCILE_NOW: str(self._looks)})
         assert not written, f"sent at rest: {written}"
@@ -201,7 +201,7 @@ class Life:
     async def _seen(self) -> Seen:
         found, claimed = {}, self._world.claimed(self._kind)
         assert claimed, "nothing is claimed"
-        # A grant on all objects of a type is seen in those on each of them.
+        # A grant on ALL objects of a type is visible only as grants on the individual objects.
         for target in (each for each in claimed if not (each.binding and bulk.parse_bulk_grant(each.binding))):
             seen = await self._world.look(self._kind, target)
             assert seen, f"{target} isn't there"

@@ -1,4 +1,4 @@
-"""Resources that a spec refers to: made up where nobody has declared them."""
+"""Generates the resources that a random spec references."""
 
 from __future__ import annotations
 
@@ -25,31 +25,31 @@ NAMESPACE = "default"
 
 @cache
 def _made_up(kind: str, key: str) -> Draft:
-    rng = random.Random(key)  # noqa: S311  # to be repeated, not a secret
+    rng = random.Random(key)  # noqa: S311  # not for cryptography
     return Maker(KINDS[kind], rng, f"{MARK}R{zlib.crc32(key.encode()):08X}N").spec()
 
 
 class Resources:
-    """What each reference points at: one resource of its kind, always the same for the same name.
+    """Resolves each reference to a generated resource. The same name always yields the same resource.
 
     Attributes:
-        texts: the hostile text for each tame one in those that were asked for.
+        strings: The hostile string for each placeholder in the resources resolved so far.
     """
 
     def __init__(self) -> None:
         self.texts: dict[str, str] = {}
 
     def draft(self, asked: ResourceRef) -> Draft:
-        """A resource."""
+        """Return the generated resource for a reference."""
         found = _made_up(asked.kind, f"{asked.kind}/{asked.namespace}/{asked.name}")
         self.texts |= found.texts
         return found
 
     def resolved(self, spec: SnowflakeSpec, *, hostile: bool) -> SnowflakeSpec:
-        """A spec with names beside its references, and values of Secrets, which are as hostile as the Secrets' names.
+        """Return the spec with its references and Secrets resolved. A Secret's value is its name, which may be hostile.
 
         Raises:
-            InvalidName: two references contradict one another.
+            InvalidName: Two references conflict.
         """
         asked = find_references(spec, NAMESPACE)
         named = with_resolved_names(
@@ -58,10 +58,10 @@ class Resources:
         return _with_values(named)
 
     def targets(self, kind: Kind, spec: SnowflakeSpec, *, hostile: bool) -> tuple[Target, ...]:
-        """What a spec stands for.
+        """Return the objects or bindings that a spec manages.
 
         Raises:
-            InvalidName: two references contradict one another.
+            InvalidName: Two references conflict.
         """
         return tuple(
             kind.target_for(each) for each in self._answer(kind.resolve_names(spec, NAMESPACE, KINDS), hostile)
@@ -74,7 +74,7 @@ class Resources:
 def answered(
     computation: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], SnowflakeSpec]
 ) -> T:
-    """What comes of a computation that asks for the specs of other resources."""
+    """Run a generator that requests the specs of other resources, and return its result."""
     try:
         asked = next(computation)
         while True:
@@ -85,7 +85,7 @@ def answered(
 
 
 def _with_values(model: M) -> M:
-    """A spec, or a model in it, with values in place of its references to Secrets."""
+    """Return a copy of a spec or nested model with Secret references replaced by values."""
     found: dict[str, Model] = {}
     for name, each in model:
         if isinstance(each, SecretKeyReference):

@@ -1,5 +1,4 @@
-"""Whether Snowflake reads a statement as it was meant: as one statement, whose names and texts are those of the spec,
-whatever stands in them."""
+"""Checks that a statement parses as intended: as a single statement with exactly the names and strings of the spec."""
 
 from __future__ import annotations
 
@@ -27,16 +26,16 @@ _OF_OTHERS = {
     11202: "SQL that people wrote has a subquery",
     2023: "SQL that people wrote has another type",
 }
-"""Refusals of what isn't ours to know, by number."""
+"""Error numbers that do not indicate a defect in Freehold, with the reason."""
 _OF_PEOPLE = ("Invalid expression [", "Invalid WHEN condition [", "Invalid collation specification")
-"""Likewise of SQL that people wrote, by words."""
+"""Message fragments of errors caused by user-written SQL."""
 _TEXTS = frozenset({TokenKind.QUOTED, TokenKind.STRING})
 _TAME = re.compile(rf"{MARK}(?:A|R[0-9A-F]{{8}}N)\d{{4}}Z+", re.IGNORECASE)
 _tame_tokens = lru_cache(maxsize=256)(tokenize)
 
 
 def _named(text: str) -> str:
-    """The stored name that a text is when it is read as a name in SQL: bare ones are folded, quoted ones are not."""
+    """Parse a string as an SQL identifier. Unquoted identifiers are converted to uppercase."""
     try:
         return split(text)[0]
     except InvalidName:
@@ -45,25 +44,25 @@ def _named(text: str) -> str:
 
 _FORMS: tuple[Callable[[str], str], ...] = (
     str,
-    str.upper,  # a name to log in with
-    lambda text: text.replace('"', '""'),  # a name in a text that is read as SQL again
-    lambda text: text.replace("\\", "_"),  # a pattern of SHOW ... LIKE
-    _named,  # a name as people write it in SQL
-    lambda text: _named(text).replace('"', '""'),  # such a name in such a text
-    decode_escapes,  # an option of a file format, which may be an escape sequence
+    str.upper,  # a login name
+    lambda text: text.replace('"', '""'),  # a name inside a string that is parsed as SQL again
+    lambda text: text.replace("\\", "_"),  # a SHOW ... LIKE pattern
+    _named,  # a user-written SQL identifier
+    lambda text: _named(text).replace('"', '""'),  # such an identifier inside such a string
+    decode_escapes,  # a file format option, which may be an escape sequence
 )
-"""What a text may stand as in a string or a quoted name. What is compared without case is written in lower case."""
+"""Forms that a string may take in a literal or quoted name. Case-insensitive values also appear in lowercase."""
 
 
 class Misread(AssertionError):
-    """A statement isn't read as it was meant."""
+    """A statement does not parse as intended."""
 
 
 def check(statement: Sql) -> None:
-    """Whether a statement is one that the endpoint understands.
+    """Assert that the emulator can parse a statement.
 
     Raises:
-        Misread: it isn't.
+        MisparsedError: Parsing failed for a reason other than the ignored ones.
     """
     try:
         parse(statement.text, TYPES)
@@ -74,15 +73,13 @@ def check(statement: Sql) -> None:
 
 
 def compare(tame: Sql, hostile: Sql, texts: Mapping[str, str]) -> None:
-    """Whether a statement with hostile texts says the same as one with tame texts in their places.
+    """Assert that a statement with hostile strings has the same tokens as its version with placeholders.
 
     Args:
-        tame: the one.
-        hostile: the other.
-        texts: the hostile text for each tame one.
+        strings: The hostile string for each placeholder.
 
     Raises:
-        Misread: it doesn't.
+        MisparsedError: The statements differ in anything other than these strings.
     """
     check(hostile)
     meant, read = _tame_tokens(tame.text), tokenize(hostile.text)
@@ -90,7 +87,7 @@ def compare(tame: Sql, hostile: Sql, texts: Mapping[str, str]) -> None:
         raise Misread(f"it has other parts than {tame.text!r}\n{hostile.text!r}")
     pairs = zip(meant, read, strict=True)
     unlike = [(one, other) for one, other in pairs if one.value != other.value or MARK in one.value]
-    # Lists may be sorted.
+    # Ignore the order, because lists may be sorted.
     left = Counter((each.kind, each.value) for _, each in unlike)
     for each, _ in unlike:
         found = next((value for value in _replaced(each, texts) if left[each.kind, value]), None)
@@ -100,7 +97,7 @@ def compare(tame: Sql, hostile: Sql, texts: Mapping[str, str]) -> None:
 
 
 def _replaced(token: Token, texts: Mapping[str, str]) -> Iterator[str]:
-    """What a token may be with hostile texts in it."""
+    """Yield the possible values of a token after its placeholders are replaced by hostile strings."""
     value = token.value
     if token.kind in _TEXTS and (marks := _TAME.findall(value)):
         held = [(each.upper(), texts[each.upper()]) for each in marks]

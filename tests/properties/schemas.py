@@ -1,4 +1,4 @@
-"""What may stand in each place of a spec: the CRD's schema and CEL rules, and the checks of the declaration."""
+"""Constraints on each field of a spec: the CRD's schema, its CEL rules and the checks in the kind's declaration."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ _ENVIRONMENT = cel.NewEnv(variables={"self": cel.Type.DYN, "oldSelf": cel.Type.D
 _FIELD = re.compile(r"\bself\.(\w+)")
 _REFUSAL = re.compile(r"!has\(self\.(\w+)\)")
 COMMON = frozenset(info.alias or name for name, info in SnowflakeSpec.model_fields.items())
-"""Fields that say nothing of an object."""
+"""Fields shared by all kinds, which do not describe the Snowflake object."""
 
 
 @dataclass(frozen=True)
 class Law:
-    """A CEL rule of an object.
+    """A CEL validation rule on an object.
 
     Attributes:
-        text: the expression.
-        fields: of the object that it looks at.
+        text: The CEL expression.
+        fields: Names of the fields that the rule reads.
     """
 
     text: str
@@ -39,11 +39,11 @@ class Law:
 
     @property
     def of_changes(self) -> bool:
-        """Whether it speaks of an earlier value."""
+        """True for a transition rule, which reads `oldSelf`."""
         return "oldSelf" in self.text
 
     def holds(self, value: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> bool:
-        """Whether it lets an object pass, or a change of it; as for the API server, what can't be told doesn't pass."""
+        """Return True if the rule allows a value or change. As in the API server, an evaluation error fails the rule."""
         if self.of_changes and before is None:
             return True
         bindings = {"self": self._seen(value), "oldSelf": self._seen(before or {})}
@@ -55,17 +55,16 @@ class Law:
 
 @dataclass(frozen=True)
 class Node:
-    """A place of a spec.
+    """One node of a spec's schema.
 
     Attributes:
-        path: its field names with dots between, items of a list not counted.
-        schema: of its value.
-        check: of the declaration, for a text with a grammar of its own.
-        fields: of an object.
-        item: of a list.
-        laws: of an object.
-        plain: whether its texts never stand in a statement, such as the names of resources.
-        referring: what is declared of the reference that stands here, or may stand instead of what does.
+        path: Dotted field path, without list indexes.
+        check: Validator from the declaration, for a string with its own syntax.
+        fields: Child nodes of an object.
+        item: Item node of a list.
+        rules: CEL rules of an object.
+        not_in_sql: True if the strings never appear in a statement, such as resource names.
+        reference_property: The property of the reference that is here or that can replace this field.
     """
 
     path: str
@@ -79,7 +78,7 @@ class Node:
 
     @cached_property
     def laws_of(self) -> Mapping[str, tuple[Law, ...]]:
-        """The laws that look at a field."""
+        """The rules that read each field."""
         return {name: tuple(law for law in self.laws if name in law.fields) for name in self.fields}
 
     @property
@@ -89,7 +88,7 @@ class Node:
 
 @cache
 def spec_node(name: str) -> Node:
-    """The spec of a kind, but for what it has in common with all."""
+    """Return the schema of a kind's spec without the common fields."""
     kind = KINDS[name]
     (version,) = build_crd(kind.resource)["spec"]["versions"]
     return _node("", version["schema"]["openAPIV3Schema"]["properties"]["spec"], kind.spec, None)

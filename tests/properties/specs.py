@@ -1,6 +1,7 @@
-"""Specs at random that the API server and admission let pass, derived from the declaration of their kind.
+"""Generates random specs that the API server and admission accept, based on the kind's declaration.
 
-Each free text is drawn twice: a tame one, by which it is found again in a statement, and a hostile one in its place.
+Each free-form string has two versions: a benign placeholder that can be located in a statement, and a hostile string
+that replaces it.
 """
 
 from __future__ import annotations
@@ -27,9 +28,9 @@ from tests.properties.schemas import Law, Node, spec_node
 from tests.properties.texts import LONGEST_NAME, hostile
 
 MARK = "QX"
-"""What every tame text begins with."""
+"""Prefix of every placeholder."""
 OWN = f"{MARK}A"
-"""Likewise those of a spec itself, unlike those of what it refers to."""
+"""Prefix of the placeholders of the spec itself, as opposed to those of referenced resources."""
 NAME = r"^[^\x00]+$"
 _PARTS: Mapping[object, int] = {split_in_database: 2, split_in_schema: 3}
 _PART = Node("", {"pattern": NAME, "minLength": 1})
@@ -40,17 +41,16 @@ _FAULTY = re.compile(r"spec\.(\w+)")
 
 
 class NoSuch(Exception):
-    """Nothing was found that fits into a place."""
+    """No valid value was found."""
 
 
 @dataclass(frozen=True)
 class Draft:
-    """A spec with tame and with hostile texts.
+    """A spec in a benign and a hostile version.
 
     Attributes:
-        kind: its kind.
-        tree: the spec as a manifest has it, with tame texts.
-        texts: the hostile text for each tame one.
+        tree: The spec in manifest form, with placeholders.
+        strings: The hostile string for each placeholder.
     """
 
     kind: Kind
@@ -80,18 +80,16 @@ _corpus = cache(Corpus)
 
 @cache
 def mutable(kind: str) -> tuple[str, ...]:
-    """Fields that may change while the object stays what it is."""
+    """Return the fields that can change without changing the object's identity."""
     fixed = {each.name for each in spec_fields(KINDS[kind].spec) if each.property.change is Change.IDENTITY}
     return tuple(name for name in spec_node(kind).fields if name not in fixed)
 
 
 class Maker:
-    """Makes specs of one kind.
+    """Generates specs of one kind.
 
     Args:
-        kind: the kind.
-        rng: chooses.
-        mark: what its tame texts begin with.
+        prefix: Prefix of the generated placeholders.
     """
 
     def __init__(self, kind: Kind, rng: random.Random, mark: str = OWN) -> None:
@@ -102,10 +100,10 @@ class Maker:
         self._names: list[str] = []
 
     def spec(self) -> Draft:
-        """A spec.
+        """Generate a valid spec.
 
         Raises:
-            NoSuch: none was found.
+            GenerationFailed: No valid spec was found.
         """
         for _ in range(_ATTEMPTS):
             try:
@@ -117,10 +115,10 @@ class Maker:
         raise NoSuch(self._kind.name)
 
     def changed(self, draft: Draft) -> Draft:
-        """The same object with other values in some of its fields.
+        """Generate a spec for the same object with new values in some fields.
 
         Raises:
-            NoSuch: none was found.
+            GenerationFailed: No valid spec was found.
         """
         for _ in range(_ATTEMPTS):
             tree = dict(draft.tree)
@@ -132,10 +130,10 @@ class Maker:
         raise NoSuch(self._kind.name)
 
     def redrawn(self, *drafts: Draft) -> tuple[Draft, ...]:
-        """The same specs with other hostile texts, which costs far less than finding specs.
+        """Return the same specs with new hostile strings. This is much cheaper than generating new specs.
 
         Raises:
-            NoSuch: with those that were drawn they aren't valid.
+            GenerationFailed: The new strings make a spec invalid.
         """
         written = repr([each.tree for each in drafts])
         texts: dict[str, str] = {}
@@ -148,7 +146,7 @@ class Maker:
         raise NoSuch(self._kind.name)
 
     def _sound(self, tree: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> Draft | None:
-        """A draft in which nobody finds a fault, made of a tree by leaving out what is faulty."""
+        """Remove or change invalid fields until the spec passes validation. Return None if that fails."""
         tree = dict(tree)
         for _ in range(_ATTEMPTS):
             draft = Draft(self._kind, tree, dict(self._texts))
@@ -190,7 +188,7 @@ class Maker:
         raise NoSuch(node.path)
 
     def _change(self, node: Node, state: dict[str, Any], name: str, before: Mapping[str, Any] | None) -> None:
-        """Give a field another value, or none, unless that breaks more laws than it keeps."""
+        """Change or remove a field, unless that increases the number of violated rules."""
         if name not in node.fields:
             return
         laws = node.laws_of[name]
@@ -208,7 +206,7 @@ class Maker:
             state.clear()
             state.update(had)
 
-    # --- values
+    # --- Values ---
 
     def _value(self, node: Node) -> Any:
         schema, rng = node.schema, self._rng
@@ -248,7 +246,7 @@ class Maker:
         if node.plain:
             return self._rng.choice(_RESOURCES)
         if node.check in _PARTS:
-            # In one database, as much of what a spec names has to be.
+            # Use one database for all names, because many specs require that.
             parts = [self._text(_PART) for _ in range(_PARTS[node.check])]
             return qualified((self._names[0], *parts[1:]))
         if node.check or node.schema.get("pattern", NAME) != NAME:
@@ -267,7 +265,9 @@ class Maker:
         return tame
 
     def _unlike(self, tame: str, others: Collection[str]) -> str:
-        """A hostile text that is none of the others, as its tame one is: else a change would be none."""
+        """Draw a hostile string that differs from the others. Placeholders are distinct, so a duplicate would hide a
+        change.
+        """
         drawn = (hostile(self._rng, **self._bounds[tame]) for _ in range(_REPAIRS))
         found = next((each for each in drawn if each not in others), None)
         if found is None:

@@ -1,4 +1,4 @@
-"""What is there before a life begins: the samples that others refer to, each with a twin of a hostile name."""
+"""Objects that exist before a lifecycle starts: each referenced sample and a twin of it with a hostile name."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.properties.parents import answered
 from tests.properties.schemas import COMMON, Node, spec_node
 
 Tree = Mapping[str, Any]
-"""A spec as a manifest has it."""
+"""A spec in manifest form."""
 
 _DATA = yaml.load(Path(__file__).with_suffix(".yaml").read_text(), yaml.CSafeLoader)
 _TWIN = ' it\'s "a.b", $$; -- \\ é'
@@ -36,20 +36,20 @@ SECRETS = {
 
 
 def sample(kind: str) -> dict[str, Any]:
-    """What the sample of a kind says of its object."""
+    """Return the spec of a kind's sample without the common fields."""
     return {name: value for name, value in samples.sample(kind)["spec"].items() if name not in COMMON}
 
 
 @cache
 def declared(kind: str) -> Mapping[str, Tree]:
-    """The resources of a kind that may be referred to, by name; the sample is the first."""
+    """Return the resources of a kind that specs can reference, by name. The sample comes first."""
     spec = sample(kind)
     twin = _patched(spec, {"name": spec["name"] + _TWIN, **_DATA["twins"].get(kind, {})})
     return {samples.sample(kind)["metadata"]["name"]: spec, "twin": twin}
 
 
 def beginnings(kind: str, wanted: Sequence[str]) -> list[Tree]:
-    """The specs that are edited into first ones: those with the last of the wanted fields, if any has it."""
+    """Return the base specs for an initial spec, preferring those that have the last wanted field."""
     found = [_patched(sample(kind), each) for each in _DATA["beginnings"].get(kind, [{}])]
     return [each for each in found if each.keys() & {wanted[-1], f"{wanted[-1]}Ref"}] or found
 
@@ -59,10 +59,10 @@ def _patched(tree: Tree, patch: Tree) -> Tree:
 
 
 def names(kind: Kind, spec: SnowflakeSpec) -> Sequence[object]:
-    """What a spec stands for.
+    """Return the names of the objects or bindings that a spec manages.
 
     Raises:
-        InvalidName: there can't be such a thing.
+        InvalidName: The spec results in an invalid name.
     """
     return answered(kind.resolve_names(spec, "", KINDS), lambda asked: _spec(asked.kind, asked.name))
 
@@ -73,26 +73,26 @@ def _spec(kind: str, name: str) -> SnowflakeSpec:
 
 
 def resolved(kind: Kind, spec: SnowflakeSpec) -> SnowflakeSpec:
-    """A spec with names in place of its references."""
+    """Return the spec with its references replaced by names."""
     named = with_resolved_names(spec, {each.field: parts(each.kind, each.name) for each in find_references(spec, "")})
     return named.model_copy(update={each.attribute: None for each in kind.fields if each.property.reference})
 
 
 @cache
 def securables() -> Sequence[tuple[str, tuple[str, ...]]]:
-    """Type and stored name of each object that is declared."""
+    """Return the type and name parts of each declared object."""
     kinds = (KINDS[each] for each in referred_kinds())
     return [(kind.securable or kind.object_type, parts(kind.name, it)) for kind in kinds for it in declared(kind.name)]
 
 
 @cache
 def parts(kind: str, name: str) -> tuple[str, ...]:
-    """The stored name of what one of these stands for, outermost part first."""
+    """Return the name parts of a declared resource's object, outermost first."""
     return (*samples.container(KINDS[kind]), declared(kind)[name]["name"])
 
 
 def referred_kinds() -> list[str]:
-    """The kinds that any spec may refer to."""
+    """Return the kinds that any spec can reference."""
     return sorted({found for kind in KINDS for found in _referred(spec_node(kind))})
 
 
@@ -105,21 +105,21 @@ def _referred(node: Node) -> Iterator[str]:
 
 @cache
 def values(kind: str, path: str) -> Sequence[Any] | None:
-    """What fits into a place; None where all does that its declaration lets pass."""
+    """Return the usable values for a field, or None if every valid value is usable."""
     return next((found for end, found in _DATA["values"].items() if f".{kind}.{path}".endswith(f".{end}")), None)
 
 
 def remedy(trouble: str) -> str | None:
-    """The statement of somebody else that an object waits for."""
+    """Return the statement that another user must run to resolve a problem, or None."""
     return next((statement for words, statement in _DATA["remedies"].items() if words in trouble), None)
 
 
 def may_differ(difference: str) -> bool:
-    """Whether it is right that an object with a past differs so from a new one."""
+    """Return True if an altered object is expected to differ from a new one in this way."""
     return any(re.search(each, difference) for each in _DATA["differences"])
 
 
 def excuse(refusal: str) -> str | None:
-    """Why it is right that a valid spec was refused so; None where it isn't."""
+    """Return the known reason why a valid spec was rejected, or None if the rejection is unexpected."""
     known: Mapping[str, list[str]] = _DATA["refusals"]
     return next((why for why, those in known.items() for each in those if re.search(each, refusal, re.DOTALL)), None)

@@ -1,4 +1,4 @@
-"""FieldExports that share a ConfigMap or Secret come, follow hostile values and go, in any order."""
+"""Creates, updates with hostile values and deletes FieldExports that share a ConfigMap or Secret, in random order."""
 
 from __future__ import annotations
 
@@ -27,7 +27,9 @@ READY = {
 
 
 class Applying(Api):
-    """Server-side apply of `data`. It refuses no conflict, so that the reconciler alone spares the keys of others."""
+    """Server-side apply for `data`. It reports no conflicts, so only the reconciler protects the keys of other
+    managers.
+    """
 
     async def apply(
         self, path: ResourceType, name: str, namespace: str | None, body: Mapping[str, Any], **options: Any
@@ -44,7 +46,7 @@ class Applying(Api):
 
 
 def _offer(kube: Api, name: str, rng: random.Random) -> str:
-    """Give a source a new value; returns the text that stands for it."""
+    """Give a source resource a new value and return the string that should be exported."""
     text = texts.hostile(rng)
     nested = f'{{"a":[{json.dumps(text, ensure_ascii=False)}],"b":1}}'
     choices: list[tuple[object, str]] = [(text, text), ("", ""), (False, "false"), ({"b": 1, "a": [text]}, nested)]
@@ -56,10 +58,8 @@ def _offer(kube: Api, name: str, rng: random.Random) -> str:
 
 @pytest.mark.parametrize("kind", TARGETS)
 @pytest.mark.parametrize("foreign", [{}, {"a": "dGhlaXJz"}], ids=["made for them", "with another's key"])
-async def test_the_target_holds_exactly_what_is_exported_and_what_others_set(
-    kind: str, foreign: dict[str, str]
-) -> None:
-    rng = random.Random(f"{kind}{foreign}")  # noqa: S311  # to be repeated, not a secret
+async def test_target_contains_exactly_exported_and_foreign_keys(kind: str, foreign: dict[str, str]) -> None:
+    rng = random.Random(f"{kind}{foreign}")  # noqa: S311  # not for cryptography
     kube = Applying(Fuse(0, done=False))
     reconcile = FieldExportReconciler(
         replace(services(kube, MemorySnowflake(kube.fuse), lambda: 0.0, []), field_exports=True)

@@ -1,4 +1,4 @@
-"""Lives in which changes stand in each other's way, and which chance seldom finds."""
+"""Fixed lifecycles with interacting changes that random generation rarely produces."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ CHANGES = [
 
 
 @pytest.mark.parametrize(("kind", "before", "after"), CHANGES, ids=str)
-async def test_one_spec_leads_to_the_other(world: World, kind: str, before: Tree, after: Tree) -> None:
+async def test_update_from_one_spec_to_another_converges(world: World, kind: str, before: Tree, after: Tree) -> None:
     first, second = {**BASES[kind], **before}, {**BASES[kind], **after}
     await Life(world, KINDS[kind]).run(first, second, second)
 
@@ -90,21 +90,21 @@ async def _applied(world: World, kind: str, fields: Tree) -> str:
     return await world.apply(Key(kind, NAMESPACE, "x"), {**BASES[kind], **fields})
 
 
-async def test_a_warehouse_that_keeps_its_type_is_not_suspended(world: World) -> None:
+async def test_warehouse_is_not_suspended_if_type_is_unchanged(world: World) -> None:
     world.reset()
     assert not await _applied(world, "Warehouse", {"warehouseType": "STANDARD"})
     assert not await _applied(world, "Warehouse", {})
     assert world.written[1:] == ["""ALTER WAREHOUSE "X" SET WAREHOUSE_TYPE = 'STANDARD'"""]
 
 
-async def test_one_refused_redefinition_is_told_and_keeps_no_other_from_being_sent(world: World) -> None:
+async def test_rejected_redefinition_is_reported_and_does_not_block_later_ones(world: World) -> None:
     world.reset()
     assert not await _applied(world, "FunctionSQL", {"volatility": "IMMUTABLE", "returnsNotNull": True})
     assert "with another VOLATILITY" in await _applied(world, "FunctionSQL", {})
     assert not await _applied(world, "FunctionSQL", {"volatility": "IMMUTABLE", "body": "2"})
 
 
-async def test_a_name_behind_a_reference_is_checked_like_one_that_is_written_out(world: World) -> None:
+async def test_referenced_name_is_validated_like_literal_name(world: World) -> None:
     world.reset()
     assert not await world.apply(Key("User", NAMESPACE, "u"), {"name": "A, B"})
     trouble = await _applied(world, "ResourceMonitor", {"notifyUserRefs": [{"name": "u"}]})
@@ -139,7 +139,7 @@ BIRTHS = [
 
 
 @pytest.mark.parametrize(("name", "fields", "count"), BIRTHS, ids=str)
-async def test_the_plan_of_a_new_object_is_what_is_sent(world: World, name: str, fields: Tree, count: int) -> None:
+async def test_plan_of_new_object_matches_sent_statements(world: World, name: str, fields: Tree, count: int) -> None:
     kind, tree = KINDS[name], {**BASES.get(name, {}), **fields}
     world.reset()
     world.accounts.run("ALTER TASK SALES.RAW.NIGHTLY_LOAD SUSPEND")
@@ -150,7 +150,7 @@ async def test_the_plan_of_a_new_object_is_what_is_sent(world: World, name: str,
     assert len(plan) == count
 
 
-async def test_a_tag_waits_for_the_resource_that_it_refers_to_and_names_its_overload(world: World) -> None:
+async def test_tag_association_waits_for_referenced_function_and_uses_its_signature(world: World) -> None:
     world.reset()
     fields = {"objectType": "FUNCTION", "objectRef": {"kind": "FunctionSQL", "name": "x"}}
     assert "FunctionSQL n/x in spec.objectRef" in await _applied(world, "TagAssociation", fields)
@@ -159,14 +159,14 @@ async def test_a_tag_waits_for_the_resource_that_it_refers_to_and_names_its_over
     assert world.written[-1].startswith('ALTER FUNCTION "SALES"."RAW"."X"(NUMBER) SET TAG')
 
 
-async def test_a_tag_refers_to_no_resource_of_another_type(world: World) -> None:
+async def test_tag_association_rejects_reference_of_other_type(world: World) -> None:
     world.reset()
     fields = {"objectType": "USER", "objectRef": {"kind": "Warehouse", "name": "twin"}}
     assert "set objectType to WAREHOUSE" in await _applied(world, "TagAssociation", fields)
     assert not world.written
 
 
-async def test_public_is_not_assigned_by_way_of_a_reference(world: World) -> None:
+async def test_public_role_cannot_be_assigned_through_reference(world: World) -> None:
     world.reset()
     await world.apply(
         Key("AccountRole", NAMESPACE, "p"), {"name": "PUBLIC", "managementPolicies": {"observeOnly": True}}

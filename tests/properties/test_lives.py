@@ -1,4 +1,4 @@
-"""Resources of every kind live whole lives, until each field was set, changed and removed in one."""
+"""Runs random lifecycles of every kind until each field has been set, changed and removed."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ FEWEST_WHOLE, MOST_BEGUN = 2, 100
 
 
 def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
-    """What must happen to which field."""
+    """Yield the pairs of action and field that the lifecycles must cover."""
     root = spec_node(kind.name)
     altered = {
         each.name: each.property
@@ -44,12 +44,12 @@ def _goals(kind: Kind) -> Iterator[tuple[str, str]]:
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-async def test_every_field_is_set_changed_and_removed_in_a_whole_life(world: World, kind: Kind) -> None:
+async def test_lifecycles_set_change_and_remove_every_field(world: World, kind: Kind) -> None:
     record, goals = Record(), set(_goals(kind))
-    rng = random.Random(kind.name)  # noqa: S311  # to be repeated, not a secret
+    rng = random.Random(kind.name)  # noqa: S311  # not for cryptography
     for number in range(MOST_BEGUN):
         left = sorted({name for _, name in (goals - record.fields or goals)})
-        # Now and then one alone, since fields may stand in each other's way.
+        # Sometimes request a single field, because fields can conflict with each other.
         wanted = rng.sample(left, 1 if number % 3 == 2 else len(left))
         await record.live(world, kind, f"{kind.name}/{number}", wanted)
         assert not record.failures, record.failures[0]
@@ -67,7 +67,7 @@ async def test_every_field_is_set_changed_and_removed_in_a_whole_life(world: Wor
         pytest.param({"reset": UNSET}, "autoSuspend is 0, in a new object 600", id="a reset to something else"),
     ],
 )
-async def test_a_mistake_in_a_declaration_is_found(
+async def test_mistake_in_kind_declaration_is_detected(
     world: World, monkeypatch: pytest.MonkeyPatch, mistake: dict[str, Any], found: str
 ) -> None:
     kind, record = KINDS["Warehouse"], Record()

@@ -1,4 +1,4 @@
-"""A grant on what `objectRef` points at is the grant on that object's name, and is allowed no more than that."""
+"""Tests that a grant through `objectRef` is equivalent to a grant by name and has the same restrictions."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def _grants(**other: str) -> list[tuple[str, Tree]]:
 
 
 @pytest.mark.parametrize(("kind", "spec"), _grants())
-async def test_the_object_of_the_resource_is_granted_on(world: World, kind: str, spec: Tree) -> None:
+async def test_grant_targets_object_of_referenced_resource(world: World, kind: str, spec: Tree) -> None:
     world.reset()
     assert not await world.apply(Key(kind, NAMESPACE, "x"), spec)
     on = 'DATABASE "SALES"' if "onAccountObject" in spec else ORDERS
@@ -37,7 +37,7 @@ async def test_the_object_of_the_resource_is_granted_on(world: World, kind: str,
 
 
 @pytest.mark.parametrize(("kind", "spec"), _grants())
-async def test_allow_lists_hold_through_the_reference(world: World, kind: str, spec: Tree) -> None:
+async def test_allow_lists_apply_to_referenced_object(world: World, kind: str, spec: Tree) -> None:
     what = "Database" if "onAccountObject" in spec else "Schema"
     world.reset({f"allowed{what}s": ["OTHER"]})
     assert (await world.apply(Key(kind, NAMESPACE, "x"), spec)).startswith(f"{what}NotAllowed")
@@ -45,12 +45,12 @@ async def test_allow_lists_hold_through_the_reference(world: World, kind: str, s
 
 
 @pytest.mark.parametrize(("kind", "spec"), [*_grants(objectType="VIEW")[:-1], _grants(objectType="USER")[-1]])
-async def test_a_resource_of_another_type_is_refused(world: World, kind: str, spec: Tree) -> None:
+async def test_reference_to_other_object_type_is_rejected(world: World, kind: str, spec: Tree) -> None:
     world.reset()
     assert "set objectType to " in await world.apply(Key(kind, NAMESPACE, "x"), spec)
     assert not world.written
 
 
-def test_every_kind_of_object_but_shares_can_be_referred_to_by_its_own_type() -> None:
+def test_every_object_kind_except_share_can_be_referenced_by_its_type() -> None:
     objects = (each for each in KINDS.values() if not each.slots and each.name != "Share")
     assert {each.name: each.securable or each.object_type for each in objects} == TYPES

@@ -1,4 +1,4 @@
-"""The endpoint knows every type of object to come, and every privilege, that grants may name."""
+"""Tests that the emulator parses every object type and privilege that a future grant can name."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TO_COME = [
 
 
 @pytest.mark.parametrize("object_type", TO_COME, ids=lambda each: each.words)
-def test_what_may_be_granted_on_objects_to_come_is_read_by_the_endpoint(object_type: SecurableType) -> None:
+def test_emulator_parses_every_future_grant(object_type: SecurableType) -> None:
     for privilege in object_type.privileges or ("USAGE",):
         parse(f'GRANT {privilege} ON FUTURE {object_type.plural} IN DATABASE "D" TO ROLE "R"', TYPES)
     parse(f'GRANT CREATE {object_type.keyword} ON SCHEMA "D"."S" TO ROLE "R"', TYPES)

@@ -1,4 +1,4 @@
-"""Whatever a spec of any kind says within its schema and rules, Snowflake reads our statements as they are meant."""
+"""Tests that the statements for any valid spec of any kind parse as intended."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ def _drafts(kind: str) -> list[Draft]:
     drafts = []
     for number in range(PAIRS):
         with suppress(NoSuch):
-            drafts.append(Maker(KINDS[kind], random.Random(number)).spec())  # noqa: S311  # to be repeated, not a secret
+            drafts.append(Maker(KINDS[kind], random.Random(number)).spec())  # noqa: S311  # not for cryptography
     return drafts
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-def test_statements_of_any_valid_spec_hold_its_names_and_texts_and_nothing_else(kind: Kind) -> None:
+def test_hostile_strings_do_not_change_statement_structure(kind: Kind) -> None:
     tally = cases.Tally()
     for number in range(40 * PAIRS):
         if tally.pairs < PAIRS or tally.cases < PAIRS:
@@ -41,7 +41,7 @@ def test_statements_of_any_valid_spec_hold_its_names_and_texts_and_nothing_else(
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-def test_chance_sets_fields_of_every_kind(kind: Kind) -> None:
+def test_generator_sets_fields_of_every_kind(kind: Kind) -> None:
     drafts = _drafts(kind.name)
     assert drafts
     set_ = Counter(field for draft in drafts for field in draft.tree)
@@ -50,26 +50,26 @@ def test_chance_sets_fields_of_every_kind(kind: Kind) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-def test_a_nul_is_refused_in_every_name_and_text(kind: Kind) -> None:
+def test_nul_is_rejected_in_every_name_and_string(kind: Kind) -> None:
     for draft in _drafts(kind.name):
         for tame in (each for each in draft.texts if each in repr(draft.tree)):
             with suppress(ValidationError):
                 assert validate_spec(kind, Draft(kind, draft.tree, {tame: "a\0b"}).hostile), f"{tame} of {draft.tree}"
 
 
-def test_a_text_that_ends_its_quotes_is_found() -> None:
+def test_string_that_escapes_its_quotes_is_detected() -> None:
     tame = join((keywords("DROP ROLE"), identifier("QXA0000Z")))
     broken = keywords('DROP ROLE "x" CASCADE')
     with pytest.raises(reading.Misread):
         reading.compare(tame, broken, {"QXA0000Z": 'x" CASCADE'})
 
 
-def test_a_name_that_people_have_quoted_is_found_without_its_quotes() -> None:
+def test_user_quoted_name_matches_without_its_quotes() -> None:
     tame, hostile = (join((keywords("DROP WAREHOUSE"), identifier(name))) for name in ("QXA0000Z", 'a"b'))
     reading.compare(tame, hostile, {"QXA0000Z": '"a""b"'})
 
 
-def test_a_text_that_loses_a_character_is_found() -> None:
+def test_string_that_loses_a_character_is_detected() -> None:
     tame = join((keywords('COMMENT ON ROLE "R" IS'), literal("QXA0000Z")))
     lost = keywords(r"""COMMENT ON ROLE "R" IS 'a\'""" + "'")
     with pytest.raises(reading.Misread):

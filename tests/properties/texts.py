@@ -1,4 +1,4 @@
-"""Texts that somebody may write to break out of the place where they stand, and pieces of SQL that hold such texts."""
+"""Strings that try to escape their quoting, and SQL fragments that contain such strings."""
 
 from __future__ import annotations
 
@@ -20,14 +20,8 @@ _FRAGMENTS = (
 
 
 def hostile(rng: random.Random, *, longest: int = LONGEST_NAME, shortest: int = 1) -> str:
-    """A text of fragments that mean something to some reader.
-
-    Args:
-        rng: chooses.
-        longest: in characters.
-        shortest: likewise.
-    """
-    if rng.random() < 0.03:  # as long as it may be
+    """Return a string of fragments that are special to some parser. The length limits are in characters."""
+    if rng.random() < 0.03:  # maximum length
         return (rng.choice(_FRAGMENTS) * LONGEST_NAME)[: min(longest, LONGEST_NAME)].ljust(shortest, "x")
     text = "".join(rng.choices(_FRAGMENTS, k=rng.randint(1, 6)))
     return text[:longest].ljust(shortest, "x")
@@ -50,9 +44,9 @@ DATA_TYPES = (
     "BINARY(10)", "ARRAY", "OBJECT", "TIME(0)", "decimal(10,2)", " varchar ( 5 ) ", "double precision",
 )  # fmt: skip
 OTHERS = (
-    # names
+    # Names.
     "DB.S.N", '"d;b"."s.--"."n""\'"', "DB.R", '"d\'$$"."r\\"', "N", '"\u202e\U0001f600"."$$"."/*"',
-    # schedules, addresses, characters, documents
+    # Schedules, addresses, characters and JSON documents.
     "10 MINUTES", "1 HOUR", "30 SECONDS", "USING CRON 0 9-17/2 * JAN MON,5L Europe/Berlin", "192.0.2.0/24",
     "198.51.100.7", "|", "'", "\\", ",", '"', "\t", "NONE", '{"a": "it\'s; -- $$"}', "{}", "AUTO",
 )  # fmt: skip
@@ -68,16 +62,12 @@ _OF_SQL: Mapping[Callable[..., object], tuple[str, ...]] = {
 
 
 def written(check: Callable[[str], object]) -> tuple[str, ...]:
-    """Texts with a grammar of their own, some of which a check of a declaration lets pass.
-
-    Args:
-        check: the check.
-    """
+    """Return candidate strings for a field with this validator. The validator may reject some of them."""
     while isinstance(check, partial):
         check = check.func
     return _OF_SQL.get(check, OTHERS)
 
 
 def is_sql(check: Callable[[str], object]) -> bool:
-    """Whether a check is one of SQL or data types, which look at the structure alone."""
+    """Return True if the validator is for SQL or a data type. Such validators check only the structure."""
     return written(check) is not OTHERS

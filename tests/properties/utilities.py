@@ -1,4 +1,4 @@
-"""The properties of the kinds that stand for no object: a SQLStatement's life, and what a FieldExport may show."""
+"""Properties of the custom kinds: the lifecycle of a SQLStatement, and the values that a FieldExport can expose."""
 
 from __future__ import annotations
 
@@ -24,16 +24,14 @@ _BODIES = (
     "BEGIN BEGIN SELECT CASE WHEN TRUE THEN 'END;' END; END; /* END; */ SELECT 2; END",
 )  # fmt: skip
 _TELLING = 8
-"""Characters of a text that doesn't turn up elsewhere by chance."""
+"""Minimum length of a secret that is unlikely to appear elsewhere by chance."""
 
 
 async def live_statements(world: World, seed: str) -> None:
-    """Have a SQLStatement make tasks with hostile names and texts: each statement is sent as it was written, and once.
-
-    Raises:
-        AssertionError: a property doesn't hold.
+    """Run a SQLStatement that creates tasks with hostile strings, and assert that each statement is sent once,
+    unchanged.
     """
-    rng = random.Random(seed)  # noqa: S311  # to be repeated, not a secret
+    rng = random.Random(seed)  # noqa: S311  # not for cryptography
 
     def script(statements: Sequence[str]) -> str:
         return "".join(each + rng.choice(_SEPARATORS) for each in statements).removesuffix(";")
@@ -74,11 +72,7 @@ async def live_statements(world: World, seed: str) -> None:
 
 
 def check_exports(kind: Kind, resource: Object) -> None:
-    """No path of a resource's status that a FieldExport may put into a ConfigMap shows a secret of its spec.
-
-    Raises:
-        AssertionError: one does.
-    """
+    """Assert that no status path that a FieldExport can copy to a ConfigMap contains a secret from the spec."""
     given = [resource.spec.get(each.name) for each in kind.fields if each.property.secret]
     given += [value for data in surroundings.SECRETS.values() for value in data.values()]
     secrets = [each.strip() for each in given if isinstance(each, str) and len(each.strip()) >= _TELLING]

@@ -1,4 +1,4 @@
-"""The reconciler, the client layer and the endpoint's engine in one process, which can be set back at little cost."""
+"""The reconciler, the Snowflake client and the emulator's engine in one process, with a cheap reset."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ _BEGIN = 1_800_000_000
 
 
 class Accounts(InProcess):
-    """Our account and those of its partners."""
+    """Freehold's account and its peer accounts."""
 
     def __init__(self) -> None:
         ticks = (_BEGIN + number / 1000 for number in itertools.count())
@@ -55,11 +55,11 @@ class Accounts(InProcess):
         return wire
 
     def run(self, statement: str) -> None:
-        """Run a statement as somebody else, who has our role."""
+        """Execute a statement as another user with Freehold's role."""
         self._engine.run_as(statement, role=OURS)
 
     def saved(self) -> list[StateLine]:
-        """All that they hold now."""
+        """Return a snapshot of all accounts."""
         found = []
         for name, account in self._engine.accounts.items():
             catalog, ids = account.catalog, range(account.catalog.next_id)
@@ -68,7 +68,7 @@ class Accounts(InProcess):
         return found
 
     def restore(self, saved: list[StateLine]) -> None:
-        """Have them hold that again."""
+        """Restore all accounts from a snapshot."""
         self._engine.journal, self._engine.queries = Journal(), QueryHistory()
         for line in saved:
             catalog = self._engine.accounts[line.account].catalog = Catalog()
@@ -76,11 +76,10 @@ class Accounts(InProcess):
 
 
 class World:
-    """An API server in memory, accounts, and a controller between them.
+    """An in-memory API server, emulated accounts and a reconciler.
 
     Attributes:
-        accounts: Snowflake.
-        written: the statements since the last `reset` that don't only read.
+        written: Write statements sent since the last `reset`.
     """
 
     def __init__(self) -> None:
@@ -98,7 +97,7 @@ class World:
         self._kube.put(PROVIDER_CONFIG.path, "default", NAMESPACE, spec=spec, status={"account": ACCOUNT.model_dump()})
 
     async def furnish(self) -> None:
-        """Make the surroundings; they are what `reset` leads back to."""
+        """Create the prerequisite objects and save the state that `reset` restores."""
         for kind in surroundings.referred_kinds():
             for name in surroundings.declared(kind):
                 await self._provide(Key(kind, NAMESPACE, name))
@@ -122,13 +121,13 @@ class World:
             each.synced.set()
 
     def reset(self, provider: Tree | None = None) -> None:
-        """Begin anew, with a controller that knows nothing, and these further fields in the ProviderConfig."""
+        """Restore the saved state and start a new reconciler. `provider` has additional ProviderConfig fields."""
         objects, accounts = self._saved
         self._kube.objects, self._kube.writes, self.written = dict(objects), [], []
         self.accounts.restore(accounts)
         if provider:
             self._configure(provider)
-        # A second passes at each look at the clock, so that no budget is waited for.
+        # Each clock read advances one second, so the rate limiter never waits.
         clock = itertools.count(0.0).__next__
         secrets = {name: (name, data) for name, data in surroundings.SECRETS.items()}
         found = services(self._kube, Client(self.accounts, self._execute, clock), clock, [], secrets=secrets)
@@ -142,7 +141,7 @@ class World:
         return await wire.execute(statement, query_tag)
 
     def get(self, key: Key) -> Object | None:
-        """A resource."""
+        """Return the stored resource, or None."""
         body = self._kube.objects.get((_PATHS[key.kind].plural, key.namespace, key.name))
         return Object(body) if body else None
 
@@ -150,7 +149,7 @@ class World:
         """Store a resource and reconcile it once.
 
         Returns:
-            Reason and message of what isn't well with it then; empty where all is, or it is gone.
+            The reason and message of an unhealthy condition, or an empty string if the resource is healthy or deleted.
         """
         old = self.get(key) or Object({"metadata": {"generation": 0}})
         metadata = {**old.metadata, "generation": old.generation + (old.spec != tree), **metadata}
@@ -168,11 +167,11 @@ class World:
         return [Object(self._kube.objects[place]) for place in new if place[0] == CLAIM.path.plural]
 
     def claimed(self, kind: Kind) -> list[Target]:
-        """What was claimed since the last `reset`, and still is."""
+        """Return the targets of the existing claims that were created since the last `reset`."""
         return [kind.target_for(ClaimSpec.model_validate(each.spec).identity.identity.name) for each in self._claims()]
 
     async def look(self, kind: Kind, target: Target) -> Observation | None:
-        """All that can be read of an object or a slot."""
+        """Observe an object or binding, including all detail queries."""
         tag = QueryTag(kind=kind.name, namespace="", name="", uid="")
         return await self._services.snowflake.observe(SETTINGS, kind, target, "deep", tag, details=kind.details)
 

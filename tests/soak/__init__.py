@@ -1,2 +1,4 @@
-"""The soak: thousands of resources live in a cluster among people, strangers, faults and disruptions, and have to end
-as declared, by the rules of the crash test."""
+"""Soak test: thousands of resources in a cluster under user actions, external changes, faults and disruptions.
+
+All resources must converge to their specs, under the same invariants as in the crash test.
+"""

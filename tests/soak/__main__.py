@@ -1,4 +1,4 @@
-"""`make soak`: show what goes on, what came of it, and end with one line of JSON."""
+"""Entry point of `make soak`. Prints progress and results, and ends with a one-line JSON summary."""
 
 from __future__ import annotations
 
@@ -30,22 +30,22 @@ def main(
     deleted: Annotated[int | None, typer.Option(min=1, help="Resources to delete in the end; all by default.")] = None,
     seed: Annotated[int, typer.Option(help="Has the same things done again.")] = 0,
 ) -> None:
-    """Let resources live among people, strangers, faults and disruptions, and see that they end as declared."""
+    """Subject resources to user actions, external changes, faults and disruptions, and check that they converge."""
     end_on_sigterm()
-    # What admission warns people about is none of what is shown here.
+    # Hide admission warnings, which are irrelevant here.
     logging.getLogger("freehold").setLevel(logging.ERROR)
     deleted = min(deleted or resources, resources)
     size = Size(resources - resources % PROJECT, replicas, nodes, minutes, deleted - deleted % PROJECT)
     report = Report(size, seed)
     built = [*images.project(REPOSITORY), *cnpg_images.ensure()]
-    addons.coredns()  # built while the network is still the machine's
+    addons.coredns()  # build before joining the cluster's network
     with Cluster(nodes=nodes) as cluster, cluster.joined():
         cluster.add_images(built)
         try:
             asyncio.run(_soak(cluster, size, report))
         except KeyboardInterrupt:
             report.blame(["the soak was interrupted"])
-        except Exception:  # half an hour's evidence is kept, whatever it was
+        except Exception:  # keep the diagnostics of a long run after any error
             report.blame([f"the soak could not go on: {traceback.format_exc()}"])
         if report.violations:
             report.keep(cluster)

@@ -1,4 +1,4 @@
-"""One thing after another that somebody does, each to a place that it fits."""
+"""Weighted random actions, each applied to a resource that is eligible for it."""
 
 from __future__ import annotations
 
@@ -13,13 +13,12 @@ from tests.soak.population import Place
 
 @dataclass(frozen=True)
 class Deed:
-    """Something that somebody may do.
+    """An action by a Kubernetes user or an external Snowflake user.
 
     Attributes:
-        name: for people.
-        weight: how often it is done, compared with others.
-        fits: whether it may be done to a place.
-        act: does it, and answers whether the place was really fit for it.
+        weight: Relative frequency.
+        applies_to: True for the resources that are eligible.
+        act: Performs the action. Returns False if the resource turned out to be ineligible.
     """
 
     name: str
@@ -29,10 +28,10 @@ class Deed:
 
 
 class Deeds:
-    """All that is done.
+    """Performs random actions.
 
     Attributes:
-        counts: how often each was.
+        counts: Number of performed actions, by name.
     """
 
     def __init__(self, deeds: Sequence[Deed], places: Sequence[Place], random: Random) -> None:
@@ -42,7 +41,7 @@ class Deeds:
         self._random = random
 
     async def next(self) -> None:
-        """Let somebody do something."""
+        """Perform one random action on a random eligible resource, if there is one."""
         (deed,) = self._random.choices(self._deeds, [each.weight for each in self._deeds])
         fitting = [each for each in self._places if deed.fits(each)]
         if not fitting:

@@ -1,7 +1,7 @@
-"""What befalls the installation, one thing after another: kills, network cuts, rolling updates, renewals, outages.
+"""Sequential disruptions of the installation: kills, network partitions, rolling updates, renewals and outages.
 
-For memory to tell anything, some processes have to live long. So the first node is never cut off, of each component
-one process is never killed, and rolling updates end soon after all resources are ready.
+Measuring memory growth requires long-running processes. Therefore the first node is never partitioned, one process of
+each component is never killed, and rolling updates stop soon after all resources are ready.
 """
 
 from __future__ import annotations
@@ -20,10 +20,10 @@ from tests.soak.installation import CERTIFICATE, COMPONENTS, DOMAINS, SECONDS, T
 from tests.soak.processes import Life
 
 _PAUSE = 1 / 60
-"""Mean time between two, as a part of the whole."""
+"""Mean pause between disruptions, as a fraction of the test's duration."""
 
 _CUT_SECONDS = (5.0, 45.0)
-"""From less than a Lease lasts to more than Kubernetes waits before it evicts."""
+"""Range of partition durations, from less than a Lease duration to more than the pod eviction timeout."""
 
 _CERTIFICATES = ResourceType("cert-manager.io", "v1", "certificates", "Certificate")
 
@@ -31,10 +31,10 @@ Disruption = Callable[[], Awaitable[None]]
 
 
 class Disruptions:
-    """Those of a soak.
+    """Runs the disruptions of a soak test.
 
     Attributes:
-        counts: how many there were, by name.
+        counts: Number of disruptions, by name.
     """
 
     def __init__(self, installation: Installation, faults: Faults, random: Random, say: Callable[[str], None]) -> None:
@@ -54,12 +54,12 @@ class Disruptions:
         }
 
     async def run(self, *, declared: Callable[[], bool], over: Callable[[], bool]) -> None:
-        """Go through them in a random order, round after round.
+        """Run rounds of all disruptions in random order.
 
         Args:
-            declared: whether all resources have been ready. After that each happens once at least, among deeds and
-                faults, however slow the machine is.
-            over: whether it is time to end.
+            declared: True once all resources have been ready. Afterward each disruption runs at least once alongside
+                actions and faults, even on a slow machine.
+            over: True when the test should end.
         """
         while not declared():
             await self._round(self._always | self._rolling, until=declared)
@@ -96,8 +96,10 @@ class Disruptions:
         await self._installation.kubectl("wait", f"node/node{index}", "--for=condition=Ready", TIMEOUT)
 
     async def _populate(self, node: str) -> None:
-        """Evicted pods don't come back by themselves, and to cut off an empty node proves nothing: where a domain has
-        none there, replace its youngest pod, for the scheduler to spread them again."""
+        """For each domain without a pod on the node, delete its newest pod so that the scheduler spreads them again.
+
+        Evicted pods do not move back, and partitioning an empty node tests nothing.
+        """
         for domain in DOMAINS:
             serving = self._installation.processes.serving(domain)
             if serving and all(each.pod.spec["nodeName"] != node for each in serving):
@@ -112,7 +114,7 @@ class Disruptions:
         await self._installation.kubectl("rollout", verb, f"deployment/freehold-{component}", *options)
 
     async def _renew(self) -> None:
-        """Have cert-manager issue it anew, as `cmctl renew` does."""
+        """Make cert-manager reissue the webhook certificate, as `cmctl renew` does."""
         kube = self._installation.kube
         status = (await kube.get(_CERTIFICATES, CERTIFICATE, NAMESPACE)).status
         issuing = {"type": "Issuing", "status": "True", "reason": "ManuallyTriggered"}

@@ -1,4 +1,4 @@
-"""The end of a soak: it settles, people follow the advice of conditions, and finally everything is deleted."""
+"""Final stages of a soak test: wait for convergence, follow the advice in conditions, and delete everything."""
 
 from __future__ import annotations
 
@@ -22,18 +22,21 @@ from tests.soak.postgres import Postgres
 from tests.soak.strangers import Strangers
 
 _STANDSTILL_SECONDS = 300.0
-"""How long, beyond a resync, nothing may get better: a breaker has just opened again, or a claim is yet to be swept.
-There is no deadline for the whole, which would judge the machine."""
+"""Maximum time without progress, in addition to one resync.
+
+It allows for a circuit breaker that has just reopened or a claim that awaits garbage collection. There is no overall
+deadline, because that would measure the machine's speed.
+"""
 
 _LOOK_AGAIN_SECONDS = (2.0, 15.0)
-"""Least and most; between them, looking takes a tenth of the time."""
+"""Minimum and maximum poll interval. Within this range, polling takes a tenth of the time."""
 
 Wrong = Callable[[], Awaitable[list[str]]]
-"""Says what is wrong."""
+"""Returns the current problems."""
 
 
 class End:
-    """Its steps, in order; each answers with what is wrong."""
+    """The final stages, in order. Each returns the remaining problems."""
 
     def __init__(
         self,
@@ -45,15 +48,6 @@ class End:
         postgres: Postgres,
         show: Callable[[str], None],
     ) -> None:
-        """
-        Args:
-            installation: where it is.
-            people: who delete and mend what is theirs.
-            strangers: who have made objects, too.
-            places: all there are.
-            postgres: PostgreSQL's part.
-            show: is told how far it is.
-        """
         self._installation = installation
         self._people = people
         self._strangers = strangers
@@ -63,8 +57,10 @@ class End:
         self._show = show
 
     async def settle(self) -> list[str]:
-        """Wait until each resource is as declared, or says rightly why not. What waits for people is asked once more:
-        they know that it was a fault."""
+        """Wait until each resource matches its spec or reports the expected reason.
+
+        A resource with a non-retryable reason gets one manual retry, because an injected fault may have caused it.
+        """
         asked: set[Place] = set()
 
         async def wrong() -> list[str]:
@@ -79,11 +75,11 @@ class End:
         return await self._in_time("resources", wrong)
 
     async def settle_postgres(self) -> list[str]:
-        """Wait until all is as declared in PostgreSQL's part."""
+        """Wait until all PostgreSQL resources match their specs."""
         return await self._in_time("things of PostgreSQL", self._postgres.wrong)
 
     async def follow_advice(self) -> list[str]:
-        """Have made again what has vanished, and give up what strangers have taken, until all is as declared."""
+        """Recreate missing objects, delete resources whose names foreign objects have taken, and verify the result."""
         for each in self._places:
             if each.spec is not None and each.theirs is not None:
                 await self._people.remove(each)
@@ -93,8 +89,11 @@ class End:
         return await self.settle() or await self._judge()
 
     async def leave(self) -> list[str]:
-        """Delete projects, and with the last one the namespaces. What strangers have made inside, they take away, and
-        what lies beside stays. PostgreSQL's databases all go, and after them their servers."""
+        """Delete the configured number of projects, and the namespaces if no project remains.
+
+        Foreign objects inside these projects are dropped first, and other foreign objects remain. All PostgreSQL
+        databases are deleted, followed by their servers.
+        """
         await self._postgres.leave()
         going = self._places[: self._installation.size.deleted]
         for each in going:
@@ -112,7 +111,7 @@ class End:
         return found + await self._in_time("namespaces", self._held)
 
     async def _judge(self) -> list[str]:
-        # What a stranger has changed just now may not be noticed before the next resync.
+        # A recent external change may not be detected until the next resync.
         return [
             *await self._in_time("objects", self._wrong_objects),
             *await self._in_time("claims", self._wrong_claims),
@@ -121,7 +120,7 @@ class End:
         ]
 
     async def _wrong_objects(self) -> list[str]:
-        # Nothing is ever left in a database that was dropped.
+        # A dropped database cannot contain leftover objects.
         databases = [each.parts[0] for each in self._places if not each.leaf and not each.within and each.sound]
         shown = {
             (kind.name, parts): row
@@ -134,7 +133,7 @@ class End:
         ]
 
     async def _columns(self) -> dict[Parts, list[str]]:
-        """Columns of all tables, by name of the table."""
+        """Return the column names of all tables, by table name."""
         found: defaultdict[Parts, list[str]] = defaultdict(list)
         for row in await send(self._installation.endpoint, "SHOW COLUMNS IN ACCOUNT"):
             found[row["database_name"], row["schema_name"], row["table_name"]].append(row["column_name"])
@@ -154,7 +153,7 @@ class End:
                 yield each
 
     async def _in_time(self, what: str, wrong: Wrong) -> list[str]:
-        """Wait until nothing is wrong any more, or nothing gets better; answer with what is wrong still."""
+        """Poll until there are no problems or progress stalls. Return the remaining problems."""
         least, most = _LOOK_AGAIN_SECONDS
         fewest = deadline = math.inf
         while True:

@@ -1,4 +1,4 @@
-"""What goes wrong between the controllers and Snowflake: a random fault after another, at the endpoint."""
+"""Random faults between the controllers and Snowflake, injected in the emulator."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ FAULTS: Mapping[str, tuple[tuple[str, ...], str, Mapping[str, Any]]] = {
     "log-in unavailable": (_LOGIN, "http", {"status": 503}),
     "log-in slow": (_LOGIN, "delay", {"seconds": 2}),
 }
-"""Patterns of what they hit, action and facts, by what people would say."""
+"""Statement patterns, action and options of each fault, by name."""
 
 
 class Faults:
-    """The faults of a soak.
+    """Injects the faults of a soak test.
 
     Attributes:
-        counts: how many there were, by name.
+        counts: Number of injected faults, by name.
     """
 
     def __init__(self, endpoint: Endpoint, random: Random) -> None:
@@ -50,24 +50,24 @@ class Faults:
         self._turn = asyncio.Lock()
 
     async def strike(self) -> None:
-        """Let something go wrong with the next statements, or log-ins; what has hit nobody until now hits nobody."""
+        """Inject a random fault into the next statements or logins, replacing any fault that has not triggered yet."""
         name = self._random.choice(list(FAULTS))
         patterns, action, facts = FAULTS[name]
         times = self._random.randint(1, 2)
         pattern = self._random.choice(patterns)
-        # Log-ins are rare: their faults would gather, and all hit one after the other what comes back at last.
+        # Logins are rare. Their faults would accumulate and then all hit the next client that reconnects.
         async with self._turn:
             await asyncio.to_thread(self._endpoint.clear_faults)
             await asyncio.to_thread(lambda: self._endpoint.fault(pattern, action, times=times, **facts))
         self.counts[name] += 1
 
     async def outage(self) -> None:
-        """Let nothing be answered, until all have noticed."""
-        async with self._turn:  # to clear faults would end it
+        """Freeze the account for long enough that all controllers notice."""
+        async with self._turn:  # clearing faults would end the outage
             await asyncio.to_thread(self._endpoint.control.freeze, ACCOUNT)
             await asyncio.sleep(_OUTAGE_SECONDS)
             await asyncio.to_thread(self._endpoint.control.thaw, ACCOUNT)
 
     async def end(self) -> None:
-        """Let nothing go wrong any more."""
+        """Clear all faults."""
         await asyncio.to_thread(self._endpoint.clear_faults)

@@ -1,4 +1,4 @@
-"""A whole Freehold in a cluster of its own, installed by helm; Snowflake and CloudNativePG beside it, and teams."""
+"""A Helm installation of Freehold in a dedicated cluster, with the emulator, CloudNativePG and team namespaces."""
 
 from __future__ import annotations
 
@@ -30,18 +30,18 @@ DOMAINS = ("account", "schema", "postgres")
 COMPONENTS = ("webhook", *DOMAINS)
 
 CERTIFICATE = "freehold-webhook"
-"""What the webhook serves, and its Secret."""
+"""Name of the webhook's Certificate and of its Secret."""
 
 SECONDS = 600
-"""How long pods are waited for."""
+"""Timeout when waiting for pods."""
 
 TIMEOUT = f"--timeout={SECONDS}s"
 
 _USERS = ("ANNA", "CARL")
-"""Whom the teams' ProviderConfigs log in as, by turns; both have the same role."""
+"""Users that the teams' ProviderConfigs alternate between. Both have the same role."""
 
 _STATEMENT_SECONDS = 10
-"""Time limit of statements, so that those that hang don't take up the whole soak."""
+"""Statement timeout, short enough that hanging statements do not stall the test."""
 
 _RESYNCS_A_SECOND = 35
 _ADMISSION_PORT = 9443
@@ -49,14 +49,13 @@ _ADMISSION_PORT = 9443
 
 @dataclass(frozen=True)
 class Size:
-    """How large a soak is.
+    """Size of a soak test.
 
     Attributes:
-        resources: how many may be declared.
-        replicas: of the controller of each domain.
-        nodes: of the cluster.
-        minutes: from the first resource to the last disturbance.
-        deleted: how many of the resources are deleted in the end, in whole projects.
+        resources: Maximum number of declared resources.
+        replicas: Controller replicas per domain.
+        minutes: Time from the first resource to the last disruption.
+        deleted: Number of resources to delete at the end, in whole projects.
     """
 
     resources: int
@@ -67,19 +66,18 @@ class Size:
 
     @property
     def resync(self) -> int:
-        """Seconds between resyncs: as few as leave two cores time for the rest."""
+        """Resync interval in seconds: the shortest that leaves two cores enough time for other work."""
         return max(30, self.resources // _RESYNCS_A_SECOND)
 
 
 @dataclass(frozen=True)
 class Installation:
-    """What runs.
+    """The running installation.
 
     Attributes:
-        endpoint: Snowflake.
-        kube: client of an administrator.
-        processes: ours.
-        leases: their history.
+        kube: API client with administrator permissions.
+        processes: Freehold's containers.
+        leases: History of the Leases.
     """
 
     size: Size
@@ -90,15 +88,15 @@ class Installation:
     leases: list[Sighted]
 
     async def kubectl(self, *arguments: str) -> None:
-        """Run it in the release's namespace."""
+        """Run kubectl in the release's namespace."""
         await asyncio.to_thread(self.cluster.kubectl, f"--namespace={NAMESPACE}", *arguments)
 
     async def sent(self) -> list[JournalEntry]:
-        """What the controllers have sent so far."""
+        """Return the journal entries of the controllers' users."""
         return [each for each in await asyncio.to_thread(self.endpoint.since) if each.user in _USERS]
 
     async def stale_certificates(self) -> list[str]:
-        """Webhooks that don't serve the latest certificate."""
+        """Return a problem for each webhook pod that does not serve the latest certificate."""
         secret = await self.kube.get(SECRETS, CERTIFICATE, NAMESPACE)
         latest = base64.b64decode(secret.raw["data"]["tls.crt"]).decode()
         found = []
@@ -112,14 +110,14 @@ class Installation:
         return found
 
     async def stop(self) -> None:
-        """Tell all our processes to end, and wait until they have."""
+        """Delete all Freehold pods and wait for them to exit."""
         await self.kubectl("delete", "deployments", "--all", "--cascade=foreground", TIMEOUT)
         await self.kubectl("delete", "pods", "--all", TIMEOUT)
 
 
 @asynccontextmanager
 async def installed(cluster: Cluster, size: Size) -> AsyncIterator[Installation]:
-    """Install it in a cluster that has our images, and whose network the caller has joined."""
+    """Install Freehold. The cluster must have the images, and the caller must have joined its network."""
     async with AsyncExitStack() as stack:
         folder = cluster.state.directory / "logs/snowflake"
         folder.mkdir()

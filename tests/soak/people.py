@@ -1,4 +1,4 @@
-"""What users do with their resources; they try again while the API server doesn't answer."""
+"""Actions of Kubernetes users on their resources. Requests are retried while the API server is unavailable."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ T = TypeVar("T")
 
 
 class People:
-    """Everybody who may write resources.
+    """The users who write resources.
 
     Attributes:
-        wronged: what was refused although nothing is wrong with it.
-        doubted: thefts that were admitted, as they are while no webhook answers.
+        false_denials: Messages for valid requests that were denied.
+        admitted_conflicts: Number of conflicting resources that were admitted, which happens while no webhook responds.
     """
 
     def __init__(self, kube: KubeClient, places: Sequence[Place], random: Random) -> None:
@@ -49,11 +49,11 @@ class People:
         )
 
     async def begin(self, show: Callable[[str], None]) -> None:
-        """Declare everything, and `show` how far that is."""
+        """Create all resources and report progress to `show`."""
         await _side_by_side(self.add, self._places, lambda part: show(f"{part} resources applied"))
 
     async def leave(self, places: Sequence[Place], show: Callable[[str], None]) -> None:
-        """Delete what is declared of these, and `show` how far that is."""
+        """Delete those of the given resources that exist, and report progress to `show`."""
         declared = [each for each in places if each.spec is not None]
         await _side_by_side(self.remove, declared, lambda part: show(f"{part} resources deleted"))
 
@@ -67,7 +67,7 @@ class People:
         return await self.apply(place, **place.draw(self._random))
 
     async def apply(self, place: Place, **spec: Any) -> bool:
-        """Declare it as something."""
+        """Apply the resource with this spec."""
         place.spec = spec
         return await self._allowed("apply", place, lambda: self._apply(place, place.namespace, place.name))
 
@@ -78,7 +78,7 @@ class People:
         return True
 
     async def raze(self, place: Place) -> bool:
-        """Remove it with all that lies in it."""
+        """Delete the resource and all resources inside it."""
         for each in (place, *place.inside):
             if each.spec is not None:
                 await self.remove(each)
@@ -86,8 +86,8 @@ class People:
         return True
 
     async def hand_over(self, place: Place) -> bool:
-        """Give the resource another name, and let the object stay."""
-        # Whoever waits for it himself can't hand it over yet.
+        """Transfer the object to a resource with a new name."""
+        # A resource that is still waiting for a transfer cannot transfer the object.
         if not await self.is_ready(place):
             return False
         heir = f"{place.name.partition('--')[0]}--{self._random.randrange(10**6)}"
@@ -100,7 +100,7 @@ class People:
         return True
 
     async def steal(self, place: Place) -> bool:
-        """Declare the same object elsewhere, which is to be refused."""
+        """Declare the same object in another namespace, which admission should deny."""
         if not await self.is_ready(place):
             return False
         namespace = self._random.choice([each for each in NAMESPACES if each != place.namespace])
@@ -114,7 +114,7 @@ class People:
         return True
 
     async def ask_again(self, place: Place) -> None:
-        """Ask for another try of what waits for somebody."""
+        """Request a reconcile of a resource that is waiting for manual action."""
         body = {"metadata": {"annotations": {"freehold.dev/reconcile-now": str(self._random.randrange(10**6))}}}
         with suppress(NotFound):
             await insist(lambda: self._kube.patch(place.kind.resource.path, place.name, place.namespace, body))
@@ -154,7 +154,7 @@ class People:
 
 
 def told(resource: Object) -> tuple[str, str]:
-    """Reason and message of the condition Ready for the present generation; nothing where there is none."""
+    """Return the reason and message of Ready for the current generation, or empty strings."""
     for each in get_conditions(resource):
         if each.type == "Ready" and each.observed_generation == resource.generation:
             return each.reason, each.message
@@ -175,7 +175,7 @@ async def _side_by_side(
 
 
 async def insist(ask: Callable[[], Awaitable[T]]) -> T:
-    """Ask until the API server answers."""
+    """Repeat a request while the API server is unavailable or rate limiting."""
     while True:
         try:
             return await ask()

@@ -1,4 +1,4 @@
-"""What may be declared: projects, each a database with what lies in it and beside it, spread over namespaces."""
+"""The resources of a soak test, grouped into projects: a database with its contents, warehouses and roles."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from freehold.kube.objects import Key
 from tests.chaos.account import Parts, Row
 
 PREFIX = "SOAK"
-"""What all stored names begin with."""
+"""Prefix of all object names in Snowflake."""
 
 NAMESPACES = tuple(f"team-{number}" for number in range(5))
-"""Each has a ProviderConfig of its own."""
+"""Namespaces of the projects. Each has its own ProviderConfig."""
 
 _SCHEMAS, _TABLES, _WAREHOUSES, _ROLES = 2, 4, 9, 5
-"""Of a project, the tables in each schema."""
+"""Counts per project. The number of tables is per schema."""
 
 PROJECT = 1 + _SCHEMAS * (1 + _TABLES) + _WAREHOUSES + _ROLES
-"""Resources of a project."""
+"""Resources per project."""
 
 _MOST_COLUMNS = 6
 
@@ -35,7 +35,7 @@ _VALUES: Mapping[str, Mapping[str, tuple[Any, ...]]] = {
         "initiallySuspended": (True,),
     },
 }
-"""What fields may be, by kind; every kind has a comment besides."""
+"""Possible field values by kind. Every kind also gets a comment."""
 
 _COLUMNS = {
     "comment": "comment",
@@ -43,28 +43,26 @@ _COLUMNS = {
     "warehouseSize": "size",
     "autoSuspend": "auto_suspend",
 }
-"""Columns of SHOW by field."""
+"""SHOW column of each spec field."""
 
 
 @dataclass(eq=False)
 class Place:
-    """Where an object may be, and what has become of it.
+    """A resource that may be declared, and the expected state of its object.
 
     Attributes:
-        kind: the object's kind.
-        namespace: of its resource.
-        name: of its resource; another one after a hand-over.
-        parts: the object's stored name.
-        parents: references to what it lies in.
-        within: the places of these.
-        inside: the places that lie in it.
-        spec: what is declared; None while there is no resource.
-        made: how often people have declared it anew.
-        removed: how often people have deleted its resource.
-        lost: how often others have dropped the object.
-        vanished: whether it is gone and people have to say whether it is to be made again.
-        theirs: a stranger's object in its place, as it was made.
-        touched: time of the loop of the latest deed.
+        name: Name of the resource. It changes in a transfer.
+        parts: Name parts of the object in Snowflake.
+        parents: Spec references to the containing database and schema.
+        containers: The resources of that database and schema.
+        contents: The resources inside this one.
+        spec: The declared spec, or None while the resource does not exist.
+        created: Number of times that users created the resource.
+        removed: Number of times that users deleted the resource.
+        external_drops: Number of times that the object was dropped externally.
+        missing: True if the object is missing and a user must decide whether to recreate it.
+        foreign_row: SHOW row, at creation, of a foreign object with this name.
+        last_action_at: Event loop time of the latest action.
     """
 
     kind: Kind
@@ -91,31 +89,31 @@ class Place:
 
     @property
     def leaf(self) -> bool:
-        """Whether nothing lies in it."""
+        """True if the kind cannot contain other objects."""
         return self.kind.name not in ("Database", "Schema")
 
     @property
     def object(self) -> str:
-        """Type and name of the object, in SQL."""
+        """Type and name of the object in SQL."""
         return f"{self.kind.object_type} {self.kind.target(self.parts).name.text}"
 
     @property
     def parents_from_elsewhere(self) -> Mapping[str, Any]:
-        """The references to what it lies in, as resources of other namespaces make them."""
+        """The parent references as written in another namespace."""
         return {name: {**ref, "namespace": self.namespace} for name, ref in self.parents.items()}
 
     @property
     def roomy(self) -> bool:
-        """Whether all that it lies in is declared."""
+        """True if all containers are declared."""
         return all(each.spec is not None for each in self.within)
 
     @property
     def sound(self) -> bool:
-        """Whether it is declared, and nobody has taken its object away."""
+        """True if the resource is declared and its object is neither missing nor foreign."""
         return self.spec is not None and self.theirs is None and not self.vanished
 
     def draw(self, random: Random) -> dict[str, Any]:
-        """A new spec for it."""
+        """Return a new random spec."""
         drawn: dict[str, Any] = {"name": self.parts[-1], **self.parents, "comment": f"note {random.randrange(10**6)}"}
         drawn |= {name: random.choice(values) for name, values in _VALUES.get(self.kind.name, {}).items()}
         if self.kind.name == "Table":
@@ -125,7 +123,7 @@ class Place:
         return drawn
 
     def differing(self, row: Row) -> list[str]:
-        """Fields of the spec that a row of SHOW says otherwise."""
+        """Return a message for each spec field that differs from the SHOW row."""
         declared = self.spec or {}
         return [
             f"{self}: {name} is {row[column]}, not {declared[name]}"
@@ -139,7 +137,7 @@ def _plain(value: object) -> str:
 
 
 def population(count: int) -> list[Place]:
-    """So many places, or up to a project less; what lies in another comes after that."""
+    """Return `count` resources, rounded down to whole projects. Containers precede their contents."""
     return [place for number in range(count // PROJECT) for place in _project(number)]
 
 

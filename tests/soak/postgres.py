@@ -1,4 +1,4 @@
-"""PostgreSQL's part of a soak: a few real servers, applications on them, and what people and strangers do there."""
+"""The PostgreSQL workload of a soak test: real servers, applications, user actions and external changes."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ from tests.soak.people import insist, told
 from tests.soak.servers import CLASS, HOME, Server
 
 SERVERS = ("orders", "billing", "search")
-"""Each is in a partition of its own."""
+"""Names of the servers. Each is in a different shard."""
 
 APPLICATIONS = 15
 
 _GUESTS = "applications"
-"""The namespace of every other application."""
+"""Namespace of every second application."""
 
 _AS_SEEN = """
 SELECT pg_get_userbyid(datdba), has_table_privilege('public.items', 'INSERT'), (SELECT count(*) FROM public.items),
@@ -40,12 +40,12 @@ FROM pg_database WHERE datname = current_database()
 
 @dataclass(eq=False)
 class Application:
-    """A PostgresDatabase with one database of its own name.
+    """A PostgresDatabase with a single database of the same name.
 
     Attributes:
-        squatted: whether a stranger had the name of its database, or of a role, first.
-        entry: what is declared of the database; None while nothing is.
-        filled: whether its owner has put data into it.
+        name_taken: True if a foreign database or role already had one of its names.
+        entry: The declared database entry, or None while the resource does not exist.
+        has_data: True once the owner has inserted data.
     """
 
     server: Server
@@ -57,32 +57,32 @@ class Application:
 
     @property
     def roles(self) -> tuple[str, ...]:
-        """Those that it is to have."""
+        """The roles that should exist."""
         if self.entry is None or self.squatted:
             return ()
         return ("admin", "rw", "ro") if self.entry["readOnlyRole"] else ("admin", "rw")
 
     @property
     def objects(self) -> set[str]:
-        """Names of the database and the roles that it is to have."""
+        """Names of the database and roles that should exist."""
         return {self.name, *(f"{self.name}_{role}" for role in self.roles)} if self.roles else set()
 
     async def sql(self, role: str, statement: str) -> list[tuple[Any, ...]]:
         return await self.server.sql(statement, self.name, (f"{self.name}-{self.name}-{role}", self.namespace))
 
     async def fill(self) -> None:
-        """Once in its life, so that a database that was made again lacks it."""
+        """Insert data only once per resource, so that a recreated database is detected by the missing data."""
         if not self.filled:
             await self.sql("admin", "CREATE TABLE IF NOT EXISTS items AS SELECT 'teapot' AS name")
             self.filled = True
 
 
 class Postgres:
-    """All of it.
+    """The servers and applications.
 
     Attributes:
-        counts: how often each deed was done.
-        wronged: what was refused although nothing is wrong with it.
+        counts: Number of performed actions, by name.
+        false_denials: Messages for valid requests that were denied.
     """
 
     def __init__(self, kube: KubeClient, random: Random) -> None:
@@ -116,7 +116,9 @@ class Postgres:
             await self._apply(CLUSTERS, name, HOME, spec)
 
     async def begin(self) -> None:
-        """Once the servers run: strangers make lookalikes and take two names, then all applications are declared."""
+        """Create foreign lookalikes, take two applications' names and declare all applications. The servers must be
+        running.
+        """
         for each, squat in zip(self._applications, ("CREATE DATABASE {}", "CREATE ROLE {}_rw LOGIN"), strict=False):
             await each.server.sql(squat.format(each.name))
             each.squatted = True
@@ -128,8 +130,10 @@ class Postgres:
             await self._edit(each)
 
     async def deed(self) -> None:
-        """Let somebody do something to an application that has come to rest: one that is deleted before its last spec
-        was seen is rightly retained. Whoever gets no answer from a server lets it be."""
+        """Perform a random action on a random application, if it has converged. Server errors are ignored.
+
+        An application that is deleted before its latest spec is observed would correctly be retained.
+        """
         each = self._random.choice([each for each in self._applications if not each.squatted])
         name, act = self._random.choice(list(self._deeds.items()))
         with suppress(ApiError, psycopg.Error):
@@ -154,7 +158,7 @@ class Postgres:
             await self._delete(CLUSTERS, self._servers.pop().name, HOME)
 
     async def wrong(self) -> list[str]:
-        """What isn't as declared: of the resources, or else of all that they stand for."""
+        """Return the problems of the resources or, if there are none, those of the objects that they manage."""
         try:
             found = [why for each in self._applications if (why := await self._unsettled(each))]
             right = "True" if self._servers else None
@@ -209,7 +213,9 @@ class Postgres:
         return await self._otherwise(DATABASES, each.name, each.namespace, right)
 
     async def _otherwise(self, path: ResourceType, name: str, namespace: str, right: str | None) -> str | None:
-        """What a resource says, unless its condition Ready has the right status or reason; None is right for gone."""
+        """Return a problem unless Ready has the expected status or reason. If `expected` is None, the resource must not
+        exist.
+        """
         try:
             found = await self._kube.get(path, name, namespace)
         except NotFound:

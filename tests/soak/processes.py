@@ -1,4 +1,4 @@
-"""Our processes during a soak, one in each container: how they end, what they log, and how much memory they hold."""
+"""Monitoring of Freehold's containers during a soak test: exits, logs and memory use."""
 
 from __future__ import annotations
 
@@ -16,40 +16,40 @@ from freehold.kube.objects import Object
 from freehold_devstack.processes import ProcessId
 
 _SETTLING_SECONDS = 60.0
-"""After a process got ready, what it needs anyway has been allocated."""
+"""Time after readiness by which a process has allocated its baseline memory."""
 
 _JUDGED_SECONDS = 300.0
-"""For how long a process has to be weighed for its growth to tell anything."""
+"""Minimum sampling period for a meaningful growth figure."""
 
 _SAMPLES = 5
-"""That the memory at the end is the median of."""
+"""The final memory use is the median of this many samples."""
 
 _MOST_GROWTH = 0.1
 
 _UNHANDLED = ("Traceback (most recent call last)", "was never retrieved", "was never awaited", "work goes on although")
-"""What logs show of exceptions that nobody has handled, and of a pass that has outlived its cancellation."""
+"""Log fragments that indicate an unhandled exception or a reconcile that continued after cancellation."""
 
 _ASYNCIOS_OWN = "Exception ignored in: <function _SelectorTransport.__del__"
-"""Precedes a traceback within asyncio, at the exit of a process whose server was closed just as a probe connected."""
+"""Precedes a traceback that asyncio prints at exit if a probe connected just as the server closed."""
 
 _GAVE_UP = 70
-"""Exit code of a controller that can't trust its Lease. Its log says why, and is judged."""
+"""Exit code of a controller that cannot trust its Lease. The cause is in its log, which is checked separately."""
 
 _SIGNALLED = (128 + signal.SIGTERM, 128 + signal.SIGKILL)
 
 
 @dataclass
 class Life:
-    """A container from its start to its end.
+    """One container from start to exit.
 
     Attributes:
-        pod: as it was seen last.
-        process: as this machine knows it; None where it was never found running.
-        ready: monotonic time at which it first was.
-        killed: whether the soak has.
-        end: its state `terminated`.
-        told_to_end: whether its pod was being deleted by then.
-        samples: (monotonic time, MiB), once it has settled.
+        pod: The latest version of its pod.
+        process: The host process, or None if it was never found running.
+        ready: Monotonic time at which it first became ready.
+        killed: True if the test killed it.
+        terminated: Its `terminated` container state.
+        pod_deleting: True if its pod was terminating when it exited.
+        samples: Pairs of monotonic time and MiB, taken after the warm-up.
     """
 
     pod: Object
@@ -70,32 +70,34 @@ class Life:
 
     @property
     def weighed(self) -> float:
-        """Seconds from its first sample to its last."""
+        """Seconds between the first and last sample."""
         return self.samples[-1][0] - self.samples[0][0] if self.samples else 0.0
 
     @property
     def growth(self) -> float | None:
-        """By which part it has grown beyond the most that it held in the first half, in which it may have stood in for
-        others for the first time; None where it wasn't weighed for long enough."""
+        """Relative memory growth over the peak of the first half, or None if the sampling period is too short.
+
+        The first half is the baseline because the process may take over other replicas' work for the first time then.
+        """
         if self.weighed < _JUDGED_SECONDS:
             return None
         held = [mebibytes for _, mebibytes in self.samples]
         return median(held[-_SAMPLES:]) / max(held[: len(held) // 2]) - 1
 
     def kill(self) -> None:
-        """End it without a goodbye; the kubelet starts another."""
+        """Send SIGKILL. The kubelet restarts the container."""
         assert self.process
         self.killed = True
         self.process.signal(signal.SIGKILL)
 
     def wrong(self) -> Iterator[str]:
-        """What is wrong with its memory, or its end."""
+        """Yield a problem for excessive memory growth or an unexpected exit."""
         if self.growth is not None and self.growth > _MOST_GROWTH:
             yield f"{self.pod.name} has grown by {self.growth:.0%} to {self.samples[-1][1]:.0f} MiB"
         if self.end is None or self.killed or self.gave_up:
             return
         code, reason = self.end["exitCode"], self.end.get("reason")
-        # One that is still starting hears no signal yet, and on a busy machine the kubelet may lose patience with it.
+        # A starting process has no signal handlers yet, and on a busy machine the kubelet may kill it.
         right = (0, *_SIGNALLED) if self.ready is None else (0,) if self.told_to_end else ()
         if code not in right or reason == "OOMKilled":
             how = "when it was told to" if self.told_to_end else "by itself, or by its liveness probe"
@@ -103,24 +105,21 @@ class Life:
 
 
 class Processes:
-    """All of them.
+    """Tracks all of Freehold's containers.
 
     Attributes:
-        lives: of each container there was, by its id.
+        containers: Every container seen so far, by ID.
     """
 
     def __init__(self, cluster: Path) -> None:
-        """
-        Args:
-            cluster: its folder, with those of the nodes and that of the logs.
-        """
+        """Create a monitor. `cluster` is the directory that contains the node and log directories."""
         self.lives: dict[str, Life] = {}
         self._cluster = cluster
         self._logs = cluster / "logs/pods"
         self._logs.mkdir()
 
     def see(self, before: Object | None, after: Object | None) -> None:
-        """Take note of a change of a pod."""
+        """Record a pod change."""
         pod = after or before
         assert pod
         for status in pod.status.get("containerStatuses", ()):
@@ -137,19 +136,19 @@ class Processes:
         self._keep_logs()
 
     def serving(self, component: str) -> list[Life]:
-        """Those of a component that have got ready, and aren't to end."""
+        """Return the running containers of a component that have become ready and are not terminating."""
         ready = (each for each in self.lives.values() if each.ready is not None and not each.pod.deleting)
         return [each for each in ready if each.component == component and each.process and each.process.alive]
 
     async def weigh(self) -> None:
-        """Note how much memory they hold."""
+        """Sample the memory use of all containers that have warmed up."""
         now = time.monotonic()
         for life in self.lives.values():
             if life.process and life.process.alive and now - (life.ready or now) >= _SETTLING_SECONDS:
                 life.samples += [(now, each) for each in _resident(life.process)]
 
     def wrong(self) -> Iterator[str]:
-        """What is wrong with their lives; and of each log the first exception that nobody has handled."""
+        """Yield the problems of all containers, and the first unhandled exception in each log."""
         for life in self.lives.values():
             yield from life.wrong()
         self._keep_logs()
@@ -160,7 +159,7 @@ class Processes:
                 yield f"{len(hits)} unhandled exceptions in {log.name}, first: {hits[0]}"
 
     def _keep_logs(self) -> None:
-        """Give each log a second name: the kubelet removes it with its pod."""
+        """Hard-link each log, because the kubelet removes it with its pod."""
         with suppress(FileNotFoundError):
             for log in self._cluster.glob("node*/logs/*/*/*.log"):
                 _namespace, pod, _uid = log.parents[1].name.split("_")
@@ -169,16 +168,16 @@ class Processes:
 
 
 def _process_of(container: str) -> ProcessId | None:
-    """The process in the control group of a container, which is named by its id."""
+    """Return the process whose cgroup contains the container's ID, or None."""
     for folder in Path("/proc").glob("[0-9]*"):
-        with suppress(OSError):  # it has ended meanwhile
+        with suppress(OSError):  # the process has exited
             if container.rpartition("/")[2] in (folder / "cgroup").read_text():
                 return ProcessId.of(int(folder.name))
     return None
 
 
 def _resident(process: ProcessId) -> Iterator[float]:
-    """MiB of memory that a process holds, unless it has just ended."""
+    """Yield the resident memory of a process in MiB, or nothing if it has exited."""
     with suppress(OSError):
         for line in Path(f"/proc/{process.pid}/status").read_text().splitlines():
             if line.startswith("VmRSS:"):

@@ -1,4 +1,4 @@
-"""What people see of a soak: a line for each thing that goes on, a summary, and what is kept where it has failed."""
+"""Output of a soak test: progress lines, a summary and the diagnostics saved after a failure."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from tests.soak.processes import Life
 from tests.soak.servers import HOME
 
 _TOLD = 20
-"""Violations of a stage that are shown one by one."""
+"""Maximum violations to print per stage."""
 
 _KEPT = {
     "resources.json": ("get", "snowflake,postgres,claims", "--all-namespaces", "--output=json"),
@@ -37,18 +37,16 @@ _KEPT = {
     "release.yaml": ("get", "pods,leases", f"--namespace={NAMESPACE}", "--output=yaml"),
     "events.txt": ("events", f"--namespace={NAMESPACE}"),
 }
-"""Files, and the kubectl commands that write them."""
+"""Diagnostic files and the kubectl arguments that produce them."""
 
 
 class Report:
-    """Of one soak.
+    """The report of one soak test.
 
     Attributes:
-        seed: has the same things done, in the order in which the machine's pace lets them.
-        violations: what was wrong.
-        counts: how often things have happened, by class and name.
-        lives: of our processes.
-        journal: what the controllers have sent.
+        seed: Reproduces the same actions. Their order also depends on the machine's speed.
+        counts: Number of events, by group and name.
+        journal: The requests that the controllers sent to Snowflake.
     """
 
     def __init__(self, size: Size, seed: int) -> None:
@@ -63,19 +61,19 @@ class Report:
         self._said: list[str] = []
 
     def say(self, text: str, style: str | None = None) -> None:
-        """Print a line, with the time as logs have it."""
+        """Print a line with a UTC timestamp, as in the logs."""
         self._said.append(f"{time.strftime('%H:%M:%S', time.gmtime())} {text}")
         console.print(self._said[-1], style=style, markup=False, soft_wrap=True)
 
     def show(self, progress: str) -> None:
-        """Say how far it is, now and then."""
+        """Print progress, unless progress was printed recently."""
         if time.monotonic() - self._shown >= QUIET_SECONDS:
             self._shown = time.monotonic()
             self.say(progress, "dim")
 
     @contextmanager
     def stage(self, name: str) -> Iterator[None]:
-        """Say that it begins, and note how long it took if it comes to its end."""
+        """Announce a stage and record its duration if it completes."""
         self.say(name, "bold")
         begun = time.monotonic()
         yield
@@ -83,7 +81,7 @@ class Report:
         self.say(f"{name}: {self._stages[name]} s, {len(self.violations)} violations so far")
 
     def blame(self, found: Iterable[str]) -> None:
-        """Note violations, each once."""
+        """Record and print new violations."""
         known = set(self.violations)
         new = [each for each in found if each not in known]
         self.violations += new
@@ -91,7 +89,7 @@ class Report:
             self.say(each, "red")
 
     def keep(self, cluster: Cluster) -> None:
-        """Save what helps to find out what went wrong, where it outlives the cluster."""
+        """Save diagnostics to a temporary directory that outlasts the cluster."""
         folder = Path(tempfile.mkdtemp(prefix="freehold-soak-"))
         self.say(f"violations, logs, journal and resources are kept in {folder}", "bold")
         shutil.copytree(cluster.state.directory / "logs", folder / "logs")
@@ -103,7 +101,7 @@ class Report:
             (folder / name).write_text(result.stdout or result.stderr)
 
     def table(self) -> Table:
-        """What has happened."""
+        """Build a table of the event counts."""
         table = Table("", "what happened", "times", box=None, pad_edge=False, padding=(0, 1, 0, 0))
         for group, counts in self.counts.items():
             for name, times in sorted(counts.items()):
@@ -111,7 +109,7 @@ class Report:
         return table
 
     def summary(self) -> dict[str, object]:
-        """All in short, for JSON."""
+        """Return the JSON summary."""
         return {
             **asdict(self._size),
             "postgresClusters": len(SERVERS),

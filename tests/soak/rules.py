@@ -1,4 +1,4 @@
-"""What must hold in the end: pure, over what was declared and what is found."""
+"""Invariants of the final state, as pure functions of the declared and observed state."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from tests.soak.population import Place
 from tests.soak.servers import Catalogue, Server
 
 Objects = Mapping[tuple[str, Parts], Row]
-"""Objects in Snowflake, by kind and name."""
+"""Snowflake objects by kind and name."""
 
 _OBJECT = re.compile(r'[A-Z]+ "[^"]*"(?:\."[^"]*")*')
-"""Type and name of an object in a statement."""
+"""Matches the type and name of an object in a statement."""
 
 
 @dataclass(frozen=True)
 class Unsettled:
-    """A resource that isn't as it should be.
+    """A resource that has not reached its expected state.
 
     Attributes:
-        place: where; None where nobody has declared it.
-        reason: of its condition Ready; empty where there is none for the present generation.
-        text: what is the matter.
+        resource: The test's record of the resource, or None if the test did not declare it.
+        reason: Reason of Ready for the current generation, or an empty string.
+        text: Description of the problem.
     """
 
     place: Place | None
@@ -38,7 +38,7 @@ class Unsettled:
 
 
 def unsettled(places: Iterable[Place], resources: Mapping[Key, Object]) -> Iterator[Unsettled]:
-    """Resources that aren't as declared and don't say rightly why not; those that shouldn't be there."""
+    """Yield the resources that are missing, should not exist or report an unexpected reason."""
     declared = {place.key: place for place in places}
     for key, found in resources.items():
         place = declared.get(key)
@@ -59,7 +59,7 @@ def _right(place: Place) -> frozenset[str]:
 
 
 def wrong_objects(places: Iterable[Place], shown: Objects, beside: Objects) -> Iterator[str]:
-    """Objects that aren't as declared, or not as strangers have made them."""
+    """Yield a problem for each missing, leftover or differing object, and for each changed foreign object."""
     others = {(place.kind.name, place.parts): place.theirs for place in places if place.theirs is not None} | dict(
         beside
     )
@@ -74,7 +74,7 @@ def wrong_objects(places: Iterable[Place], shown: Objects, beside: Objects) -> I
 
 
 def wrong_columns(places: Iterable[Place], columns: Mapping[Parts, Sequence[str]]) -> Iterator[str]:
-    """Tables whose columns aren't as declared."""
+    """Yield a problem for each table whose columns differ from its spec."""
     for place in places:
         if place.sound and place.spec and "columns" in place.spec:
             declared = [each["name"] for each in place.spec["columns"]]
@@ -83,7 +83,9 @@ def wrong_columns(places: Iterable[Place], columns: Mapping[Parts, Sequence[str]
 
 
 def wrong_claims(places: Iterable[Place], claims: Iterable[ClaimSpec]) -> Iterator[str]:
-    """Claims that aren't those of the declared objects, each with evidence and nothing under way."""
+    """Yield a problem unless each declared object has a settled claim with proof of ownership and no other claims
+    exist.
+    """
     left = {(place.key, place.parts) for place in places if place.sound}
     for claim in claims:
         holder = Key(claim.holder.kind, claim.holder.namespace, claim.holder.name)
@@ -97,18 +99,17 @@ def wrong_claims(places: Iterable[Place], claims: Iterable[ClaimSpec]) -> Iterat
 
 
 def uncalled_for(places: Sequence[Place], sent: Iterable[JournalEntry]) -> Iterator[str]:
-    """Statements that nobody has asked for: about other objects, or more often than there was reason to.
+    """Yield a problem for each write to an unknown object and for each excess CREATE or DROP.
 
     Args:
-        places: all there are.
-        sent: what the controllers have sent.
+        sent: The controllers' journal entries.
     """
     ours = {place.object: place for place in places}
     done: Counter[tuple[Place, str]] = Counter()
     for entry in sent:
         if entry.kind != "statement" or entry.is_read_only:
             continue
-        # What met a fault was never understood, so that its text alone says what it is about.
+        # A statement that hit a fault was never parsed, so only its text identifies the object.
         place = next((ours[each] for each in _OBJECT.findall(entry.text) if each in ours), None)
         if place is None:
             yield f"not about an object of ours: {entry}"
@@ -121,7 +122,7 @@ def uncalled_for(places: Sequence[Place], sent: Iterable[JournalEntry]) -> Itera
 
 
 def wrong_catalogue(server: Server, ours: set[str], found: Catalogue) -> Iterator[str]:
-    """Databases and roles of PostgreSQL that aren't the declared ones, made once, or as strangers have made them."""
+    """Yield a problem for each missing, leftover or recreated database or role, and for each changed foreign one."""
     for name, made in server.theirs.items():
         if found.get(name) != made:
             yield f"a stranger's {name} was touched: {made} has become {found.get(name)}"

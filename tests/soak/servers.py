@@ -1,5 +1,7 @@
-"""PostgreSQL's servers in a soak. They and CloudNativePG run on the first node, which is never cut off: it is Freehold
-that is on trial."""
+"""PostgreSQL servers of a soak test.
+
+They and CloudNativePG run on the first node, which is never partitioned, because only Freehold is under test.
+"""
 
 from __future__ import annotations
 
@@ -20,11 +22,11 @@ from freehold_devstack.cluster import Cluster
 PODS = ResourceType("", "v1", "pods", "Pod")
 
 HOME = "servers"
-"""Their namespace, and the name of their class."""
+"""Namespace of the servers, and the name of their class."""
 
 _SPARED = {"nodeSelector": {"kubernetes.io/hostname": "node1"}}
 _SHARE = {"requests": {"cpu": "200m"}}
-"""Without a request, a pod gets next to nothing of a busy processor."""
+"""A pod without a CPU request gets almost no time on a busy machine."""
 
 CLASS = {
     "provisioner": "postgresql.cnpg.io",
@@ -40,15 +42,16 @@ UNION ALL SELECT rolname, oid, pg_authid::text FROM pg_authid WHERE rolname LIKE
 """
 
 Catalogue = dict[str, tuple[int, str]]
-"""Oid and properties of databases and roles, by name."""
+"""OID and properties of databases and roles, by name."""
 
 
 def install_cloudnativepg(cluster: Cluster) -> None:
-    """Install it with DNS and volumes, without waiting."""
+    """Install CloudNativePG, DNS and volumes without waiting for them."""
     addons.start_dns(cluster)
     addons.add_volumes(cluster)
     cluster.kubectl("apply", "--server-side", f"--filename={cnpg.ensure().manifest}")
-    # As released, it has a tenth of a core, and ends when a probe or its Lease is a few seconds late.
+    # The released manifest allows a tenth of a core, and the operator exits if a probe or its Lease is a few seconds
+    # late.
     patient = {
         "name": "manager",
         "args": ["controller", "--webhook-port=9443"],
@@ -66,13 +69,13 @@ def install_cloudnativepg(cluster: Cluster) -> None:
 
 @dataclass(eq=False)
 class Server:
-    """A PostgresCluster of one instance.
+    """A PostgresCluster with one instance.
 
     Attributes:
-        kube: client of an administrator.
-        theirs: what strangers have made there, as they have made it.
-        asked: how often each database and role was declared anew.
-        oids: all that each was seen to have.
+        kube: API client with administrator permissions.
+        foreign: Foreign databases and roles, as they were created.
+        expected_creates: Number of times that each database and role was newly declared.
+        oids: All OIDs observed for each name.
     """
 
     kube: KubeClient
@@ -84,11 +87,12 @@ class Server:
     async def sql(
         self, statement: str, database: str = "postgres", secret: tuple[str, str] | None = None
     ) -> list[tuple[Any, ...]]:
-        """Run a statement, logged in by a Secret (name, namespace), which is the superuser's by default.
+        """Execute a statement with the credentials in a Secret (name, namespace). The default is the superuser's
+        Secret.
 
         Raises:
-            ApiError: the pod or the Secret can't be read.
-            psycopg.Error: the server refuses, or doesn't answer.
+            ApiError: The pod or the Secret cannot be read.
+            psycopg.Error: The statement failed or the server did not respond.
         """
         pod = await self.kube.get(PODS, f"{self.name}-1", HOME)
         data = (await self.kube.get(SECRETS, *(secret or (f"{self.name}-secret", HOME)))).raw["data"]
@@ -102,7 +106,7 @@ class Server:
             return await cursor.fetchall() if cursor.description else []
 
     async def look(self) -> Catalogue:
-        """What is there now; its oids are noted. Raises as `sql` does."""
+        """Return the current databases and roles, and record their OIDs. Raises the same errors as `sql`."""
         found = {name: (oid, properties) for name, oid, properties in await self.sql(_CATALOGUE)}
         for name, (oid, _) in found.items():
             self.oids[name].add(oid)

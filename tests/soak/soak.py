@@ -1,4 +1,4 @@
-"""A soak from the first resource to its verdict."""
+"""Runs the stages of a soak test, from the first resource to the final verification."""
 
 from __future__ import annotations
 
@@ -23,24 +23,20 @@ from tests.soak.strangers import Strangers
 _DEEDS_A_SECOND, _FAULTS_A_SECOND, _SAMPLES_A_SECOND = 4.0, 0.5, 0.2
 
 _POSTGRES_DEEDS = 120
-"""Tried in a soak, however long: each costs real servers and their operator seconds of processor time."""
+"""Attempted actions per test, regardless of duration. Each costs the servers and their operator seconds of CPU time."""
 
 _LONG_MINUTES = 15
-"""A soak of so many doesn't end before memory can be judged for a process of each component."""
+"""A test of at least this duration continues until memory growth is known for one process of each component."""
 
 _LOOKALIKES = 10
-"""Places beside which there are objects that may be taken for theirs."""
+"""Number of resources that get foreign objects with similar names."""
 
 
 class Soak:
-    """Resources among people, strangers, faults and disruptions."""
+    """Runs resources under user actions, external changes, faults and disruptions."""
 
     def __init__(self, installation: Installation, report: Report) -> None:
-        """
-        Args:
-            installation: without resources.
-            report: is told what goes on and what is wrong.
-        """
+        """Prepare a test on an installation that has no resources yet."""
         self._installation = installation
         self._report = report
         self._places = places = population(installation.size.resources)
@@ -60,7 +56,7 @@ class Soak:
         report.lives = installation.processes.lives.values()
 
     async def run(self) -> None:
-        """Run it as far as it comes; what must never happen is judged also where it is interrupted."""
+        """Run the stages until one fails. The invariants are checked even if the test is interrupted."""
         try:
             if (
                 await self._stage("starting PostgreSQL", self._start_postgres)
@@ -68,7 +64,7 @@ class Soak:
                 and await self._stage("settling", self._end.settle)
                 and await self._stage("following the advice of conditions", self._end.follow_advice)
             ):
-                # Now, too: once everything is deleted, each object has a reason for one DROP more.
+                # Check before the deletion too, which permits one more DROP per object.
                 await self._stage("judging the life", self._judge)
                 if await self._stage("deleting", self._end.leave):
                     with self._report.stage("ending the processes"):
@@ -77,7 +73,7 @@ class Soak:
             await self._stage("judging the whole", self._judge)
 
     async def _stage(self, name: str, step: Callable[[], Awaitable[list[str]]]) -> bool:
-        """Take a step; answers whether nothing was wrong."""
+        """Run a stage and return True if it found no problems."""
         with self._report.stage(name):
             found = await step()
             self._report.blame(found)
@@ -90,7 +86,11 @@ class Soak:
         return found
 
     async def _live(self) -> list[str]:
-        """Disruptions and deeds in PostgreSQL from the first resource on; other deeds and faults once all are ready."""
+        """Run the main stage.
+
+        Disruptions and PostgreSQL actions start with the first resource. Other actions and faults start once all
+        resources are ready.
+        """
         minutes = self._installation.size.minutes
         seconds, begun, declared = minutes * 60, time.monotonic(), asyncio.Event()
 
@@ -139,11 +139,11 @@ class Soak:
         ]
 
     async def _throughout(self, task: asyncio.Task[None], rate: float, act: Callable[[], Awaitable[None]]) -> None:
-        """Let something happen again and again while a task runs, so often a second."""
+        """Repeat an action about `rate` times per second until the task is done."""
         random = self._random(act.__qualname__)
         while not task.done():
             await act()
             await asyncio.wait([task], timeout=random.expovariate(rate))
 
     def _random(self, what: str) -> Random:
-        return Random(f"{self._report.seed} {what}")  # noqa: S311  # no secret
+        return Random(f"{self._report.seed} {what}")  # noqa: S311  # not for cryptography

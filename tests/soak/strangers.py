@@ -1,4 +1,7 @@
-"""What others do in the account, with objects that nothing is under way to: as little as ours, a race is theirs."""
+"""External changes in the Snowflake account.
+
+They target only objects with no statement in flight, because neither side can prevent such a race.
+"""
 
 from __future__ import annotations
 
@@ -16,14 +19,14 @@ from tests.soak.people import People
 from tests.soak.population import Place
 
 CALM_SECONDS = 10.0
-"""After any deed, when even a statement that went astray has arrived."""
+"""Time after an action by which even a delayed statement has arrived."""
 
 
 class Strangers:
-    """Everybody else in the account.
+    """The other users of the account.
 
     Attributes:
-        beside: objects that may be taken for ours, by kind and name: they are nobody's business.
+        lookalikes: Foreign objects with names similar to ours, by kind and name. They must never change.
     """
 
     def __init__(self, endpoint: Endpoint, people: People, random: Random) -> None:
@@ -43,7 +46,7 @@ class Strangers:
         )
 
     async def look_alike(self, place: Place) -> None:
-        """Make another object that differs from a place's by case alone, and one that LIKE finds as well."""
+        """Create two foreign objects: one whose name differs only in case, and one that matches the same LIKE pattern."""
         *container, name = place.parts
         for each in ((*container, name.lower()), (*container, name.replace("_", "X"))):
             await send(self._endpoint, samples.create(place.kind, each))
@@ -70,11 +73,11 @@ class Strangers:
         return await self._is_calm(place) and await self._make(place, "CREATE OR REPLACE")
 
     async def squat(self, place: Place) -> bool:
-        """Be there before us."""
+        """Create a foreign object before its resource is declared."""
         return self._is_old(place) and await self._people.get(place) is None and await self._make(place, "CREATE")
 
     async def leave(self, place: Place) -> None:
-        """Take away what was made in a place of ours."""
+        """Drop the foreign object that has a resource's name."""
         await self._can(f"DROP {place.object}")
         place.theirs = None
 

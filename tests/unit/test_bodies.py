@@ -1,4 +1,4 @@
-"""SQL in a spec: one whole piece of the statement that it is put into, or refused; what is legal is never refused."""
+"""SQL in a spec must be exactly one expression, query or statement. Valid SQL is never rejected."""
 
 from __future__ import annotations
 
@@ -27,15 +27,15 @@ SOUND = (
     "EXISTS (SELECT 1 FROM d.s.m WHERE role = CURRENT_ROLE() AND region = val)",
     "(SELECT MAX(x) FROM t)", "val IN (1, 2, 3)", "SHA2(val, 256)", "val::VARCHAR", "val:case.end::VARCHAR",
     "OBJECT_INSERT(val, 'a', '*', TRUE)", "TRANSFORM(val, x -> x * 2)", "[1, 2]", "{'a': 1}", "COUNT(*) > 1",
-    # Words that the lists of other tools refuse, where they are harmless.
+    # Harmless uses of words that other tools' denylists reject.
     "'DROP TABLE t; --'", "'it''s; $$ /* '", r"'a\'; DROP'", '"a;b--c/*"', "$$;'\"--$$", "target = 1",
     "REPLACE(val, 'GRANT ', '')", "INSERT(val, 1, 2, 'x')", "GET(val, 'update')", "TRUNCATE(val, 2)",
     "SYSTEM$TYPEOF(val)",
     "call = 1", "begin IS NULL", "copy AND use", "end > begin", "CASE WHEN end > 1 THEN 1 END",
-    # Comments, and who looks like one.
+    # Comments, and strings that resemble comments.
     "val -- as it is", "val // as it is", "/* ; ' */ val", "val /* a\n-- b */", "-- first\nval", "val --\r\n", "a - -b",
     "/*/ still */ val", "a / b",
-    # What has the name of a clause, and is none.
+    # Clause keywords that are not used as a clause.
     "comment = 'x'", "a AND comment = 'x'", "CASE WHEN comment = 'x' THEN 1 END", "f(a) = comment", "(a comment = 1)",
     "'comment = 1'", "  val\n", "ÄÖ = 'ü'",
 )  # fmt: skip
@@ -76,12 +76,12 @@ BROKEN = (
 
 
 @pytest.mark.parametrize("text", SOUND)
-def test_an_expression_passes(text: str) -> None:
+def test_valid_expression_is_accepted(text: str) -> None:
     policy(text)
 
 
 @pytest.mark.parametrize(("text", "why"), BROKEN)
-def test_what_would_not_stay_one_expression_is_refused(text: str, why: str) -> None:
+def test_anything_but_one_expression_is_rejected(text: str, why: str) -> None:
     with pytest.raises(InvalidBody, match=why):
         policy(text)
 
@@ -101,7 +101,7 @@ def test_what_would_not_stay_one_expression_is_refused(text: str, why: str) -> N
         (check_statement, "DECLARE x INT; BEGIN x := 1; END"),
     ],
 )
-def test_queries_and_statements_pass(check: Callable[[str], None], text: str) -> None:
+def test_valid_queries_and_statements_are_accepted(check: Callable[[str], None], text: str) -> None:
     check(text)
 
 
@@ -121,9 +121,7 @@ def test_queries_and_statements_pass(check: Callable[[str], None], text: str) ->
         (check_statement, "CALL p('a", "a string"),
     ],
 )
-def test_what_is_more_or_less_than_one_query_or_statement_is_refused(
-    check: Callable[[str], None], text: str, why: str
-) -> None:
+def test_anything_but_one_query_or_statement_is_rejected(check: Callable[[str], None], text: str, why: str) -> None:
     with pytest.raises(InvalidBody, match=why):
         check(text)
 
@@ -132,7 +130,7 @@ def test_what_is_more_or_less_than_one_query_or_statement_is_refused(
     ("kind", "field", "value"),
     [(MASKING_POLICY, "body", "val;"), (VIEW, "statement", "DROP TABLE t"), (TASK, "sqlStatement", "a; b")],
 )
-def test_admission_and_reconciler_find_it_in_a_spec(kind: Kind, field: str, value: str) -> None:
+def test_spec_validation_reports_invalid_sql(kind: Kind, field: str, value: str) -> None:
     spec = {"databaseName": "D", "schemaName": "S", "name": "X", field: value}
     (fault,) = validate_spec(kind, kind.spec.model_validate(spec))
     assert fault.startswith(f"spec.{field}: ")
@@ -146,8 +144,8 @@ FOLLOWING = " COMMENT = 'c'"
 
 
 @given(st.lists(PIECES, max_size=20).map("".join) | st.text(max_size=30))
-def test_what_passes_keeps_apart_from_what_follows(text: str) -> None:
-    """As another reader of SQL sees it, the endpoint's: the text's own tokens, then the clause's."""
+def test_accepted_expression_does_not_affect_following_clause(text: str) -> None:
+    """The emulator's independent tokenizer must return the expression's tokens, then the clause's."""
     try:
         policy(text)
         own = tokenize(text)[:-1]
@@ -160,7 +158,7 @@ def test_what_passes_keeps_apart_from_what_follows(text: str) -> None:
 @pytest.mark.parametrize(
     "text", ["(" * 60_000, "'" * 60_001, "$" * 60_000, "/*" * 30_000, "CASE " * 12_000, "a-" * 30_000]
 )
-def test_the_longest_texts_are_read_in_no_time(text: str) -> None:
+def test_longest_inputs_are_checked_quickly(text: str) -> None:
     started = time.process_time()
     with pytest.raises(InvalidBody):
         policy(text)

@@ -1,4 +1,4 @@
-"""The contest for a claim: who gets it, who is refused, and what is written."""
+"""Claim acquisition, transfer and garbage collection against an in-memory API server."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def apply(kube: MemoryKube, namespace: str, database: str = "ANALYTICS", **spec:
 
 
 def offer(kube: MemoryKube, to: str, namespace: str = "a") -> None:
-    """Apply the Database in a namespace with the annotation that hands it over."""
+    """Apply the Database in the namespace with the transfer annotation."""
     kube.put(
         DATABASES,
         "analytics",
@@ -82,7 +82,7 @@ async def give_evidence(store: ClaimStore, identity: Identity = IDENTITY) -> Own
     return evidence
 
 
-async def test_who_asks_first_holds_it_and_the_next_one_is_refused(kube: MemoryKube) -> None:
+async def test_first_requester_acquires_claim_and_second_gets_conflict(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     first = await acquire(store, asked("a"))
     second = await acquire(store, asked("b"))
@@ -92,14 +92,14 @@ async def test_who_asks_first_holds_it_and_the_next_one_is_refused(kube: MemoryK
     assert second.claim.spec.holder.is_same(holder("a"))
 
 
-async def test_a_claim_is_stored_under_the_hash_and_found_by_its_holder(kube: MemoryKube) -> None:
+async def test_claim_is_named_by_hash_and_listed_by_holder(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     assert [claim.name for claim in await store.list_by_holder(holder("a"))] == [IDENTITY.hash]
     assert await store.list_by_holder(holder("b")) == ()
 
 
-async def test_a_live_claim_is_refused_long_after_and_nothing_is_written(kube: MemoryKube) -> None:
+async def test_live_claim_conflicts_after_grace_period_without_writes(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     apply(kube, "a")
     await acquire(store, asked("a"))
@@ -109,7 +109,7 @@ async def test_a_live_claim_is_refused_long_after_and_nothing_is_written(kube: M
     assert kube.writes == []
 
 
-async def test_a_claim_whose_holder_never_came_is_taken_after_the_grace(kube: MemoryKube) -> None:
+async def test_claim_of_holder_that_was_never_created_is_taken_after_grace_period(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     assert isinstance(await acquire(store, asked("b")), ClaimConflict)
@@ -121,7 +121,7 @@ async def test_a_claim_whose_holder_never_came_is_taken_after_the_grace(kube: Me
     assert [claim.name for claim in await store.list_by_holder(holder("b"))] == [IDENTITY.hash]
 
 
-async def test_whoever_takes_a_claim_has_the_grace_for_himself(kube: MemoryKube) -> None:
+async def test_takeover_starts_new_grace_period(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
@@ -129,7 +129,7 @@ async def test_whoever_takes_a_claim_has_the_grace_for_himself(kube: MemoryKube)
     assert isinstance(await acquire(store, asked("a")), ClaimConflict)
 
 
-async def test_a_holder_that_became_something_else_frees_a_claim_without_evidence(kube: MemoryKube) -> None:
+async def test_holder_with_changed_identity_frees_claim_without_proof(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     apply(kube, "a", "RENAMED")
@@ -137,7 +137,7 @@ async def test_a_holder_that_became_something_else_frees_a_claim_without_evidenc
     assert isinstance(await acquire(store, asked("b")), Acquired)
 
 
-async def test_a_holder_that_only_observes_frees_a_claim_without_evidence(kube: MemoryKube) -> None:
+async def test_observe_only_holder_frees_claim_without_proof(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     apply(kube, "a", managementPolicies={"observeOnly": True})
@@ -145,7 +145,7 @@ async def test_a_holder_that_only_observes_frees_a_claim_without_evidence(kube: 
     assert isinstance(await acquire(store, asked("b")), Acquired)
 
 
-async def test_evidence_binds_even_a_holder_that_became_something_else(kube: MemoryKube) -> None:
+async def test_claim_with_proof_stays_live_after_holder_changes_identity(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     await give_evidence(store)
@@ -154,7 +154,7 @@ async def test_evidence_binds_even_a_holder_that_became_something_else(kube: Mem
     assert isinstance(await acquire(store, asked("b")), ClaimConflict)
 
 
-async def test_a_holder_that_is_applied_again_keeps_its_evidence(kube: MemoryKube) -> None:
+async def test_reapplied_holder_keeps_proof_of_ownership(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     evidence = await give_evidence(store)
@@ -164,8 +164,8 @@ async def test_a_holder_that_is_applied_again_keeps_its_evidence(kube: MemoryKub
     assert outcome.claim.spec.evidence == evidence
 
 
-async def test_a_holder_that_is_applied_again_has_the_grace_anew(kube: MemoryKube) -> None:
-    """Or another one could take the claim while the first one's request is still in flight."""
+async def test_reapplied_holder_gets_new_grace_period(kube: MemoryKube) -> None:
+    """Otherwise, another resource could take the claim while the holder's request is in flight."""
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
@@ -173,7 +173,7 @@ async def test_a_holder_that_is_applied_again_has_the_grace_anew(kube: MemoryKub
     assert isinstance(await acquire(store, asked("b")), ClaimConflict)
 
 
-async def test_another_holder_starts_without_evidence(kube: MemoryKube) -> None:
+async def test_new_holder_starts_without_proof_of_ownership(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     await give_evidence(store)
@@ -184,7 +184,7 @@ async def test_another_holder_starts_without_evidence(kube: MemoryKube) -> None:
 
 
 def _two_constraints() -> list[Identity]:
-    """Two types of constraint, which are one place."""
+    """Return two constraint identities that differ in type but share one hash."""
     return [
         Identity(
             IDENTITY.account, "CONSTRAINT", slots.constraint(type_, "K", slots.object_part("TABLE", "D", "S", "T"))
@@ -194,7 +194,7 @@ def _two_constraints() -> list[Identity]:
 
 
 @pytest.mark.parametrize("asker", ["a", "b"])
-async def test_what_is_spelt_otherwise_has_a_claim_of_its_own_spelling(kube: MemoryKube, asker: str) -> None:
+async def test_claim_is_recreated_for_identity_with_different_spelling(kube: MemoryKube, asker: str) -> None:
     primary, unique = _two_constraints()
     store = ClaimStore(kube)
     await acquire(store, asked("a", primary))
@@ -206,7 +206,7 @@ async def test_what_is_spelt_otherwise_has_a_claim_of_its_own_spelling(kube: Mem
     assert outcome.claim.spec.holder.is_same(holder(asker))
 
 
-async def test_who_may_not_delete_a_claim_takes_it_as_it_is_spelt(kube: MemoryKube) -> None:
+async def test_claim_keeps_its_spelling_if_delete_is_forbidden(kube: MemoryKube) -> None:
     primary, unique = _two_constraints()
     store = ClaimStore(kube)
     await acquire(store, asked("a", primary))
@@ -222,7 +222,7 @@ async def test_who_may_not_delete_a_claim_takes_it_as_it_is_spelt(kube: MemoryKu
     assert (outcome.mode, outcome.claim.spec.identity.fqn) == (AcquireMode.TAKEN, primary.fqn)
 
 
-async def test_evidence_stays_with_its_holder_however_the_same_place_is_spelt(kube: MemoryKube) -> None:
+async def test_holder_keeps_proof_when_spelling_changes(kube: MemoryKube) -> None:
     table, view = (
         Identity(
             IDENTITY.account,
@@ -239,7 +239,7 @@ async def test_evidence_stays_with_its_holder_however_the_same_place_is_spelt(ku
     assert (outcome.claim.spec.evidence, outcome.claim.spec.identity.fqn) == (evidence, table.fqn)
 
 
-async def test_a_present_holder_that_asks_again_writes_nothing(kube: MemoryKube) -> None:
+async def test_existing_holder_reacquires_without_writes(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     apply(kube, "a")
@@ -253,7 +253,7 @@ async def test_a_present_holder_that_asks_again_writes_nothing(kube: MemoryKube)
 @pytest.mark.parametrize(
     "error", [Unavailable(0, "", "no answer"), Forbidden(403, "Forbidden", "no right to read databases")]
 )
-async def test_nothing_is_taken_while_the_holder_cannot_be_read(kube: MemoryKube, error: Exception) -> None:
+async def test_claim_is_not_taken_while_holder_cannot_be_read(kube: MemoryKube, error: Exception) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
@@ -268,7 +268,7 @@ async def test_nothing_is_taken_while_the_holder_cannot_be_read(kube: MemoryKube
     assert kube.writes == []
 
 
-async def test_nothing_is_taken_while_the_holders_account_is_not_known(kube: MemoryKube) -> None:
+async def test_claim_is_not_taken_while_holders_account_is_unknown(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     apply(kube, "a")
@@ -277,7 +277,7 @@ async def test_nothing_is_taken_while_the_holders_account_is_not_known(kube: Mem
     assert isinstance(await acquire(store, asked("b")), HolderUnknown)
 
 
-async def test_of_two_that_take_a_free_claim_one_is_refused(kube: MemoryKube) -> None:
+async def test_loser_of_race_for_free_claim_gets_conflict(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
@@ -296,7 +296,7 @@ async def test_of_two_that_take_a_free_claim_one_is_refused(kube: MemoryKube) ->
     assert outcome.claim.spec.holder.namespace == "c"
 
 
-async def test_a_claim_that_goes_while_it_is_looked_at_is_asked_for_again(kube: MemoryKube) -> None:
+async def test_claim_deleted_during_read_is_created_again(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
 
@@ -311,7 +311,7 @@ async def test_a_claim_that_goes_while_it_is_looked_at_is_asked_for_again(kube: 
     assert outcome.mode is AcquireMode.CREATED
 
 
-async def test_a_claim_that_never_keeps_still_is_undecided(kube: MemoryKube) -> None:
+async def test_repeated_write_conflicts_leave_result_undecided(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
@@ -325,7 +325,7 @@ async def test_a_claim_that_never_keeps_still_is_undecided(kube: MemoryKube) -> 
 
 
 @pytest.mark.parametrize("wait", [timedelta(), LONG])
-async def test_a_dry_run_answers_the_same_and_writes_nothing(kube: MemoryKube, wait: timedelta) -> None:
+async def test_dry_run_gives_same_result_without_writes(kube: MemoryKube, wait: timedelta) -> None:
     store = ClaimStore(kube)
     assert isinstance(await acquire(store, asked("a"), dry_run=True), Acquired)
     assert kube.writes == []
@@ -339,7 +339,7 @@ async def test_a_dry_run_answers_the_same_and_writes_nothing(kube: MemoryKube, w
 
 @pytest.mark.parametrize("wait", [timedelta(), LONG])
 @pytest.mark.parametrize("dry_run", [False, True])
-async def test_an_heir_waits_for_the_holder_to_go(kube: MemoryKube, wait: timedelta, *, dry_run: bool) -> None:
+async def test_transfer_target_waits_for_holder_deletion(kube: MemoryKube, wait: timedelta, *, dry_run: bool) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     offer(kube, "b/analytics")
@@ -352,14 +352,14 @@ async def test_an_heir_waits_for_the_holder_to_go(kube: MemoryKube, wait: timede
 
 
 @pytest.mark.parametrize("to", ["b", "b/other", "c/analytics", "b/analytics/", "*/*", "a/analytics"])
-async def test_only_the_heir_is_let_in(kube: MemoryKube, to: str) -> None:
+async def test_only_named_transfer_target_is_accepted(kube: MemoryKube, to: str) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     offer(kube, to)
     assert isinstance(await acquire(store, asked("b")), ClaimConflict)
 
 
-async def test_an_heir_is_of_the_holders_kind(kube: MemoryKube) -> None:
+async def test_transfer_target_must_have_holders_kind(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     offer(kube, "b/analytics")
@@ -367,7 +367,7 @@ async def test_an_heir_is_of_the_holders_kind(kube: MemoryKube) -> None:
     assert isinstance(await acquire(store, new_claim(IDENTITY, "ACME.PROD", imposter)), ClaimConflict)
 
 
-async def test_what_was_handed_over_is_the_heirs_with_its_evidence(kube: MemoryKube) -> None:
+async def test_transferred_claim_belongs_to_target_with_proof(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     evidence = await give_evidence(store)
@@ -383,7 +383,7 @@ async def test_what_was_handed_over_is_the_heirs_with_its_evidence(kube: MemoryK
     assert [claim.name for claim in await store.list_by_holder(holder("b"))] == [IDENTITY.hash]
 
 
-async def test_the_owner_that_people_see_is_the_holder_at_every_step(kube: MemoryKube) -> None:
+async def test_owner_annotation_always_matches_holder(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
 
     def shown() -> str:
@@ -396,8 +396,8 @@ async def test_the_owner_that_people_see_is_the_holder_at_every_step(kube: Memor
     assert shown() == "b/analytics"
 
 
-async def test_nothing_is_taken_from_a_holder_of_another_group(kube: MemoryKube) -> None:
-    """Its kind may have the name of one of ours."""
+async def test_claim_is_not_taken_from_holder_of_other_api_group(kube: MemoryKube) -> None:
+    """The other group may have a kind with the same name as one of ours."""
     store = ClaimStore(kube)
     stranger = holder("a").model_copy(update={"group": "postgres.freehold.dev"})
     await acquire(store, new_claim(IDENTITY, "ACME.PROD", stranger))
@@ -405,7 +405,7 @@ async def test_nothing_is_taken_from_a_holder_of_another_group(kube: MemoryKube)
     assert isinstance(await acquire(store, asked("b")), HolderUnknown)
 
 
-async def test_a_claim_that_binds_nobody_is_swept(kube: MemoryKube) -> None:
+async def test_free_claim_is_garbage_collected(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     assert not await garbage_collect(store, IDENTITY.hash)
@@ -415,7 +415,7 @@ async def test_a_claim_that_binds_nobody_is_swept(kube: MemoryKube) -> None:
     assert await store.read(IDENTITY.hash) is None
 
 
-async def test_a_claim_stays_while_its_holder_lives_or_its_object_may_exist(kube: MemoryKube) -> None:
+async def test_claim_is_kept_while_holder_exists_or_object_may_exist(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     apply(kube, "a")
@@ -435,7 +435,7 @@ async def test_a_claim_stays_while_its_holder_lives_or_its_object_may_exist(kube
     assert await check_liveness(store, claim) is Liveness.FREE
 
 
-async def test_a_claim_that_is_taken_while_it_is_swept_stays(kube: MemoryKube) -> None:
+async def test_claim_taken_during_garbage_collection_is_kept(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     kube.advance(LONG)
@@ -449,7 +449,7 @@ async def test_a_claim_that_is_taken_while_it_is_swept_stays(kube: MemoryKube) -
     assert await store.read(IDENTITY.hash) is not None
 
 
-async def test_of_several_claims_one_may_be_waited_for(kube: MemoryKube) -> None:
+async def test_acquire_all_allows_pending_transfer(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("a"))
     offer(kube, "b/analytics")
@@ -462,7 +462,7 @@ async def test_of_several_claims_one_may_be_waited_for(kube: MemoryKube) -> None
 @pytest.mark.parametrize(
     "failure", [asyncio.CancelledError(), Unavailable(0, "", "no answer"), Forbidden(403, "Forbidden", "no right")]
 )
-async def test_what_was_claimed_before_a_failure_is_given_back(kube: MemoryKube, failure: BaseException) -> None:
+async def test_acquire_all_rolls_back_on_failure(kube: MemoryKube, failure: BaseException) -> None:
     store = ClaimStore(kube)
     first, second = sorted([IDENTITY, OTHER])
 
@@ -477,7 +477,7 @@ async def test_what_was_claimed_before_a_failure_is_given_back(kube: MemoryKube,
 
 
 class Stuck(MemoryKube):
-    """An API server that stops answering: the second creation, and every deletion if one says so."""
+    """An API server that hangs on the second create, and on every delete unless `deletes` is set."""
 
     deletes = True
 
@@ -493,7 +493,7 @@ class Stuck(MemoryKube):
 
 
 @pytest.mark.parametrize("deletes", [True, False])
-async def test_who_runs_out_of_time_gives_back_what_he_has_and_does_not_wait_for_ever(
+async def test_acquire_all_rolls_back_on_timeout_within_time_limit(
     monkeypatch: pytest.MonkeyPatch, *, deletes: bool
 ) -> None:
     monkeypatch.setattr("freehold.claim_contest.ROLLBACK_TIMEOUT_SECONDS", 0.05)
@@ -509,7 +509,7 @@ async def test_who_runs_out_of_time_gives_back_what_he_has_and_does_not_wait_for
     assert await store.read(second.hash) is None
 
 
-async def test_what_cannot_be_given_back_binds_nobody_after_the_grace(kube: MemoryKube) -> None:
+async def test_claim_left_by_failed_rollback_is_free_after_grace_period(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     first, second = sorted([IDENTITY, OTHER])
 
@@ -530,7 +530,7 @@ async def test_what_cannot_be_given_back_binds_nobody_after_the_grace(kube: Memo
     assert outcome.mode is AcquireMode.TAKEN
 
 
-async def test_a_dry_run_of_several_claims_says_what_would_come_of_it_and_writes_nothing(kube: MemoryKube) -> None:
+async def test_acquire_all_dry_run_gives_result_without_writes(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     claims = [asked("b"), asked("b", OTHER)]
     assert isinstance(await acquire_all(store, claims, dry_run=True), tuple)
@@ -541,7 +541,7 @@ async def test_a_dry_run_of_several_claims_says_what_would_come_of_it_and_writes
 
 
 class Patient(MemoryKube):
-    """An API server that answers no read before another one came."""
+    """An API server that responds to reads only when two are in flight."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -552,7 +552,7 @@ class Patient(MemoryKube):
         return await super().get(*args, **options)
 
 
-async def test_several_claims_are_looked_at_side_by_side() -> None:
+async def test_acquire_all_reads_claims_concurrently() -> None:
     claims = [asked("a"), asked("a", OTHER)]
     async with asyncio.timeout(10):
         held = await acquire_all(ClaimStore(Patient()), claims)
@@ -560,7 +560,7 @@ async def test_several_claims_are_looked_at_side_by_side() -> None:
     assert len(held) == len(claims)
 
 
-async def test_of_several_claims_all_or_none_are_held(kube: MemoryKube) -> None:
+async def test_acquire_all_acquires_all_or_nothing(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     taken, free = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
     await acquire(store, asked("a", taken))
@@ -569,12 +569,12 @@ async def test_of_several_claims_all_or_none_are_held(kube: MemoryKube) -> None:
     assert (await store.list_by_holder(holder("a")))[0].name == taken.hash
 
 
-async def test_where_one_of_several_is_refused_none_is_taken_from_a_holder_that_is_gone(kube: MemoryKube) -> None:
+async def test_acquire_all_takes_nothing_from_deleted_holder_on_conflict(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     await acquire(store, asked("gone"))
     evidence = await give_evidence(store)
     kube.advance(GRACE_PERIOD)
-    # Whichever of the two is asked for first.
+    # Several names, so that both acquisition orders occur.
     names = [f"X{number}" for number in range(6)]
     for each in (Identity("R.A", "DATABASE", Name((name,))) for name in names):
         await acquire(store, asked("b", each))
@@ -584,7 +584,7 @@ async def test_where_one_of_several_is_refused_none_is_taken_from_a_holder_that_
     assert (left.spec.holder.namespace, left.spec.evidence) == ("gone", evidence)
 
 
-async def test_what_was_held_before_is_not_given_back(kube: MemoryKube) -> None:
+async def test_rollback_keeps_previously_held_claims(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     taken, own = sorted([IDENTITY, OTHER], key=lambda identity: identity.hash, reverse=True)
     await acquire(store, asked("a", taken))
@@ -593,7 +593,7 @@ async def test_what_was_held_before_is_not_given_back(kube: MemoryKube) -> None:
     assert await store.read(own.hash) is not None
 
 
-async def test_a_claim_is_deleted_only_as_it_was_read(kube: MemoryKube) -> None:
+async def test_claim_delete_has_resource_version_precondition(kube: MemoryKube) -> None:
     store = ClaimStore(kube)
     outcome = await acquire(store, asked("a"))
     assert isinstance(outcome, Acquired)

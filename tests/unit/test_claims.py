@@ -1,4 +1,4 @@
-"""Claims: the live rule, taking over and sweeping, as tables."""
+"""Claim rules: liveness, takeover, transfer and garbage collection."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def claim(
     intent: Intent | None = None,
     since: datetime | None = None,
 ) -> Claim:
-    """A claim of IDENTITY by HOLDER as it stands in the API."""
+    """Return a stored claim of `HOLDER` on `IDENTITY`."""
     asked = new_claim(IDENTITY, "ACME.PROD", HOLDER)
     spec = asked.spec.model_copy(
         update={
@@ -70,7 +70,7 @@ def claim(
         (None, None, Liveness.UNKNOWN, Liveness.UNKNOWN),
     ],
 )
-def test_a_claim_binds_while_its_holder_stands_for_the_object(
+def test_claim_is_live_while_holder_manages_object(
     exists: bool | None, computes: bool | None, without_evidence: Liveness, with_evidence: Liveness
 ) -> None:
     assert liveness(claim(), LATE, holder_exists=exists, still_resolves=computes) is without_evidence
@@ -78,40 +78,40 @@ def test_a_claim_binds_while_its_holder_stands_for_the_object(
 
 
 @pytest.mark.parametrize("since", [None, CREATED + timedelta(hours=1)])
-def test_a_claim_binds_for_as_long_as_the_request_that_made_it_may_be_in_flight(since: datetime | None) -> None:
+def test_claim_is_live_during_grace_period(since: datetime | None) -> None:
     made = since or CREATED
     just_before, after = made + GRACE_PERIOD - timedelta(seconds=1), made + GRACE_PERIOD
     assert liveness(claim(since=since), just_before, holder_exists=False, still_resolves=None) is Liveness.LIVE
     assert liveness(claim(since=since), after, holder_exists=False, still_resolves=None) is Liveness.FREE
 
 
-def test_a_claim_that_was_not_stored_yet_is_never_free() -> None:
+def test_unstored_claim_is_never_free() -> None:
     assert liveness(new_claim(IDENTITY, "", HOLDER), LATE, holder_exists=False, still_resolves=None) is Liveness.LIVE
 
 
-def test_the_same_holder_keeps_what_is_known_of_the_object() -> None:
-    """A resource that was deleted and applied again still owns what it created."""
+def test_same_holder_keeps_ownership_records() -> None:
+    """A resource that is deleted and applied again still owns the object that it created."""
     again = HOLDER.model_copy(update={"uid": "3"})
     taken = take_over(claim(evidence=EVIDENCE, mark=SENT, intent=DROP), again, LATE)
     assert (taken.evidence, taken.mark, taken.intent) == (EVIDENCE, SENT, DROP)
     assert (taken.holder.uid, taken.holder.since) == ("3", LATE)
 
 
-def test_another_holder_starts_without_evidence() -> None:
+def test_new_holder_starts_without_ownership_records() -> None:
     taken = take_over(claim(evidence=EVIDENCE, mark=SENT, intent=DROP), OTHER, LATE)
     assert (taken.evidence, taken.mark, taken.intent) == (None, None, None)
     assert taken.holder.is_same(OTHER)
     assert taken.identity.identity == IDENTITY
 
 
-def test_an_heir_gets_all_that_is_known_of_the_object() -> None:
+def test_transfer_target_inherits_ownership_records() -> None:
     given = transfer_claim(claim(evidence=EVIDENCE, mark=DONE), OTHER, LATE)
     assert (given.evidence, given.mark) == (EVIDENCE, DONE)
     assert (given.holder.key, given.holder.uid, given.holder.since) == (OTHER.key, "2", LATE)
     assert given.identity.identity == IDENTITY
 
 
-def test_a_holder_names_its_heir_by_namespace_and_name() -> None:
+def test_transfer_target_is_given_by_namespace_and_name() -> None:
     named = transfer_target(HOLDER, {TRANSFER_ANNOTATION: "b/analytics", "other": "c/analytics"})
     assert named is not None
     assert named.is_same(OTHER)
@@ -143,7 +143,7 @@ def test_a_holder_names_its_heir_by_namespace_and_name() -> None:
         "a/analytics",
     ],
 )
-def test_anything_but_the_name_of_another_resource_lets_nobody_in(value: str | None) -> None:
+def test_invalid_or_own_name_is_no_transfer_target(value: str | None) -> None:
     assert transfer_target(HOLDER, {} if value is None else {TRANSFER_ANNOTATION: value}) is None
 
 
@@ -159,30 +159,30 @@ def test_anything_but_the_name_of_another_resource_lets_nobody_in(value: str | N
         (claim(intent=DROP), Liveness.FREE, False),
     ],
 )
-def test_only_a_free_claim_of_an_object_that_nothing_is_known_of_is_swept(
+def test_only_free_claim_without_ownership_records_is_garbage_collected(
     candidate: Claim, live: Liveness, *, swept: bool
 ) -> None:
     assert is_collectable(candidate, live) is swept
 
 
-def test_a_claim_is_named_by_the_hash_of_the_identity_that_it_prints() -> None:
+def test_claim_name_is_identity_hash() -> None:
     asked = new_claim(IDENTITY, "ACME.PROD", HOLDER)
     assert asked.name == IDENTITY.hash == asked.spec.identity.identity.hash
 
 
-def test_the_holder_label_tells_holders_apart_and_ignores_the_uid() -> None:
+def test_holder_label_distinguishes_holders_and_ignores_uid() -> None:
     assert HOLDER.label == HOLDER.model_copy(update={"uid": "9"}).label
     assert HOLDER.label != OTHER.label
     assert len(HOLDER.label) == HASH_LENGTH
 
 
-def test_the_columns_show_what_a_person_looks_for() -> None:
+def test_printer_columns_and_short_name() -> None:
     assert [column.name for column in CLAIM.columns] == ["KIND", "OWNER", "ACCOUNT", "FQN", "EVIDENCE", "AGE"]
     escaped = OWNER_ANNOTATION.replace(".", r"\.")
     assert f".metadata.annotations['{escaped}']" in [column.path for column in CLAIM.columns]
     assert CLAIM.short_names == ("cl",)
 
 
-def test_a_claim_survives_the_wire() -> None:
+def test_claim_round_trips_through_json() -> None:
     spec = claim(evidence=EVIDENCE, mark=SENT, intent=DROP, since=CREATED + timedelta(microseconds=123000)).spec
     assert ClaimSpec.model_validate_json(spec.model_dump_json(by_alias=True, exclude_none=True)) == spec

@@ -1,4 +1,4 @@
-"""What is told of an owner, by how much may be told and by who asks."""
+"""Conflict messages reveal the owner according to the detail level and the requester's namespace."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def claim(kind: str = "Table") -> Claim:
         (transfer_pending_message, "comes over from"),
     ],
 )
-def test_what_is_owned_is_said_in_full_and_by_whom_as_far_as_may_be_known(
+def test_message_names_object_and_reveals_owner_by_detail_level(
     say: object, verb: str, detail: OwnerDetail, namespace: str, owner: str
 ) -> None:
     assert callable(say)
@@ -47,20 +47,20 @@ def test_what_is_owned_is_said_in_full_and_by_whom_as_far_as_may_be_known(
     assert "\n" not in said
 
 
-def test_whoever_may_know_the_owner_is_told_how_to_follow_it() -> None:
+def test_full_detail_explains_how_to_transfer_ownership() -> None:
     said = conflict_message(claim(), holder("b", "mine"), OwnerDetail.FULL)
     assert "delete that resource first" in said
     assert "freehold.dev/hand-over-to=b/mine" in said
 
 
-def test_nobody_is_told_to_hand_over_to_another_kind() -> None:
+def test_transfer_is_not_suggested_for_other_kind() -> None:
     said = conflict_message(claim("View"), holder("b", "mine"), OwnerDetail.FULL)
     assert "delete that resource first" in said
     assert "hand-over" not in said
 
 
 @pytest.mark.parametrize("detail", [OwnerDetail.NAMESPACE, OwnerDetail.NONE])
-def test_whoever_may_not_know_the_owner_is_told_whom_to_ask(detail: OwnerDetail) -> None:
+def test_hidden_owner_message_refers_to_administrator(detail: OwnerDetail) -> None:
     said = conflict_message(claim(), holder("b", "mine"), detail)
     assert "choose another name, or ask who runs Freehold" in said
     assert "secret-team" not in said

@@ -1,4 +1,4 @@
-"""CREATE OR ALTER resets what it leaves out: it is sent only where it leaves nothing out that anybody has set."""
+"""CREATE OR ALTER resets omitted properties, so it is used only if it includes every property that is set."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from freehold_devstack.snowflake.objects import load
 from freehold_devstack.snowflake.statements import parse
 
 TYPES = load()
-"""The endpoint's object types: every statement must be one that it understands."""
+"""Object types of the emulator, which must be able to parse every statement."""
 
 BORN = datetime(2026, 11, 30, tzinfo=UTC)
 OFF = {"LOG_LEVEL": Parameter("OFF", "")}
@@ -30,7 +30,7 @@ INHERITED = {"LOG_LEVEL": Parameter("OFF", "ACCOUNT")}
 UNHEARD_OF = {**OFF, "BRAND_NEW": Parameter("1", "DATABASE")}
 
 CASES = [
-    # what is decided, kind, spec, columns, parameters, statement
+    # Case ID, kind, spec, SHOW columns, parameters, expected statement.
     ("all that is set is said", "Database", {"comment": "a"}, {}, OFF, "CREATE OR ALTER DATABASE \"X\" COMMENT = 'a'"),
     ("a value from outside isn't the object's", "Database", {"comment": "a"}, {}, INHERITED, "CREATE OR ALTER"),
     ("a parameter that the spec leaves alone is kept", "Database", {"comment": "a"}, {}, PINNED, None),
@@ -93,7 +93,7 @@ CASES = [
 @pytest.mark.parametrize(
     ("kind", "spec", "columns", "parameters", "expected"), [pytest.param(*case[1:], id=case[0]) for case in CASES]
 )
-def test_nothing_is_lost(
+def test_create_or_alter_is_used_only_if_nothing_is_lost(
     kind: str, spec: dict[str, Any], columns: dict[str, Any], parameters: Any, expected: str | None
 ) -> None:
     declared = KINDS[kind]
@@ -106,7 +106,7 @@ def test_nothing_is_lost(
     assert statement is None or (expected is not None and expected in statement.text)
 
 
-def test_a_field_that_left_the_spec_is_reset_by_being_left_out() -> None:
+def test_field_removed_from_spec_is_reset_by_omission() -> None:
     database = KINDS["Database"]
     wanted = database.spec.model_validate({"name": "X", "comment": "a"})
     seen = Observation({"name": "X", "created_on": BORN, "comment": "", "options": ""}, PINNED, {})
@@ -117,18 +117,18 @@ def test_a_field_that_left_the_spec_is_reset_by_being_left_out() -> None:
 
 
 class ThingSpec(SnowflakeSpec):
-    """Something that has a body."""
+    """A test object with a body."""
 
     name: Name = object_name()
-    """Its name."""
+    """Name of the object."""
     comment: str | None = comment()
-    """A note."""
+    """Comment on the object."""
     log_level: str | None = parameter("LOG_LEVEL", create=False, or_alter=True)
-    """A parameter that CREATE doesn't take."""
+    """A parameter that CREATE does not accept."""
     version: str | None = clause("VERSION", observe=column("version"))
-    """Which one."""
+    """Version of the object."""
     body: str = clause("BODY", observe=column("body"), required=True)
-    """What it does."""
+    """Body of the object."""
 
 
 THING = Kind(
@@ -142,7 +142,7 @@ THING = Kind(
 )
 
 REDEFINED = [
-    # what is decided, spec, columns, parameters, fields that were sent, what it takes, statement
+    # Case ID, spec, SHOW columns, parameters, tracked fields, expected change, expected statement.
     ("another body", {}, {"body": "a"}, OFF, (), Change.CREATE_OR_ALTER, "CREATE OR ALTER THING \"X\" BODY = 'b'"),
     ("the same body", {}, {"body": "b"}, OFF, (), None, None),
     ("a body that isn't shown", {}, {"body": UNKNOWN}, OFF, (), None, None),
@@ -183,7 +183,7 @@ REDEFINED = [
     ("spec", "columns", "parameters", "tracked", "change", "expected"),
     [pytest.param(*case[1:], id=case[0]) for case in REDEFINED],
 )
-def test_what_no_alter_changes_is_redefined_or_takes_another_object(
+def test_field_without_alter_uses_create_or_alter_or_requires_recreation(
     spec: dict[str, Any],
     columns: dict[str, Any],
     parameters: Any,
@@ -200,7 +200,7 @@ def test_what_no_alter_changes_is_redefined_or_takes_another_object(
     assert expected == (statement.text if statement and change else None)
 
 
-def test_what_is_to_be_redefined_takes_another_object_where_the_account_lacks_the_statement() -> None:
+def test_recreation_is_required_if_create_or_alter_is_unsupported() -> None:
     wanted = ThingSpec.model_validate({"name": "X", "body": "b", "comment": "c"})
     target, seen = THING.target(("X",)), Observation({"comment": "", "version": None, "body": "a"}, OFF, {})
     found = planning.diff_fields(THING, wanted, seen, ())
@@ -211,7 +211,7 @@ def test_what_is_to_be_redefined_takes_another_object_where_the_account_lacks_th
     ]
 
 
-def test_create_leaves_out_what_create_or_alter_alone_takes() -> None:
+def test_create_omits_fields_that_only_create_or_alter_accepts() -> None:
     wanted = ThingSpec.model_validate({"name": "X", "body": "b", "logLevel": "INFO"})
     assert planning.build_create(THING, THING.target(("X",)), wanted).text == "CREATE THING \"X\" BODY = 'b'"
 
@@ -219,7 +219,7 @@ def test_create_leaves_out_what_create_or_alter_alone_takes() -> None:
 PLAIN = {"is_secure": "false", "change_tracking": "OFF", "comment": "", "text": "CREATE VIEW V AS SELECT ID FROM T"}
 
 VIEWS = [
-    # what is decided, spec, columns of SHOW, columns of the view, statement or what is to be said as well
+    # Case ID, spec, SHOW columns, view columns, expected statement or end of the remedy.
     (
         "another query, with all that the manifest says",
         {"secure": True, "comment": "c", "statement": "SELECT ID, NAME FROM T"},
@@ -255,7 +255,7 @@ VIEWS = [
 @pytest.mark.parametrize(
     ("spec", "shown", "columns", "expected"), [pytest.param(*case[1:], id=case[0]) for case in VIEWS]
 )
-def test_another_query_redefines_a_view_unless_something_would_be_lost(
+def test_changed_query_redefines_view_unless_something_would_be_lost(
     spec: dict[str, Any], shown: dict[str, Any], columns: Any, expected: str
 ) -> None:
     view = KINDS["View"]

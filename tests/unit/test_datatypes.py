@@ -1,4 +1,4 @@
-"""Data types: spellings, what is printed, which are the same, and what is refused."""
+"""Parsing, normalization and comparison of Snowflake data types."""
 
 from __future__ import annotations
 
@@ -54,12 +54,12 @@ CANONICAL = st.recursive(
         ("TYPE_OF_TOMORROW(3)", "TYPE_OF_TOMORROW(3)"),
     ],
 )
-def test_every_spelling_becomes_what_describe_prints(written: str, printed: str) -> None:
+def test_every_spelling_normalizes_to_describe_output(written: str, printed: str) -> None:
     assert str(parse(written)) == printed
 
 
 @given(CANONICAL)
-def test_what_is_printed_is_read_back_the_same(text: str) -> None:
+def test_canonical_type_round_trips(text: str) -> None:
     assert str(parse(text)) == text
     assert matches(parse(text), parse_observed(text))
 
@@ -108,7 +108,7 @@ def test_what_is_printed_is_read_back_the_same(text: str) -> None:
         "ARRAY(" * 2000 + "INT" + ")" * 2000,
     ],
 )
-def test_what_is_no_type_is_refused_but_read_where_snowflake_prints_it(text: str) -> None:
+def test_invalid_type_is_rejected_in_spec_but_tolerated_in_output(text: str) -> None:
     with pytest.raises(InvalidDataType):
         parse(text)
     assert not parse_observed(text).known
@@ -137,11 +137,11 @@ def test_what_is_no_type_is_refused_but_read_where_snowflake_prints_it(text: str
         ("INT", "something <else>", False),
     ],
 )
-def test_types_are_compared_by_what_the_spec_says(desired: str, live: str, *, same: bool) -> None:
+def test_types_match_if_they_agree_on_specified_attributes(desired: str, live: str, *, same: bool) -> None:
     assert matches(parse(desired), parse_observed(live)) is same
 
 
-def test_a_collation_stands_beside_the_type() -> None:
+def test_collation_is_parsed_separately_from_type() -> None:
     assert parse("TEXT COLLATE 'en-ci'").collation == "en-ci"
     assert parse("TEXT COLLATE ''").collation == ""
     assert parse("TEXT").collation is None
@@ -163,9 +163,7 @@ def test_a_collation_stands_beside_the_type() -> None:
         (["TIMESTAMP_NTZ"], ["TIMESTAMP_LTZ"], True),
     ],
 )
-def test_overloads_differ_by_what_the_types_are_and_not_by_how_long(
-    one: list[str], other: list[str], *, overload: bool
-) -> None:
+def test_overloads_differ_by_base_type_and_not_by_length(one: list[str], other: list[str], *, overload: bool) -> None:
     assert (signature(one) != signature(other)) is overload
 
 
@@ -184,7 +182,7 @@ def test_overloads_differ_by_what_the_types_are_and_not_by_how_long(
         ("VECTOR(INT, 3)", "VECTOR(INT, 4)", False),
     ],
 )
-def test_texts_get_longer_and_numbers_more_digits(live: str, desired: str, *, wider: bool) -> None:
+def test_only_longer_strings_and_higher_precision_widen(live: str, desired: str, *, wider: bool) -> None:
     assert is_widening(parse_observed(live), parse(desired)) is wider
 
 
@@ -201,5 +199,5 @@ def test_texts_get_longer_and_numbers_more_digits(live: str, desired: str, *, wi
         ("map(text, map(int, binary(3)))", "MAP(VARCHAR, MAP(NUMBER(38,0), BINARY(3)))"),
     ],
 )
-def test_a_statement_invents_no_length(written: str, statement: str) -> None:
+def test_ddl_does_not_add_default_length(written: str, statement: str) -> None:
     assert parse(written).ddl == statement

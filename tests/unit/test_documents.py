@@ -1,4 +1,4 @@
-"""What people read leads somewhere, names every kind, and shows manifests, commands and values that would be taken."""
+"""Documentation has working links, lists every kind, and shows only valid manifests, commands and chart values."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ pages = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relativ
 
 
 def _anchors(page: Path) -> set[str]:
-    """What GitHub makes of its headings."""
+    """Return the anchors that GitHub generates for the page's headings."""
     headings = re.findall(r"^#+ (.*)$", page.read_text(), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 @pages
-def test_every_link_leads_to_a_page_and_a_heading(page: Path) -> None:
+def test_every_link_resolves(page: Path) -> None:
     text = re.sub(r"^```.*?^```", "", page.read_text(), flags=re.MULTILINE | re.DOTALL)
     for link in re.findall(r"\]\((?!https?:)([^)\s]+)\)", text):
         path, _, anchor = link.partition("#")
@@ -48,7 +48,7 @@ def test_every_link_leads_to_a_page_and_a_heading(page: Path) -> None:
 
 
 @pages
-def test_every_manifest_would_be_taken(page: Path) -> None:
+def test_every_manifest_is_valid(page: Path) -> None:
     for each in _manifests(page):
         resource = BY_KIND[each["kind"]]
         assert each["apiVersion"] == resource.path.api_version
@@ -58,7 +58,10 @@ def test_every_manifest_would_be_taken(page: Path) -> None:
 
 
 def _manifests(page: Path) -> Iterator[dict[str, Any]]:
-    """Ours, in YAML blocks and here-documents. An excerpt names its kind in a comment, and is laid over the sample."""
+    """Yield the Freehold manifests in YAML blocks and here-documents.
+
+    An excerpt names its kind in a comment and is merged over the sample of that kind.
+    """
     for text in (*blocks(page, "yaml"), *re.findall(r"<<EOF\n(.*?)^EOF$", page.read_text(), re.MULTILINE | re.DOTALL)):
         for each in yaml.safe_load_all(text):
             if "spec" in each and "kind" not in each:
@@ -71,7 +74,7 @@ def _manifests(page: Path) -> Iterator[dict[str, Any]]:
 
 
 @pages
-def test_every_command_and_option_of_ours_exists(page: Path) -> None:
+def test_every_freehold_command_and_option_exists(page: Path) -> None:
     text = page.read_text().replace("\\\n", " ")
     for line in re.findall(r"(?:^ *|[$|] |`|bin/)(freehold [a-z][^`|\n]*)", text, re.MULTILINE):
         found = [
@@ -85,7 +88,7 @@ def test_every_command_and_option_of_ours_exists(page: Path) -> None:
 
 
 @pages
-def test_every_value_of_the_chart_exists(page: Path) -> None:
+def test_every_chart_value_exists(page: Path) -> None:
     text = page.read_text()
     named = re.findall(r"chart\s+value\s+`([\w.]+)", text)
     for settings in re.findall(r"--set[ =]'?(\S+)", text):
@@ -110,11 +113,11 @@ def _check_values(given: Any, schema: dict[str, Any]) -> None:
 
 
 @pages
-def test_every_target_of_make_exists(page: Path) -> None:
+def test_every_make_target_exists(page: Path) -> None:
     targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
     assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z-]*)", page.read_text())) <= set(targets)
 
 
-def test_the_readme_names_every_kind() -> None:
+def test_readme_lists_every_kind() -> None:
     named = set(re.findall(r"\[(\w+)\]\(docs/reference/kinds/\w+\.md\)", (ROOT / "README.md").read_text()))
     assert named == {each.kind for each in RESOURCES} - WRITTEN_BY_FREEHOLD

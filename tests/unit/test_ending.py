@@ -1,4 +1,4 @@
-"""A long run that is told to end leaves nothing behind that it has begun."""
+"""A long test run cleans up its child processes when it receives a signal."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ os.execv(sys.executable, sys.argv)
 
 
 @pytest.mark.parametrize("told", [signal.SIGTERM, signal.SIGINT])
-def test_what_a_run_has_begun_ends_with_it_also_in_the_background_of_a_shell(told: signal.Signals) -> None:
+def test_signal_stops_child_processes_even_in_background_job(told: signal.Signals) -> None:
     arguments = [sys.executable, "-c", BACKGROUND, "-c", RUN]
     environment = {**os.environ, "PYTHONPATH": ":".join(sys.path)}
     with subprocess.Popen(arguments, stdout=subprocess.PIPE, text=True, env=environment) as run:

@@ -1,4 +1,4 @@
-"""Which fields of a status are sensitive, how one is found, and how its value is written."""
+"""FieldExport: sensitive status fields, path lookup and value formatting."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ HERE = Key("FieldExport", "n", "export")
 
 
 class LoginSpec(SnowflakeSpec):
-    """Someone who logs in."""
+    """A test object with a password."""
 
     name: Name = object_name()
     password: str | None = prop("PASSWORD", secret=True)
@@ -47,16 +47,16 @@ WAREHOUSE = KINDS["Warehouse"]
         (".status.fullyQualifiedName", None),
     ],
 )
-def test_a_path_is_sensitive_in_both_directions_by_whole_segments(path: str, found: str | None) -> None:
+def test_parents_and_children_of_sensitive_path_are_sensitive(path: str, found: str | None) -> None:
     assert exports.find_sensitive_field(LOGIN, exports.parse_status_path(path)) == found
 
 
-def test_a_group_of_secrets_is_told_as_one() -> None:
+def test_secret_field_group_is_reported_as_one_path() -> None:
     stage = KINDS["ExternalStage"]
     assert exports.find_sensitive_field(stage, ("trackedParameters",)) == ".status.trackedParameters.credentials"
 
 
-def test_what_others_must_trust_is_sensitive() -> None:
+def test_storage_integration_outputs_are_sensitive() -> None:
     integration = KINDS["StorageIntegrationAWS"]
     for name in integration.outputs:
         assert exports.find_sensitive_field(integration, ("outputs", name)) == f".status.outputs.{name}"
@@ -65,17 +65,17 @@ def test_what_others_must_trust_is_sensitive() -> None:
 
 
 @pytest.mark.parametrize("column", ["config", "definition", "condition"])
-def test_what_a_task_runs_is_sensitive(column: str) -> None:
+def test_task_definition_config_and_condition_are_sensitive(column: str) -> None:
     assert exports.find_sensitive_field(KINDS["Task"], ("showOutput", column))
 
 
-def test_a_kind_without_anything_sensitive_may_be_shown_whole() -> None:
+def test_show_output_without_sensitive_columns_can_be_exported() -> None:
     assert exports.find_sensitive_field(WAREHOUSE, ("showOutput",)) is None
     assert exports.find_sensitive_field(replace(WAREHOUSE, sensitive=frozenset({"size"})), ("showOutput",))
 
 
 @pytest.mark.parametrize("path", [".spec.name", "status.x", ".status.", ".status.a..b", ".status.a[0]", ""])
-def test_a_path_leads_into_the_status(path: str) -> None:
+def test_path_must_point_into_status(path: str) -> None:
     with pytest.raises(ValueError, match="no path into a status"):
         exports.parse_status_path(path)
 
@@ -91,11 +91,11 @@ def test_a_path_leads_into_the_status(path: str) -> None:
         ("", ""),
     ],
 )
-def test_a_value_is_the_same_text_each_time(value: object, text: str) -> None:
+def test_value_formatting_is_deterministic(value: object, text: str) -> None:
     assert exports.serialize_value(value) == text
 
 
-def test_a_value_is_found_by_its_path() -> None:
+def test_value_is_looked_up_by_path() -> None:
     status = {"showOutput": {"size": "Small"}, "empty": None}
     assert exports.value_at(status, ("showOutput", "size")) == "Small"
     assert exports.value_at(status, ("showOutput", "size", "deeper")) is None
@@ -112,7 +112,7 @@ def _spec(kind: str, path: str, target: str) -> FieldExportSpec:
     )
 
 
-def test_a_sensitive_field_goes_to_secrets_alone(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sensitive_field_is_exported_only_to_secret(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("freehold.kinds.utility.fieldexport.KINDS", {"Login": LOGIN})
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.url", "Secret")) == ()
     assert FIELD_EXPORT.validate(_spec("Login", ".status.showOutput.comment", "ConfigMap")) == ()
@@ -124,7 +124,7 @@ def test_a_sensitive_field_goes_to_secrets_alone(monkeypatch: pytest.MonkeyPatch
     assert "this release has no kind SQLStatement" in fault
 
 
-def test_a_key_is_the_identity_whoever_exports_to_it() -> None:
+def test_claim_identity_is_target_key_regardless_of_source() -> None:
     one, other = _spec("Warehouse", ".status.account", "ConfigMap"), _spec("Database", ".status.account", "ConfigMap")
     assert FIELD_EXPORT.claims(one, HERE, KUBERNETES_ACCOUNT_KEY) == FIELD_EXPORT.claims(
         other, HERE, KUBERNETES_ACCOUNT_KEY

@@ -1,4 +1,4 @@
-"""What kstatus and Argo CD make of the statuses that resources go through."""
+"""Health that kstatus and the Argo CD health check derive from resource statuses."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ FAILED = told(Ready="False", Synced="False", Stalled="True")
 GOING = {"deletionTimestamp": "2026-11-30T12:00:00Z"}
 
 STATES = [
-    # state, resource, kstatus, Argo CD's health, what that says
+    # Case ID, resource, kstatus, Argo CD health, Argo CD message.
     ("fresh", resource([], observed=-1), "InProgress", "Progressing", "not looked at yet"),
     ("ready", resource(READY), "Current", "Healthy", "Ready says"),
     ("changed", resource(READY, observed=1), "InProgress", "Progressing", "not looked at yet"),
@@ -52,10 +52,10 @@ STATES = [
 
 
 @pytest.mark.parametrize(("state", "expected"), [pytest.param(*row[1:3], id=row[0]) for row in STATES])
-def test_kstatus_tells_what_takes_its_time_from_what_has_failed(state: dict[str, Any], expected: str) -> None:
+def test_kstatus_distinguishes_in_progress_from_failed(state: dict[str, Any], expected: str) -> None:
     assert kstatus(state) == expected
 
 
 @pytest.mark.parametrize(("state", "health", "says"), [pytest.param(row[1], *row[3:], id=row[0]) for row in STATES])
-def test_the_check_for_argo_cd_says_the_same_and_why(state: dict[str, Any], health: str, says: str) -> None:
+def test_argo_cd_check_reports_health_and_message(state: dict[str, Any], health: str, says: str) -> None:
     assert argo(state) == (health, says)

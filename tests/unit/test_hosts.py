@@ -1,4 +1,4 @@
-"""Where credentials may be sent."""
+"""Allowlist of hosts that credentials may be sent to."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ VALUES_SCHEMA = Path(__file__).parents[2] / "charts/freehold/values.schema.json"
     "host",
     ["xy12345.snowflakecomputing.com", "ORG-ACC.privatelink.SnowflakeComputing.com", "org-acc.snowflakecomputing.cn."],
 )
-def test_snowflakes_own_domains_are_allowed_by_default(host: str) -> None:
+def test_snowflake_domains_are_allowed_by_default(host: str) -> None:
     assert hosts.check_host(host, 443, hosts.SNOWFLAKE_HOSTS) is None
 
 
@@ -35,12 +35,12 @@ def test_snowflakes_own_domains_are_allowed_by_default(host: str) -> None:
         "127.0.0.1",
     ],
 )
-def test_every_other_host_is_refused(host: str) -> None:
+def test_other_hosts_are_denied(host: str) -> None:
     assert hosts.check_host(host, 443, hosts.SNOWFLAKE_HOSTS)
 
 
 ENTRIES = [
-    # entry, hosts that it allows, hosts that it doesn't
+    # Entry, allowed hosts, denied hosts.
     ("10.0.0.1", ["10.0.0.1:443", "10.0.0.1:8443"], ["10.0.0.11:443"]),
     ("10.0.0.1:8443", ["10.0.0.1:8443"], ["10.0.0.1:443"]),
     ("snowflake.test", ["snowflake.test:443"], ["a.snowflake.test:443", "snowflake.test.evil:443"]),
@@ -72,9 +72,7 @@ ENTRIES = [
 
 
 @pytest.mark.parametrize(("entry", "allowed", "refused"), ENTRIES)
-def test_an_entry_allows_a_domain_or_one_host_and_perhaps_one_port_of_it(
-    entry: str, allowed: list[str], refused: list[str]
-) -> None:
+def test_entry_allows_domain_or_host_with_optional_port(entry: str, allowed: list[str], refused: list[str]) -> None:
     def may(address: str) -> bool:
         host, _, port = address.rpartition(":")
         return hosts.check_host(host, int(port), [entry]) is None
@@ -84,16 +82,16 @@ def test_an_entry_allows_a_domain_or_one_host_and_perhaps_one_port_of_it(
 
 
 @pytest.mark.parametrize(("entry", "allowed"), [(entry, allowed) for entry, allowed, _ in ENTRIES])
-def test_the_chart_takes_exactly_the_entries_that_allow_something(entry: str, allowed: list[str]) -> None:
+def test_chart_schema_accepts_exactly_the_effective_entries(entry: str, allowed: list[str]) -> None:
     pattern = json.loads(VALUES_SCHEMA.read_text())["properties"]["allowedHosts"]["items"]["pattern"]
     assert bool(re.search(pattern, entry)) is bool(allowed)
 
 
-def test_blanks_around_an_entry_mean_nothing() -> None:
+def test_whitespace_around_entry_is_ignored() -> None:
     assert hosts.check_host("a.example.com", 443, [" .example.com "]) is None
 
 
-def test_a_refusal_names_the_host_and_the_remedy() -> None:
+def test_denial_names_host_and_remedy() -> None:
     refusal = hosts.check_host("evil.example", 443, hosts.SNOWFLAKE_HOSTS)
     assert refusal is not None
     assert "evil.example:443" in refusal

@@ -1,4 +1,4 @@
-"""Identity: printing and parsing invert each other, and equal hashes mean equal identities."""
+"""Identities round-trip through their printed form, and equal hashes imply equal identities."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ KEYWORDS = st.sampled_from(
 
 @st.composite
 def slots(draw: st.DrawFn) -> Binding:
-    """Keywords and names in turn, ending in either."""
+    """Generate a binding of alternating keywords and names that may end in either."""
     phrase: list[str | Name] = []
     for _ in range(draw(st.integers(1, 3))):
         phrase += [draw(KEYWORDS), draw(QUALIFIED)]
@@ -49,37 +49,37 @@ IDENTITIES = st.builds(
 @example("a.b")
 @example("e\u0301")
 @example("\n\u2028 ")
-def test_every_name_survives_being_quoted(name: str) -> None:
+def test_every_name_round_trips_through_quoting(name: str) -> None:
     assert validate_name(name) == name
     assert split(quote(name)) == (name,)
     assert unquote(quote(name)) == name
 
 
 @given(st.lists(NAMES, min_size=1, max_size=4))
-def test_splitting_inverts_qualifying(parts: list[str]) -> None:
+def test_split_inverts_qualified(parts: list[str]) -> None:
     assert split(qualified(parts)) == tuple(parts)
 
 
 @given(IDENTITIES)
-def test_parsing_inverts_printing(identity: Identity) -> None:
+def test_identity_round_trips_through_fqn(identity: Identity) -> None:
     assert Identity.parse(identity.account, identity.namespace_class, identity.fqn) == identity
 
 
 @given(IDENTITIES, IDENTITIES)
-def test_equal_hash_and_equal_identity_are_the_same(one: Identity, other: Identity) -> None:
+def test_hashes_are_equal_exactly_when_identities_are(one: Identity, other: Identity) -> None:
     assert (one.hash == other.hash) is (one == other)
     assert (one.fqn == other.fqn) is (one.name == other.name)
 
 
 @given(st.lists(NAMES, min_size=2, max_size=3))
-def test_where_one_part_ends_matters(parts: list[str]) -> None:
-    """Names that read alike when joined are still different objects."""
+def test_hash_depends_on_part_boundaries(parts: list[str]) -> None:
+    """Names that are equal once joined with dots still identify different objects."""
     joined = ".".join(parts)
     assume(len(joined) <= MAX_LENGTH)
     assert Identity("A.B", "X", Name(tuple(parts))).hash != Identity("A.B", "X", Name((joined,))).hash
 
 
-def test_a_hash_can_name_an_object_and_be_a_label_value() -> None:
+def test_hash_is_valid_object_name_and_label_value() -> None:
     longest = Identity("R.L", "FUNCTION", Name(("\U0001f9ca" * MAX_LENGTH,) * 3, ("VARCHAR",)))
     assert len(longest.hash) == HASH_LENGTH <= 63
     assert re.fullmatch(r"[a-z2-7]+", longest.hash)
@@ -103,15 +103,13 @@ def test_a_hash_can_name_an_object_and_be_a_label_value() -> None:
         ),
     ],
 )
-def test_the_hash_of_an_identity_never_changes_between_releases(
-    namespace_class: str, name: Name | Binding, expected: str
-) -> None:
-    """Claims in clusters are named by it."""
+def test_identity_hash_is_stable_across_releases(namespace_class: str, name: Name | Binding, expected: str) -> None:
+    """Existing claims are named by this hash."""
     assert Identity("AWS_EU_CENTRAL_1.AB12345", namespace_class, name).hash == expected
 
 
 @pytest.mark.parametrize("name", ["", "x" * (MAX_LENGTH + 1), "a\0b", "\ud800"])
-def test_what_snowflake_cannot_store_is_no_name(name: str) -> None:
+def test_name_that_snowflake_cannot_store_is_rejected(name: str) -> None:
     with pytest.raises(InvalidName):
         validate_name(name)
     with pytest.raises(InvalidName):
@@ -119,7 +117,7 @@ def test_what_snowflake_cannot_store_is_no_name(name: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", ".", "a.", ".a", "a..b", '"a', 'a"', '""', "a b", '"a"b', "é", "1a", '"a".'])
-def test_what_is_no_dotted_name_is_not_split(text: str) -> None:
+def test_split_rejects_malformed_qualified_name(text: str) -> None:
     with pytest.raises(InvalidName):
         split(text)
 
@@ -128,12 +126,12 @@ def test_what_is_no_dotted_name_is_not_split(text: str) -> None:
     ("text", "parts"),
     [("db.schema", ("DB", "SCHEMA")), ('"db".Schema', ("db", "SCHEMA")), ('a$1."b.c"', ("A$1", "b.c"))],
 )
-def test_bare_parts_are_folded_and_quoted_ones_are_not(text: str, parts: tuple[str, ...]) -> None:
+def test_only_unquoted_parts_are_uppercased(text: str, parts: tuple[str, ...]) -> None:
     assert split(text) == parts
 
 
 @pytest.mark.parametrize("arguments", [("NUMBER, VARCHAR",), (" NUMBER",), ('"',), ("NUMBER(38",), (")(",), ("",)])
-def test_what_would_not_be_read_back_is_no_argument_type(arguments: tuple[str, ...]) -> None:
+def test_argument_type_that_would_not_round_trip_is_rejected(arguments: tuple[str, ...]) -> None:
     with pytest.raises(InvalidName):
         Name(("F",), arguments)
 
@@ -144,7 +142,7 @@ def test_functions_differ_from_names_with_parentheses(fqn: str) -> None:
 
 
 @pytest.mark.parametrize(("name", "must"), [("ORDERS", False), ("_A$1", False), ("orders", True), ("A B", True)])
-def test_a_name_that_folding_would_change_needs_quotes(name: str, *, must: bool) -> None:
+def test_name_that_is_not_a_plain_uppercase_identifier_needs_quotes(name: str, *, must: bool) -> None:
     assert needs_quotes(name) is must
 
 
@@ -162,7 +160,7 @@ def test_a_name_that_folding_would_change_needs_quotes(name: str, *, must: bool)
         ("",),
     ],
 )
-def test_what_would_not_be_read_back_is_no_slot(phrase: tuple[str | Name, ...]) -> None:
+def test_binding_that_would_not_round_trip_is_rejected(phrase: tuple[str | Name, ...]) -> None:
     with pytest.raises(InvalidName):
         Binding(phrase)
 
@@ -171,17 +169,17 @@ def test_what_would_not_be_read_back_is_no_slot(phrase: tuple[str | Name, ...]) 
     "fqn",
     ["", "d", '"D" ', '"D""', '"D"x', '"D"(', '"D"."S".', 'ROLE "A"  TO', 'ROLE "A"TO', 'ROLE  "A"', '"A" TO "B"'],
 )
-def test_what_was_never_printed_is_no_identity(fqn: str) -> None:
+def test_malformed_fqn_is_rejected(fqn: str) -> None:
     with pytest.raises(InvalidName):
         Identity.parse("A.B", "DATABASE", fqn)
 
 
 @pytest.mark.parametrize("parts", [("D",), ("D", "S")])
-def test_a_slot_has_no_parts_that_could_be_taken_for_an_objects(parts: tuple[str, ...]) -> None:
+def test_binding_identity_has_no_name_parts(parts: tuple[str, ...]) -> None:
     assert Identity("A.B", "GRANT", Binding(("USAGE ON SCHEMA", Name(parts)))).parts == ()
     assert Identity("A.B", "SCHEMA", Name(parts)).parts == parts
 
 
-def test_a_name_has_a_part() -> None:
+def test_name_requires_at_least_one_part() -> None:
     with pytest.raises(InvalidName):
         Name(())

@@ -1,4 +1,4 @@
-"""The samples of all kinds live and go with what the script of the role grants, and are planned for with less."""
+"""The role script's grants suffice to create and drop every sample, and a read-only role suffices for planning."""
 
 from __future__ import annotations
 
@@ -23,15 +23,15 @@ from tests.harness.rig import Rig
 from tests.integration.controllers.conftest import SEED
 
 SAMPLES = deepcopy([sample(kind.name) for kind in KINDS.values() if not kind.created_by])
-# To a role that ours sees with each of the choices.
+# Assign to a role that Freehold's role can see with every `--absence` option.
 next(each for each in SAMPLES if each["kind"] == "AccountRoleAssignment")["spec"]["toRole"] = "DATA_STEWARD"
 READ = {"Database", "Table", "Task", "Warehouse"}
 ALTERED = {*READ, "MaskingPolicy", "Share", "User"}
-"""What a plan is to alter: kinds that a role which only reads is shown, and others."""
+"""Kinds that the plan alters. Only those in `READABLE` are visible to a read-only role."""
 
 
 def account(absence: AbsenceProof) -> Rig:
-    """An account in which the script was run, beside those that offer what some samples are made from."""
+    """Return an account in which the role script was run, with the other accounts that some samples depend on."""
     granted = role_script.required_grants(KINDS.values(), "R", absence, warehouse="READING")
     script = [line for line in role_script.render_script(granted, "R", absence) if not line.startswith("--")]
     statements = ["CREATE WAREHOUSE READING", *script, "CREATE ROLE DATA_STEWARD", "GRANT ROLE DATA_STEWARD TO ROLE R"]
@@ -41,7 +41,7 @@ def account(absence: AbsenceProof) -> Rig:
 
 
 async def stuck(rig: Rig, keys: Sequence[Key]) -> dict[str, str]:
-    """Work on resources for as long as that gets some of them in sync, or gone; what keeps the others, by kind."""
+    """Reconcile until no more resources become synced or deleted. Return the problem of each remaining one, by kind."""
     await rig.work(*keys)
     left = [key for key in keys if rig.stored(key) and rig.trouble(key)]
     return await stuck(rig, left) if len(left) < len(keys) else {key.kind: rig.trouble(key) for key in left}
@@ -56,7 +56,7 @@ async def furnish(rig: Rig, **annotations: str) -> list[Key]:
 
 
 @pytest.mark.parametrize("absence", AbsenceProof)
-async def test_the_script_suffices_from_the_first_create_to_the_last_drop(absence: AbsenceProof) -> None:
+async def test_script_suffices_from_first_create_to_last_drop(absence: AbsenceProof) -> None:
     rig = account(absence)
     keys = await furnish(rig, **({"freehold.dev/force-destroy": "true"} if absence is AbsenceProof.NONE else {}))
     assert not await rig.work(*keys)
@@ -66,7 +66,7 @@ async def test_the_script_suffices_from_the_first_create_to_the_last_drop(absenc
 
 
 @pytest.mark.parametrize("absence", AbsenceProof)
-async def test_each_choice_costs_what_the_script_says(absence: AbsenceProof) -> None:
+async def test_each_absence_option_has_documented_limitations(absence: AbsenceProof) -> None:
     rig = account(absence)
     ours = [rig.apply(kind, "x", {"name": "X"}) for kind in ("Database", "Warehouse")]
     grant = {"accountRole": "DATA_STEWARD", "privileges": ["CREATE ROLE"], "onAccount": True}
@@ -82,7 +82,7 @@ async def test_each_choice_costs_what_the_script_says(absence: AbsenceProof) -> 
 
 @pytest.fixture
 async def rig(monkeypatch: pytest.MonkeyPatch) -> Rig:
-    """An account with the samples, which plans look at, and nobody may write to."""
+    """An account with all samples, for planning. Any write fails the test."""
     rig = account(AbsenceProof.RESOLVE_ALL)
     await furnish(rig)
     monkeypatch.setattr(session, "SnowflakeClient", lambda _: rig.client())
@@ -92,7 +92,7 @@ async def rig(monkeypatch: pytest.MonkeyPatch) -> Rig:
     return rig
 
 
-async def test_a_role_that_only_reads_plans_as_freeholds_own_does(rig: Rig, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_read_only_role_plans_same_changes_as_freehold_role(rig: Rig, monkeypatch: pytest.MonkeyPatch) -> None:
     manifests = [
         {
             **each,
@@ -123,7 +123,7 @@ async def test_a_role_that_only_reads_plans_as_freeholds_own_does(rig: Rig, monk
     assert {read[kind].reason for kind in ALTERED - READ} == {"the manifest changes comment"}
 
 
-async def test_a_plan_tells_each_grant_on_all_objects_and_all_statements_of_a_drop(rig: Rig) -> None:
+async def test_plan_lists_expanded_bulk_grants_and_all_drop_statements(rig: Rig) -> None:
     rig.sql("ALTER TASK SALES.RAW.NIGHTLY_LOAD RESUME", "R")
     on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "SALES"}}
     spec = {"accountRole": "ANALYST", "privileges": ["TRUNCATE"], "onSchemaObject": on}

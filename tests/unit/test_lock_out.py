@@ -1,4 +1,4 @@
-"""What would keep Freehold from logging in is neither altered nor dropped, in whichever mode it runs."""
+"""An update or drop that would prevent Freehold from logging in is blocked, also in read-only mode."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ ROW = {"name": "W", "disabled": "false", "login_name": "W", "comment": "", "type
         *("our key", "another key", "no key", "our second key", "comment"),
     ],
 )
-def test_what_shuts_out_the_user_that_logs_in_is_refused(
+def test_update_that_locks_out_login_user_is_blocked(
     wanted: dict[str, Any], user: str, key: str | None, locks: bool
 ) -> None:
     spec = USER.spec.model_validate({"name": "W", **wanted})
@@ -62,16 +62,14 @@ def test_what_shuts_out_the_user_that_logs_in_is_refused(
     assert (lock_out.check_update_lockout(USER, TARGET, differences, user, key) is not None) is locks
 
 
-def test_only_the_user_that_somebody_logs_in_as_is_kept_from_being_dropped() -> None:
+def test_drop_is_blocked_only_for_login_user() -> None:
     assert lock_out.check_drop_lockout(USER, TARGET, {"W"}) is not None
     assert lock_out.check_drop_lockout(USER, TARGET, {"OTHER", None}) is None
     assert lock_out.check_drop_lockout(KINDS["Warehouse"], KINDS["Warehouse"].target(("W",)), {"W"}) is None
 
 
 @pytest.mark.parametrize("read_only", [False, True])
-async def test_a_pass_sends_and_plans_nothing_that_shuts_freehold_out(
-    monkeypatch: pytest.MonkeyPatch, read_only: bool
-) -> None:
+async def test_reconcile_neither_sends_nor_plans_lockout(monkeypatch: pytest.MonkeyPatch, read_only: bool) -> None:
     world = World(Fuse(0, done=False), "User")
     await world.settle()
     world.snowflake.rows["W"] |= {"disabled": "false"}

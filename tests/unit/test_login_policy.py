@@ -1,4 +1,4 @@
-"""Where ProviderConfigs may have Freehold log in, and as whom: the same answer for admission and the controllers."""
+"""Login policy, shared by admission and the controllers: allowed hosts and workload identity."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def asking(url: str) -> dict[str, Any]:
         asking("https://acme-main.snowflakecomputing.com/oauth/token-request"),
     ],
 )
-def test_what_the_installation_lists_may_be_connected_to(fields: dict[str, Any]) -> None:
+def test_allowed_hosts_are_accepted(fields: dict[str, Any]) -> None:
     assert login_policy.check_login(POLICY, "team", spec(**fields)) is None
 
 
@@ -50,7 +50,7 @@ def test_what_the_installation_lists_may_be_connected_to(fields: dict[str, Any])
         (asking("https://evil.example/token"), "spec.oauth.tokenRequestURL: host evil.example:443"),
     ],
 )
-def test_nothing_else_may(fields: dict[str, Any], told: str) -> None:
+def test_other_hosts_are_denied(fields: dict[str, Any], told: str) -> None:
     forbidden = login_policy.check_login(POLICY, "team", spec(**fields))
 
     assert forbidden is not None
@@ -71,7 +71,7 @@ def test_nothing_else_may(fields: dict[str, Any], told: str) -> None:
         "https://",
     ],
 )
-def test_a_url_in_which_parsers_might_see_different_hosts_is_none(url: str) -> None:
+def test_url_with_ambiguous_host_is_denied(url: str) -> None:
     forbidden = login_policy.check_login(POLICY, "team", spec(**asking(url)))
 
     assert forbidden is not None
@@ -79,7 +79,7 @@ def test_a_url_in_which_parsers_might_see_different_hosts_is_none(url: str) -> N
 
 
 @pytest.mark.parametrize(("namespace", "allowed"), [("platform", True), ("team", False), ("", False)])
-def test_only_listed_namespaces_log_in_as_the_workload(namespace: str, allowed: bool) -> None:
+def test_only_listed_namespaces_may_use_workload_identity(namespace: str, allowed: bool) -> None:
     forbidden = login_policy.check_login(POLICY, namespace, spec(authenticationType="WorkloadIdentity"))
 
     assert (forbidden is None) is allowed

@@ -1,4 +1,4 @@
-"""The allow-lists of a ProviderConfig as a table."""
+"""Allowlists of a ProviderConfig."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def reason(
     labels: dict[str, str] | None = None,
     role: str | None = None,
 ) -> str | None:
-    """Reason of the refusal by a ProviderConfig of the namespace `platform` with the role LOADER."""
+    """Return the denial reason from a ProviderConfig in the namespace `platform` with the role LOADER, or None."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **lists})
     usage = AccessRequest(KINDS[kind], namespace, labels or {}, (Name(parts or ("DB", "S")),), role)
     denied = check_access(provider, (OWN, "default"), usage)
@@ -33,7 +33,7 @@ def reason(
 
 
 @pytest.mark.parametrize("allowed", [None, [], [OTHER]])
-def test_a_namespace_may_always_use_its_own_provider(allowed: list[str] | None) -> None:
+def test_namespace_may_always_use_own_provider(allowed: list[str] | None) -> None:
     assert reason({"allowedNamespaces": allowed}) is None
 
 
@@ -75,7 +75,7 @@ def test_other_namespaces_must_be_listed_or_selected(
         ("DoesNotExist", None, "x", False),
     ],
 )
-def test_selector_requirements_hold_as_in_kubernetes(
+def test_selector_requirements_match_as_in_kubernetes(
     operator: str, values: list[str] | None, value: str | None, *, holds: bool
 ) -> None:
     requirement = {"key": "tenant", "operator": operator, "values": values}
@@ -97,7 +97,7 @@ def test_selector_requirements_hold_as_in_kubernetes(
         (["team-c"], None, None),
     ],
 )
-def test_references_may_point_into_their_own_namespace_and_into_those_that_are_listed(
+def test_references_are_limited_to_own_and_listed_namespaces(
     allowed: list[str] | None, namespace: str | None, expected: str | None
 ) -> None:
     facts = {"authenticationType": "KeyPair", "allowedNamespaces": ["*"], "allowedRefNamespaces": allowed}
@@ -133,7 +133,7 @@ def test_references_may_point_into_their_own_namespace_and_into_those_that_are_l
         ({"allowedSchemas": ["S"], "allowedDatabases": ["DB"]}, "Schema", ("X", "S"), "DatabaseNotAllowed"),
     ],
 )
-def test_objects_must_lie_in_what_is_listed_exactly_as_stored(
+def test_kind_database_and_schema_allowlists_match_exact_names(
     lists: dict[str, Any], kind: str, parts: tuple[str, ...], expected: str | None
 ) -> None:
     assert reason(lists, kind, *parts) == expected
@@ -152,13 +152,13 @@ def test_objects_must_lie_in_what_is_listed_exactly_as_stored(
         (["*"], "SYSADMIN", None),
     ],
 )
-def test_roles_other_than_the_providers_own_must_be_listed(
+def test_roles_other_than_provider_role_must_be_listed(
     allowed: list[str] | None, role: str | None, expected: str | None
 ) -> None:
     assert reason({"allowedRoles": allowed}, role=role) == expected
 
 
-def test_a_refusal_names_what_is_refused_and_by_whom_but_not_what_others_may() -> None:
+def test_denial_names_subject_and_provider_but_not_allowlist_entries() -> None:
     provider = ProviderConfigSpec.model_validate(
         {"authenticationType": "KeyPair", "allowedNamespaces": ["secret-team"]}
     )
@@ -174,7 +174,7 @@ def test_a_refusal_names_what_is_refused_and_by_whom_but_not_what_others_may() -
 def verdict(
     slot: Binding, lists: dict[str, Any] | None = None, *, allowed: tuple[str, ...] = (), namespace: str = OWN
 ) -> AccessDenial | None:
-    """What becomes of a resource that fills a slot."""
+    """Return the denial for a resource that manages the binding, or None."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": "LOADER", **(lists or {})})
     usage = AccessRequest(declarations.GRANT, namespace, {}, (slot,), None)
     return check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
@@ -200,9 +200,7 @@ TABLE, ROLE = object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R")
         (attachment("NETWORK POLICY", object_part("USER", "DB")), None, None),
     ],
 )
-def test_what_is_set_on_an_object_needs_its_database_and_schema_allowed(
-    slot: Binding, database: str | None, schema: str | None
-) -> None:
+def test_binding_requires_allowed_database_and_schema(slot: Binding, database: str | None, schema: str | None) -> None:
     assert verdict(slot, {"allowedDatabases": ["DB"], "allowedSchemas": ["DB.S"]}) is None
     for field, container in (("allowedDatabases", database), ("allowedSchemas", schema)):
         denied = verdict(slot, {field: ["ELSEWHERE"]})
@@ -221,7 +219,7 @@ LOADER = object_part("ROLE", "LOADER")
         grant("RESOLVE ALL", ACCOUNT, LOADER),
     ],
 )
-def test_tenants_neither_give_away_the_role_that_freehold_works_as_nor_what_it_has(slot: Binding) -> None:
+def test_tenants_cannot_grant_or_grant_to_provider_role_unless_listed(slot: Binding) -> None:
     shared: dict[str, Any] = {"allowedNamespaces": [OTHER]}
     denied = verdict(slot, shared, namespace=OTHER)
     assert denied is not None
@@ -245,7 +243,7 @@ def test_tenants_neither_give_away_the_role_that_freehold_works_as_nor_what_it_h
         tag_value(("DB", "S", "G"), ROLE),
     ],
 )
-def test_roles_that_are_handed_out_or_given_something_must_be_listed_where_there_is_a_list(slot: Binding) -> None:
+def test_roles_in_bindings_must_be_listed_if_allowlist_is_set(slot: Binding) -> None:
     assert verdict(slot) is None
     assert verdict(slot, {"allowedRoles": []}) is None
     for listed in (["R"], ["*"], ["X", "R"]):
@@ -257,7 +255,7 @@ def test_roles_that_are_handed_out_or_given_something_must_be_listed_where_there
         assert 'role "R"' in denied.message
 
 
-def test_what_names_no_account_role_needs_none_listed() -> None:
+def test_binding_without_account_role_ignores_role_allowlist() -> None:
     for slot in (
         assignment(object_part("DATABASE ROLE", "DB", "R"), object_part("DATABASE ROLE", "DB", "B")),
         grant("SELECT", TABLE, object_part("SHARE", "R")),
@@ -266,7 +264,7 @@ def test_what_names_no_account_role_needs_none_listed() -> None:
         assert verdict(slot, {"allowedRoles": ["X"]}) is None
 
 
-def test_a_new_owner_must_be_listed() -> None:
+def test_new_owner_must_be_listed() -> None:
     slot = ownership(object_part("TABLE", "DB", "S", "T"))
     usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (slot,), None, ("ANALYST",))
     for listed, refused in ((["X"], True), (["ANALYST"], False), (None, False)):
@@ -275,14 +273,14 @@ def test_a_new_owner_must_be_listed() -> None:
         assert (denied is not None) is refused
 
 
-def test_a_role_that_is_declared_must_be_listed() -> None:
+def test_managed_account_role_must_be_listed() -> None:
     assert reason({"allowedRoles": ["X"]}, "AccountRole", "R") == "RoleNotAllowed"
     assert reason({"allowedRoles": ["R"]}, "AccountRole", "R") is None
     assert reason({"allowedRoles": ["X"]}, "DatabaseRole", "DB", "R") is None
 
 
 @pytest.mark.parametrize("role", sorted(PRIVILEGED_ROLES))
-def test_privileged_roles_are_neither_given_nor_given_anything_nor_taken(role: str) -> None:
+def test_bindings_that_involve_privileged_roles_are_denied(role: str) -> None:
     privileged = object_part("ROLE", role)
     for slot in (
         assignment(privileged, object_part("USER", "U")),
@@ -310,7 +308,7 @@ def test_privileged_roles_are_neither_given_nor_given_anything_nor_taken(role: s
         (grant("MODIFY PROGRAMMATIC AUTHENTICATION METHODS", object_part("USER", "U"), ROLE), "ACCOUNTADMIN"),
     ],
 )
-def test_privileges_that_amount_to_a_privileged_role_are_treated_as_it_is(slot: Binding, role: str) -> None:
+def test_privileges_equivalent_to_privileged_role_are_denied(slot: Binding, role: str) -> None:
     denied = verdict(slot)
     assert denied is not None
     assert denied.reason == "PrivilegedRoleNotAllowed"
@@ -333,7 +331,7 @@ def test_privileges_that_amount_to_a_privileged_role_are_treated_as_it_is(slot: 
         assignment(object_part("ROLE", "SYSADMIN"), ROLE),
     ],
 )
-def test_what_only_reads_like_a_privileged_role_is_none(slot: Binding) -> None:
+def test_lookalikes_of_privileged_roles_are_allowed(slot: Binding) -> None:
     assert verdict(slot) is None
 
 
@@ -349,10 +347,10 @@ def test_what_only_reads_like_a_privileged_role_is_none(slot: Binding) -> None:
         ("LOADER", "accountadmin", (), False),
     ],
 )
-def test_a_tenant_cannot_open_the_way_to_a_privileged_role(
+def test_tenant_cannot_allow_privileged_role(
     own: str, role: str | None, allowed: tuple[str, ...], *, refused: bool
 ) -> None:
-    """Whoever writes a ProviderConfig writes its allowedRoles; the installation is not his."""
+    """A tenant controls allowedRoles in its ProviderConfig, but not the installation's settings."""
     provider = ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", "role": own, "allowedRoles": ["*"]})
     usage = AccessRequest(KINDS["Warehouse"], OWN, {}, (Name(("WH",)),), role)
     denied = check_access(provider, (OWN, "default"), usage, allowed_privileged_roles=allowed)
@@ -360,8 +358,8 @@ def test_a_tenant_cannot_open_the_way_to_a_privileged_role(
 
 
 @pytest.mark.parametrize(("owner", "refused"), [("ACCOUNTADMIN", True), ("ANALYST", False)])
-def test_nothing_is_given_into_the_ownership_of_a_privileged_role(owner: str, *, refused: bool) -> None:
-    """What runs with its owner's rights would run with those."""
+def test_ownership_transfer_to_privileged_role_is_denied(owner: str, *, refused: bool) -> None:
+    """Objects that run with owner's rights would gain the role's privileges."""
     spec = declarations.OWNERSHIP.spec.model_validate({"tableName": "DB.S.T", "roleName": owner})
     slot = ownership(object_part("TABLE", *split("DB.S.T")))
     usage = AccessRequest(declarations.OWNERSHIP, OWN, {}, (slot,), None, declarations.OWNERSHIP.recipients(spec))
@@ -378,7 +376,7 @@ def test_nothing_is_given_into_the_ownership_of_a_privileged_role(owner: str, *,
         ({"role": "R", "allowedRoles": ["*"], "allowedNamespaces": ["*"]}, ("every namespace may work as every role",)),
     ],
 )
-def test_a_provider_that_gives_much_away_is_warned_of(spec: dict[str, Any], expected: tuple[str, ...]) -> None:
+def test_permissive_provider_produces_warning(spec: dict[str, Any], expected: tuple[str, ...]) -> None:
     found = provider_warnings(ProviderConfigSpec.model_validate({"authenticationType": "KeyPair", **spec}))
     assert len(found) == len(expected)
     assert all(text in each for text, each in zip(expected, found, strict=True))

@@ -1,4 +1,4 @@
-"""The pure core of placement, and the judge by which other tests tell whether it holds."""
+"""Shard assignment, and the checker that other tests use to detect ownership violations."""
 
 from __future__ import annotations
 
@@ -26,19 +26,19 @@ def members(count: int) -> frozenset[str]:
 
 
 @pytest.mark.parametrize("count", [1, 2, 3, 9, 64, 70])
-def test_each_partition_is_wanted_by_one_member_and_shares_are_even(count: int) -> None:
+def test_each_shard_has_one_replica_and_distribution_is_even(count: int) -> None:
     shares = desired_shards(members(count)).values()
     assert sorted(each for share in shares for each in share) == list(range(SHARD_COUNT))
     assert max(map(len, shares)) - min(map(len, shares)) <= 1
 
 
 @pytest.mark.parametrize("count", [2, 3, 7])
-def test_little_more_moves_than_a_new_member_gets(count: int) -> None:
+def test_adding_replica_moves_few_shards_between_existing_replicas(count: int) -> None:
     before, after = desired_shards(members(count)), desired_shards(members(count + 1))
     assert sum(len(after[each] - before[each]) for each in before) <= SHARD_COUNT / 8
 
 
-def test_only_what_is_free_or_a_dead_members_is_taken_and_by_a_new_epoch() -> None:
+def test_only_free_shards_and_those_of_dead_replicas_are_taken_with_new_epoch() -> None:
     before = ShardAssignment(
         7, {0: ShardOwner("me", 1), 1: ShardOwner("me", 1), 2: ShardOwner("alive", 2), 3: ShardOwner("dead", 7)}
     )
@@ -72,7 +72,7 @@ def statement(second: int, epoch: int) -> JournalEntry:
     ],
     ids=["in time", "after the Lease", "after the release", "after the next holder", "by nobody"],
 )
-def test_the_judge_names_what_was_sent_without_a_hold(
+def test_checker_reports_statements_sent_without_shard_ownership(
     taken_at: int, journal: list[tuple[int, int]], wrong: list[int]
 ) -> None:
     history = [(0, seated("a", 1)), (taken_at, seated("b", 2))]

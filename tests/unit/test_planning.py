@@ -1,4 +1,4 @@
-"""Planning, where it isn't a statement: what no ALTER can change, what is remembered, what can be adopted."""
+"""Planner logic other than statements: immutable fields, spec hashes, adoption checks and diff messages."""
 
 from __future__ import annotations
 
@@ -27,14 +27,14 @@ from freehold.observation import Observation
         ("Warehouse", {"comment": "a"}, {"comment": "b"}, []),
     ],
 )
-def test_only_what_needs_a_new_object_is_refused(
+def test_only_changes_that_alter_cannot_make_require_recreation(
     kind: str, old: dict[str, Any], new: dict[str, Any], recreated: list[str]
 ) -> None:
     before, after = (KINDS[kind].spec.model_validate({"name": "X", **each}) for each in (old, new))
     assert [field.name for field, *_ in planning.changes_requiring_recreate(KINDS[kind], before, after)] == recreated
 
 
-def test_the_hash_of_a_spec_leaves_out_provider_and_policies() -> None:
+def test_spec_hash_excludes_provider_and_policies() -> None:
     warehouse = KINDS["Warehouse"]
     plain = warehouse.spec.model_validate({"name": "X", "comment": "c"})
     other = warehouse.spec.model_validate({"name": "X", "comment": "c", "paused": True, "providerRef": {"name": "p"}})
@@ -62,7 +62,7 @@ ELSEWHERE = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH2"}
         ({"kind": "STANDARD"}, ({"name": "OTHER", **HERE, "is_primary": "false"},), None),
     ],
 )
-def test_a_database_that_is_somebody_elses_copy_is_not_adopted(
+def test_shared_or_replica_database_is_not_adoptable(
     row: dict[str, str], replication: tuple[dict[str, str], ...], why: str | None
 ) -> None:
     details = {"account": ({"region": "AWS_EU_CENTRAL_1", "locator": "FH1"},), "replication": replication}
@@ -70,7 +70,7 @@ def test_a_database_that_is_somebody_elses_copy_is_not_adopted(
     assert (found is None) if why is None else (found is not None and why in found)
 
 
-def test_what_adoption_depends_on_is_read_only_by_those_who_may_adopt() -> None:
+def test_adoption_queries_run_only_when_needed() -> None:
     database = KINDS["Database"]
     adopting, both = {"name": "X", "managementPolicies": {"adoptionPolicy": "adopt"}}, {"account", "replication"}
     assert planning.required_detail_queries(database, database.spec.model_validate({"name": "X"}), ()) == frozenset()
@@ -98,11 +98,11 @@ COMMENT = SpecField("comment", "comment", Property(sql="COMMENT"))
         ),
     ],
 )
-def test_what_was_mended_is_told_as_past(difference: FieldDiff, told: str) -> None:
+def test_corrected_diff_is_described_in_past_tense(difference: FieldDiff, told: str) -> None:
     assert difference.corrected_message == told
 
 
-def test_a_secret_is_told_neither_in_a_difference_nor_in_a_statement() -> None:
+def test_secret_is_redacted_in_diff_and_statement() -> None:
     facts = Property(sql="PASSWORD", secret=True)
     difference = FieldDiff(SpecField("password", "password", facts), "tops3cret", "0ld", Change.ALTER)
     assert str(difference) == "password is '***', should be '***'"

@@ -1,4 +1,4 @@
-"""Which privileges can be granted on what."""
+"""Privileges that can be granted on each object type."""
 
 from __future__ import annotations
 
@@ -27,26 +27,26 @@ NOT_GRANTABLE = [
 
 
 @pytest.mark.parametrize(("privilege", "object_type"), GRANTABLE)
-def test_a_privilege_that_may_be_granted_passes(privilege: str, object_type: str) -> None:
+def test_grantable_privilege_is_accepted(privilege: str, object_type: str) -> None:
     check_privilege(privilege, object_type)
 
 
 @pytest.mark.parametrize(("privilege", "object_type"), NOT_GRANTABLE)
-def test_a_privilege_of_other_objects_is_refused(privilege: str, object_type: str) -> None:
+def test_privilege_of_other_object_type_is_rejected(privilege: str, object_type: str) -> None:
     with pytest.raises(InvalidPrivilege):
         check_privilege(privilege, object_type)
 
 
-def test_a_refusal_names_what_could_be_granted() -> None:
+def test_error_lists_grantable_privileges() -> None:
     with pytest.raises(InvalidPrivilege, match=r"SELECT can't be granted on TASK: .* APPLYBUDGET, MONITOR, OPERATE"):
         check_privilege("SELECT", "TASK")
 
 
-def test_a_refusal_of_create_names_where_it_is_granted() -> None:
+def test_error_for_create_privilege_names_correct_container() -> None:
     with pytest.raises(InvalidPrivilege, match="CREATE DATABASE is granted on the account, not on SCHEMA"):
         check_privilege("CREATE DATABASE", "SCHEMA")
 
 
-def test_only_what_this_release_has_never_heard_of_is_wondered_about() -> None:
+def test_only_unknown_privileges_produce_warning() -> None:
     assert "TELEPORT on TABLE" in privilege_warnings("teleport", "table")[0]
     assert not any(privilege_warnings(privilege, "SCHEMA") for privilege in ("USAGE", "CREATE SPACESHIP", "ALL"))

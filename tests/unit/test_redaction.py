@@ -1,4 +1,4 @@
-"""Secrets in what others say, and in what our own objects say of themselves."""
+"""Redaction of secrets in server messages, reprs and validation errors."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from freehold.snowflake.settings import ConnectionSettings, Proxy
         (KeyPair("s", b"canary", "SHA256:x"), base64.b64encode(b"canary").decode()),
     ],
 )
-def test_all_that_settings_hide_are_secrets(credential: Credential, secret: str) -> None:
+def test_settings_yield_their_secrets_and_hide_them_in_repr(credential: Credential, secret: str) -> None:
     proxy = Proxy("http", "proxy.example", 3128, "freehold", "way-out")
     settings = ConnectionSettings("team/a", "ORG-A", "a.example", 443, "ANNA", None, None, credential, proxy=proxy)
 
@@ -32,18 +32,18 @@ def test_all_that_settings_hide_are_secrets(credential: Credential, secret: str)
     assert not any(each in repr(settings) for each in ("canary", "way-out"))
 
 
-def test_a_key_is_known_by_the_lines_that_it_is_printed_in() -> None:
+def test_private_key_is_redacted_line_by_line() -> None:
     lines = [*redaction.collect_secrets(KeyPair("s", bytes(range(100)), "SHA256:x"))]
 
     assert redaction.redact_secrets("\n".join(["-----BEGIN PRIVATE KEY-----", *lines]), lines).count("***") == 3
     assert redaction.redact_secrets(base64.b64encode(bytes(range(100))).decode(), lines) == "*" * 9
 
 
-def test_what_is_quoted_whole_is_masked_and_the_words_around_it_are_left() -> None:
+def test_only_complete_secret_is_redacted() -> None:
     assert redaction.redact_secrets("no user 'a b c d', only a b", {"a b c d"}) == "no user '***', only a b"
 
 
-def test_a_secret_that_contains_another_one_is_masked_whole() -> None:
+def test_secret_that_contains_another_is_redacted_completely() -> None:
     assert redaction.redact_secrets("x abcdef y abc", {"abc", "abcdef"}) == "x *** y ***"
 
 
@@ -70,17 +70,17 @@ def f(title):
         ("Object 'D.S.T' does not exist or not authorized.", "Object 'D.S.T' does not exist or not authorized."),
     ],
 )
-def test_what_is_quoted_of_a_text_is_masked_and_the_rest_tells_what_is_wrong(message: str, told: str) -> None:
+def test_quoted_source_is_redacted_and_rest_of_message_is_kept(message: str, told: str) -> None:
     assert redaction.redact_quoted_sources(message, {SOURCE}).endswith(told)
 
 
 @pytest.mark.parametrize("text", ["'", "''", "", "\n", "BEGIN\nEND", "a'b"])
-def test_a_text_of_which_nothing_tells_anything_hides_nothing(text: str) -> None:
+def test_trivial_source_causes_no_redaction(text: str) -> None:
     message = "syntax error: BEGIN without END, unexpected 'a' or ''"
     assert redaction.redact_quoted_sources(message, {text}) == message
 
 
-def test_no_repr_or_complaint_shows_what_a_manifest_or_a_secret_holds() -> None:
+def test_reprs_and_validation_errors_omit_secret_values() -> None:
     class UserSpec(Model):
         name: str
         password: str | None = prop("PASSWORD", secret=True, max_length=20)

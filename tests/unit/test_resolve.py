@@ -1,4 +1,4 @@
-"""From a resource to its object: parents, ProviderConfig and account."""
+"""Resolution of a resource to its identities through its parents, ProviderConfig and account."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ DATABASE, SCHEMA = KINDS["Database"], KINDS["Schema"]
 
 @pytest.fixture
 def kube() -> MemoryKube:
-    """A verified ProviderConfig a/default, one b/new that isn't, and the Database a/db of the name `My "DB".x`."""
+    """An API server with verified ProviderConfig a/default, unverified b/new, and Database a/db named `My "DB".x`."""
     kube = MemoryKube()
     spec = {"authenticationType": "KeyPair"}
     kube.put(PROVIDER_CONFIG.path, "default", "a", spec=spec, status={"account": ACCOUNT})
@@ -32,17 +32,17 @@ def kube() -> MemoryKube:
 
 
 async def schema(kube: MemoryKube, namespace: str, **spec: Any) -> Resolved | Unresolved:
-    """What a Schema `S` stands for."""
+    """Resolve a Schema named `S`."""
     return await resolve(SCHEMA, namespace, SCHEMA.spec.model_validate({"name": "S", **spec}), live_getter(kube))
 
 
-async def test_parents_are_named_as_they_are_stored(kube: MemoryKube) -> None:
+async def test_parent_reference_resolves_to_exact_name(kube: MemoryKube) -> None:
     resolved = await schema(kube, "a", databaseRef={"name": "db"})
     assert isinstance(resolved, Resolved)
     assert resolved.identities == (Identity(ACCOUNT["key"], "SCHEMA", Name(('My "DB".x', "S"))),)
 
 
-async def test_references_reach_into_other_namespaces(kube: MemoryKube) -> None:
+async def test_references_resolve_across_namespaces(kube: MemoryKube) -> None:
     resolved = await schema(
         kube, "b", databaseRef={"name": "db", "namespace": "a"}, providerRef={"name": "default", "namespace": "a"}
     )
@@ -51,12 +51,12 @@ async def test_references_reach_into_other_namespaces(kube: MemoryKube) -> None:
     assert (resolved.provider.namespace, resolved.provider.name) == ("a", "default")
 
 
-async def test_a_container_that_a_spec_does_not_name_is_none(kube: MemoryKube) -> None:
+async def test_spec_without_container_is_rejected(kube: MemoryKube) -> None:
     with pytest.raises(InvalidName, match="neither databaseName nor databaseRef"):
         await schema(kube, "a")
 
 
-async def test_without_a_proven_account_there_is_no_identity(kube: MemoryKube) -> None:
+async def test_unverified_account_gives_no_identity(kube: MemoryKube) -> None:
     resolved = await schema(kube, "b", databaseName="D", providerRef={"name": "new"})
     assert isinstance(resolved, Resolved)
     assert resolved.identities is None
@@ -74,7 +74,7 @@ async def test_without_a_proven_account_there_is_no_identity(kube: MemoryKube) -
         ),
     ],
 )
-async def test_what_is_missing_is_named(kube: MemoryKube, spec: dict[str, Any], missing: str) -> None:
+async def test_unresolved_reference_is_named_in_message(kube: MemoryKube, spec: dict[str, Any], missing: str) -> None:
     kube.put(DATABASE.resource.path, "odd", "a", spec={"name": "ODD", "fromTheFuture": 1})
     unresolved = await schema(kube, "a", **spec)
     assert isinstance(unresolved, Unresolved)
@@ -92,26 +92,24 @@ async def test_what_is_missing_is_named(kube: MemoryKube, spec: dict[str, Any], 
         ({"name": "D", "fromTheFuture": 1}, None),
     ],
 )
-async def test_whether_a_resource_stands_for_an_identity(
-    kube: MemoryKube, spec: dict[str, Any], *, stands: bool | None
-) -> None:
+async def test_resource_resolves_to_identity(kube: MemoryKube, spec: dict[str, Any], *, stands: bool | None) -> None:
     resource = kube.put(DATABASE.resource.path, "d", "a", spec=spec)
     assert await resolves_to(resource, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is stands
 
 
-async def test_nobody_can_tell_what_an_unknown_kind_stands_for(kube: MemoryKube) -> None:
+async def test_identity_of_unknown_kind_is_unknown(kube: MemoryKube) -> None:
     stranger = kube.put(PROVIDER_CONFIG.path, "x", "a", spec={})
     assert await resolves_to(stranger, Identity(ACCOUNT["key"], "DATABASE", Name(("D",))), live_getter(kube)) is None
 
 
 @pytest.fixture
 def every_kind(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Kinds of every class of identity."""
+    """Register test kinds that cover every class of identity."""
     monkeypatch.setattr("freehold.resolve.KINDS", declarations.ALL_KINDS)
 
 
 async def names(kube: MemoryKube, kind: Kind, **spec: Any) -> list[str]:
-    """What a resource in the namespace b stands for, as printed and in the order of the claims."""
+    """Return the FQNs of a resource in the namespace b, in claim order."""
     provider = {"name": "default", "namespace": "a"}
     resolved = await resolve(kind, "b", kind.spec.model_validate({"providerRef": provider, **spec}), live_getter(kube))
     assert isinstance(resolved, Resolved)
@@ -122,15 +120,15 @@ async def names(kube: MemoryKube, kind: Kind, **spec: Any) -> list[str]:
 
 
 @pytest.mark.usefixtures("every_kind")
-async def test_a_chain_of_references_over_namespaces_is_resolved_from_names_alone(kube: MemoryKube) -> None:
-    """Nothing of the chain has a status: nobody has looked at it yet."""
+async def test_reference_chain_across_namespaces_resolves_from_specs_only(kube: MemoryKube) -> None:
+    """No resource in the chain has been reconciled, so none has a status."""
     kube.put(SCHEMA.resource.path, "s", "c", spec={"name": "S", "databaseRef": {"name": "db", "namespace": "a"}})
     found = await names(kube, declarations.TABLE, name="T", schemaRef={"name": "s", "namespace": "c"})
     assert found == ['"My ""DB"".x"."S"."T"']
 
 
 @pytest.mark.usefixtures("every_kind")
-async def test_a_schema_lies_in_the_database_that_is_named_beside_it(kube: MemoryKube) -> None:
+async def test_referenced_schema_must_be_in_specified_database(kube: MemoryKube) -> None:
     kube.put(SCHEMA.resource.path, "s", "b", spec={"name": "S", "databaseName": "D"})
     assert await names(kube, declarations.TABLE, name="T", schemaRef={"name": "s"}, databaseName="D") == ['"D"."S"."T"']
     with pytest.raises(InvalidName, match=r"Schema b/s in spec\.schemaRef lies in database 'D', and not in 'E'"):
@@ -138,7 +136,7 @@ async def test_a_schema_lies_in_the_database_that_is_named_beside_it(kube: Memor
 
 
 @pytest.mark.usefixtures("every_kind")
-async def test_kinds_of_one_class_meet(kube: MemoryKube) -> None:
+async def test_kinds_that_share_a_namespace_have_same_identity(kube: MemoryKube) -> None:
     at = {"name": "X", "databaseName": "D", "schemaName": "S", "providerRef": {"name": "default", "namespace": "a"}}
     found = []
     for kind in (declarations.TABLE, declarations.VIEW, declarations.FUNCTION):
@@ -158,23 +156,21 @@ async def test_kinds_of_one_class_meet(kube: MemoryKube) -> None:
         (["VARCHAR(10)", "vector(integer,16)"], '"D"."S"."F"(VARCHAR, VECTOR(INT, 16))'),
     ],
 )
-async def test_overloads_are_told_apart_by_their_argument_types(
-    kube: MemoryKube, types: list[str], printed: str
-) -> None:
+async def test_overloads_differ_by_argument_types(kube: MemoryKube, types: list[str], printed: str) -> None:
     arguments = [{"name": "X", "type": each} for each in types]
     at = {"name": "F", "databaseName": "D", "schemaName": "S"}
     assert await names(kube, declarations.FUNCTION, **at, arguments=arguments) == [printed]
 
 
 @pytest.mark.usefixtures("every_kind")
-async def test_what_is_no_argument_type_makes_no_identity(kube: MemoryKube) -> None:
+async def test_invalid_argument_type_is_rejected(kube: MemoryKube) -> None:
     at = {"name": "F", "databaseName": "D", "schemaName": "S"}
     with pytest.raises(InvalidName, match="TIMESTAMP_NTZ"):
         await names(kube, declarations.FUNCTION, **at, arguments=[{"name": "X", "type": "TIMESTAMP"}])
 
 
 @pytest.mark.usefixtures("every_kind")
-async def test_a_grant_of_several_privileges_fills_a_slot_for_each_of_them_once(kube: MemoryKube) -> None:
+async def test_grant_has_one_binding_per_distinct_privilege(kube: MemoryKube) -> None:
     kube.put(SCHEMA.resource.path, "s", "a", spec={"name": "S", "databaseName": "D"})
     schema = {"name": "s", "namespace": "a"}
     found = await names(
@@ -200,14 +196,14 @@ async def test_a_grant_of_several_privileges_fills_a_slot_for_each_of_them_once(
         (declarations.POLICY_ATTACHMENT, {"policyName": "P", "userName": "U"}, 'NETWORK POLICY OF USER "U"'),
     ],
 )
-async def test_what_is_set_has_the_slot_as_its_identity_whatever_the_value(
+async def test_binding_identity_does_not_depend_on_value(
     kube: MemoryKube, kind: Kind, spec: dict[str, Any], printed: str
 ) -> None:
     assert await names(kube, kind, **spec) == [printed]
 
 
 @pytest.mark.usefixtures("every_kind")
-async def test_a_resource_stands_for_each_of_its_slots(kube: MemoryKube) -> None:
+async def test_resource_resolves_to_each_of_its_bindings(kube: MemoryKube) -> None:
     kube.put(SCHEMA.resource.path, "s", "a", spec={"name": "S", "databaseName": "D"})
     spec = {"privileges": ["SELECT", "INSERT"], "schemaRef": {"name": "s"}, "tableName": "T", "roleName": "R"}
     resource = kube.put(declarations.GRANT.resource.path, "g", "a", spec=spec)
@@ -216,7 +212,7 @@ async def test_a_resource_stands_for_each_of_its_slots(kube: MemoryKube) -> None
         assert await resolves_to(resource, identity, live_getter(kube)) is stands
 
 
-def test_of_many_faults_the_first_are_described_and_the_others_counted() -> None:
+def test_long_error_list_is_truncated_with_count() -> None:
     def described(unknown: int) -> str:
         with pytest.raises(ValidationError) as caught:
             ProviderConfigSpec.model_validate({f"field{i}": i for i in range(unknown)})

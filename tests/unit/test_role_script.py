@@ -1,4 +1,4 @@
-"""The script of the role suffices, and no statement of it can be left out: the endpoint says so."""
+"""Every grant in the role script is necessary, and together they are sufficient, according to the emulator."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ from tests.chaos.samples import create
 NO_PRIVILEGE = 3001
 ROLE = "FREEHOLD"
 OTHERS = ("OTHERS", "RAW")
-"""A schema of somebody else."""
+"""A schema that another role owns."""
 RUNNER = CliRunner()
 
 CREATED = [kind for kind in KINDS.values() if kind.slots is None and not kind.created_by]
 
 
 class Account:
-    """An account after the script was run, some privileges left out."""
+    """An account in which the role script was run, optionally without some privileges."""
 
     def __init__(self, without: Collection[str] = (), absence: AbsenceProof = AbsenceProof.NONE) -> None:
         self._engine = Engine(clock=lambda: 1_800_000_000)
@@ -46,7 +46,7 @@ class Account:
         self._engine.run(session, statement)
 
     def refusal(self, statement: str) -> str:
-        """Why the role may not run a statement; empty where it may, whatever else is wrong with it."""
+        """Run the statement and return its privilege error. Return an empty string on success or any other error."""
         try:
             self.run(statement)
         except SqlError as error:
@@ -55,7 +55,7 @@ class Account:
 
 
 def _left_out(line: str, privileges: Collection[str]) -> str:
-    """A line of the script without some of the privileges that it grants; a query where it grants no more."""
+    """Remove privileges from a script line. Return a harmless query if none remain."""
     statement = line.partition(";")[0]
     verb, on, securable = statement.partition(" ON ")
     if not verb.startswith("GRANT ") or not on:
@@ -69,7 +69,7 @@ def _parts(kind: Kind) -> tuple[str, ...]:
 
 
 @pytest.mark.parametrize("kind", CREATED, ids=lambda kind: kind.name)
-def test_the_role_may_create_every_kind_and_not_without_its_privilege(kind: Kind) -> None:
+def test_role_can_create_every_kind_only_with_its_privilege(kind: Kind) -> None:
     statement = create(kind, _parts(kind))
     container = "account" if kind.level is Scope.ACCOUNT else kind.level.name.lower()
     assert f"operate on {container} " not in Account().refusal(statement)
@@ -79,42 +79,42 @@ def test_the_role_may_create_every_kind_and_not_without_its_privilege(kind: Kind
 @pytest.mark.parametrize(
     ("absence", "holds"), [(AbsenceProof.RESOLVE_ALL, "RESOLVE ALL"), (AbsenceProof.MANAGE_GRANTS, "MANAGE GRANTS")]
 )
-def test_how_the_role_proves_absence_is_granted_and_its_cost_is_told(absence: AbsenceProof, holds: str) -> None:
+def test_absence_privilege_is_granted_and_its_cost_is_explained(absence: AbsenceProof, holds: str) -> None:
     script = list(render_script(required_grants(KINDS.values(), ROLE, absence), ROLE, absence))
     assert any(line.startswith(f'GRANT {holds} ON ACCOUNT TO ROLE "FREEHOLD"') for line in script)
     assert any("It costs that" in line for line in script)
 
 
-def test_without_proof_nothing_shows_all() -> None:
+def test_absence_none_grants_no_visibility_privilege() -> None:
     script = "\n".join(render_script(required_grants(KINDS.values(), ROLE, AbsenceProof.NONE), ROLE, AbsenceProof.NONE))
     assert "GRANT RESOLVE ALL" not in script
     assert "GRANT MANAGE GRANTS" not in script
     assert "NotVisible" in script
 
 
-def test_kinds_that_are_not_used_get_nothing() -> None:
+def test_unused_kinds_get_no_grants() -> None:
     script = list(required_grants([KINDS["Warehouse"]], ROLE, AbsenceProof.NONE))
     assert [each.statement.text for each in script] == ['GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "FREEHOLD"']
 
 
-def test_the_right_to_create_what_only_a_system_role_creates_is_not_granted() -> None:
+def test_kind_that_only_system_role_can_create_gets_no_grant() -> None:
     assert not list(required_grants([KINDS["ResourceMonitor"]], ROLE, AbsenceProof.NONE))
 
 
-def test_what_a_privilege_is_for_stands_beside_it() -> None:
+def test_each_grant_has_comment_with_its_purpose() -> None:
     script = {each.statement.text: each.purpose for each in required_grants(KINDS.values(), ROLE, AbsenceProof.NONE)}
     assert script['GRANT MANAGE SHARE TARGET ON ACCOUNT TO ROLE "FREEHOLD"'] == "accounts of Share"
     assert script['GRANT IMPORT SHARE ON ACCOUNT TO ROLE "FREEHOLD"'] == "to see it: Share; SharedDatabase"
 
 
-def test_hostile_names_stay_names() -> None:
+def test_names_are_quoted_against_injection() -> None:
     name = 'r"; DROP ROLE "x'
     (granting,) = required_grants([KINDS["Warehouse"]], name, AbsenceProof.NONE)
     assert isinstance(granting, ScriptGrant)
     assert granting.statement.text == 'GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE "r""; DROP ROLE ""x"'
 
 
-def test_the_command_prints_the_script() -> None:
+def test_command_prints_script() -> None:
     result = RUNNER.invoke(app, ["role-script", "--kind", "wh", "--schema", "sales.RAW", "--user", "bot"])
     assert result.exit_code == 0
     lines = [line for line in result.output.splitlines() if not line.startswith("--")]
@@ -132,5 +132,5 @@ def test_the_command_prints_the_script() -> None:
 @pytest.mark.parametrize(
     "options", [["--kind", "Sprocket"], ["--schema", "RAW"], ["--role", ""], ["--absence", "hope"]]
 )
-def test_what_makes_no_script_is_said(options: list[str]) -> None:
+def test_invalid_options_exit_with_usage_error(options: list[str]) -> None:
     assert RUNNER.invoke(app, ["role-script", *options]).exit_code == 2

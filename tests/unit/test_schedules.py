@@ -1,4 +1,4 @@
-"""Schedules as Snowflake takes them."""
+"""Parsing of Snowflake interval and cron schedules."""
 
 from __future__ import annotations
 
@@ -33,17 +33,17 @@ NONE = [
 
 
 @pytest.mark.parametrize("text", [*INTERVALS, *(f"USING CRON {cron}" for cron in CRONS)])
-def test_a_schedule_is_read(text: str) -> None:
+def test_valid_schedule_is_parsed(text: str) -> None:
     parse_schedule(text)
 
 
 @pytest.mark.parametrize("text", NONE)
-def test_what_is_no_schedule_is_refused(text: str) -> None:
+def test_invalid_schedule_is_rejected(text: str) -> None:
     with pytest.raises(InvalidSchedule):
         parse_schedule(text)
 
 
-def test_schedules_that_mean_the_same_are_equal() -> None:
+def test_equivalent_schedules_are_equal() -> None:
     assert parse_schedule("60 MINUTES") == parse_schedule("1 h") == Interval(3600)
     cron = Cron(("0", "9", "*", "*", "MON"), "Europe/Berlin")
     assert (
@@ -54,6 +54,6 @@ def test_schedules_that_mean_the_same_are_equal() -> None:
     assert parse_schedule("USING CRON 0 9 * * MON Europe/Paris") != cron
 
 
-def test_the_field_that_is_wrong_is_named() -> None:
+def test_error_names_invalid_cron_field() -> None:
     with pytest.raises(InvalidSchedule, match="'25' is no hour"):
         parse_schedule("USING CRON 0 25 * * * UTC")

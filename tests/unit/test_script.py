@@ -1,4 +1,4 @@
-"""Texts of several statements: where one ends, and which are refused."""
+"""Splitting and validation of multi-statement SQL scripts."""
 
 from __future__ import annotations
 
@@ -32,20 +32,20 @@ NESTED = "DECLARE x INT; y INT; BEGIN FOR r IN c DO BEGIN SELECT 1; END; END FOR
         ("SELECT CASE WHEN a THEN 1 END; SELECT 2", ["SELECT CASE WHEN a THEN 1 END", "SELECT 2"]),
     ],
 )
-def test_a_text_is_split_where_its_statements_end(text: str, found: list[str]) -> None:
+def test_script_is_split_at_statement_boundaries(text: str, found: list[str]) -> None:
     assert [each.text for each in script.split_statements(text)] == found
 
 
 @pytest.mark.parametrize(
     "text", ["SELECT 'a; SELECT 2", "BEGIN SELECT 1;", "DECLARE x INT;", "SELECT (1; SELECT 2", "-- x"]
 )
-def test_a_text_of_which_no_end_is_certain_is_refused(text: str) -> None:
+def test_unterminated_or_empty_script_is_rejected(text: str) -> None:
     with pytest.raises(InvalidBody):
         script.split_statements(text)
     assert list(script.script_errors(text, allow_destructive=True))
 
 
-def test_the_hash_is_of_what_a_statement_means() -> None:
+def test_hash_ignores_case_whitespace_and_comments() -> None:
     one, other = script.split_statements("select  1 -- x\n; SELECT 1")
     (different,) = script.split_statements("SELECT 2")
     assert one.hash == other.hash != different.hash
@@ -66,7 +66,7 @@ def test_the_hash_is_of_what_a_statement_means() -> None:
         ("SELECT 1; DROP/**/TABLE t", "DROP"),
     ],
 )
-def test_what_may_lose_something_is_refused_unless_it_is_meant(text: str, words: str) -> None:
+def test_destructive_statement_is_rejected_unless_allowed(text: str, words: str) -> None:
     (fault,) = script.script_errors(text, allow_destructive=False)
     assert f"holds {words}, which may lose something" in fault
     assert list(script.script_errors(text, allow_destructive=True)) == []
@@ -82,7 +82,7 @@ def test_what_may_lose_something_is_refused_unless_it_is_meant(text: str, words:
         "UNDROP TABLE t",
     ],
 )
-def test_words_in_strings_names_and_privileges_lose_nothing(text: str) -> None:
+def test_keywords_in_strings_names_and_privileges_are_not_destructive(text: str) -> None:
     assert list(script.script_errors(text, allow_destructive=False)) == []
 
 
@@ -98,25 +98,25 @@ def test_words_in_strings_names_and_privileges_lose_nothing(text: str) -> None:
         ("GET @s file:///tmp", "(GET)"),
     ],
 )
-def test_what_would_reach_others_is_refused(text: str, why: str) -> None:
+def test_session_transaction_and_file_statements_are_rejected(text: str, why: str) -> None:
     assert why in "; ".join(script.script_errors(text, allow_destructive=True))
 
 
 @pytest.mark.parametrize(
     "text", ["SELECT 1", "show grants to role r;", "WITH x AS (SELECT 1) SELECT * FROM x", "LIST @s"]
 )
-def test_what_only_reads_may_observe(text: str) -> None:
+def test_read_only_query_is_valid_for_observe(text: str) -> None:
     assert list(script.read_only_errors(text)) == []
 
 
 @pytest.mark.parametrize(
     "text", ["INSERT INTO t SELECT 1", "SELECT 1; SELECT 2", "(SELECT 1)->>DROP", "'x", "SHOW TABLES ->> DROP TABLE t"]
 )
-def test_what_does_more_may_not(text: str) -> None:
+def test_anything_but_one_read_only_query_is_invalid_for_observe(text: str) -> None:
     assert list(script.read_only_errors(text))
 
 
-def test_an_installation_allows_words_and_denies_patterns() -> None:
+def test_installation_policy_allows_verbs_and_denies_patterns() -> None:
     policy = script.ScriptPolicy.parse("insert, SELECT", "drop  database", enabled=True)
     assert list(policy.violations("INSERT INTO t SELECT 1")) == []
     assert list(policy.violations("UPDATE t SET a = 1"))
@@ -126,7 +126,7 @@ def test_an_installation_allows_words_and_denies_patterns() -> None:
     assert denied == "statement 2 holds DROP DATABASE, which this installation doesn't allow"
 
 
-def test_a_statement_shows_its_verb_alone() -> None:
+def test_statement_displays_only_its_verb() -> None:
     (secret,) = script.split_statements("ALTER USER u SET PASSWORD = 'hunter2'")
     assert secret.sql.redacted == "ALTER"
     assert "hunter2" not in f"{secret!r} {secret.sql!r}"

@@ -1,4 +1,4 @@
-"""Slots: printed as SQL reads them, one spelling for one thing, and never one for two."""
+"""Bindings are printed as SQL. Equivalent spellings are equal, and different bindings never collide."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ GRANTS = st.tuples(PRIVILEGES, SECURABLES, GRANTEES)
         (constraint("primary key", "PK", T), 'PRIMARY KEY "PK" ON TABLE "D"."S"."T"'),
     ],
 )
-def test_a_slot_reads_as_sql_does_and_is_read_back(slot: Binding, printed: str) -> None:
+def test_binding_prints_as_sql_and_round_trips(slot: Binding, printed: str) -> None:
     assert str(slot) == printed
     assert Identity.parse("R.A", "X", printed).name == slot
 
@@ -98,13 +98,13 @@ def test_a_slot_reads_as_sql_does_and_is_read_back(slot: Binding, printed: str) 
         (ownership(object_part("VOLUME", "V")), ownership(object_part("EXTERNAL VOLUME", "V"))),
     ],
 )
-def test_spellings_of_one_thing_are_one_slot(one: Binding, other: Binding) -> None:
+def test_equivalent_spellings_are_one_binding(one: Binding, other: Binding) -> None:
     assert one == other
 
 
 @pytest.mark.parametrize("words", ["VIEW", "DYNAMIC TABLE", "EXTERNAL TABLE", "EVENT TABLE", "SEMANTIC VIEW"])
-def test_what_shares_its_names_with_tables_is_claimed_as_they_are_and_granted_by_its_own_word(words: str) -> None:
-    """GRANT SELECT ON TABLE takes a view, and is the same grant."""
+def test_table_like_type_shares_claim_with_table_but_keeps_its_keyword(words: str) -> None:
+    """GRANT SELECT ON TABLE also accepts a view and results in the same grant."""
     slot = grant("SELECT", object_part(words, "D", "S", "T"), R)
     assert Identity("R.A", "GRANT", slot).hash == Identity("R.A", "GRANT", grant("SELECT", T, R)).hash
     assert f"ON {words} " in str(slot)
@@ -118,16 +118,16 @@ def test_what_shares_its_names_with_tables_is_claimed_as_they_are_and_granted_by
         (grant("SELECT", object_part("STREAM", "D", "S", "T"), R), grant("SELECT", T, R)),
     ],
 )
-def test_other_things_are_claimed_each_for_itself(one: Binding, other: Binding) -> None:
+def test_other_types_have_separate_claims(one: Binding, other: Binding) -> None:
     assert Identity("R.A", "GRANT", one).hash != Identity("R.A", "GRANT", other).hash
 
 
-def test_in_bulk_iceberg_tables_are_not_tables() -> None:
+def test_bulk_grants_distinguish_iceberg_tables_from_tables() -> None:
     assert future_in("ICEBERG TABLES", SCHEMA) != future_in("TABLES", SCHEMA)
 
 
 @given(GRANTS, GRANTS)
-def test_different_grants_are_different_slots(
+def test_different_grants_are_different_bindings(
     one: tuple[str, BindingPart, BindingPart], other: tuple[str, BindingPart, BindingPart]
 ) -> None:
     printed, compared = str(grant(*one)), str(grant(*other))
@@ -139,7 +139,7 @@ def test_different_grants_are_different_slots(
     "words",
     ["", " ", "SELECT ON TABLE", "SELECT, INSERT", 'SELECT ON "T"', "SELECT;", "ALL TABLES IN", "select on", "SÉLECT"],
 )
-def test_what_could_be_taken_for_another_slot_is_no_privilege(words: str) -> None:
+def test_ambiguous_privilege_or_object_type_is_rejected(words: str) -> None:
     with pytest.raises(InvalidName):
         grant(words, T, R)
     with pytest.raises(InvalidName):
@@ -160,11 +160,11 @@ def test_what_could_be_taken_for_another_slot_is_no_privilege(words: str) -> Non
     ],
     ids=str,
 )
-def test_a_slot_tells_what_it_is_on(slot: Binding, place: AttachmentTarget) -> None:
+def test_binding_reports_its_target(slot: Binding, place: AttachmentTarget) -> None:
     assert parse_attachment_target(slot) == place
 
 
-def test_constraints_of_all_types_share_the_names_of_a_table() -> None:
+def test_constraint_types_share_one_namespace_per_table() -> None:
     types = ("PRIMARY KEY", "UNIQUE", "FOREIGN KEY")
     assert len({Identity("A", "C", constraint(each, "N", T)).hash for each in types}) == 1
     assert [parse_constraint(constraint(each, "N", T)).type for each in types] == list(types)

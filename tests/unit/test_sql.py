@@ -1,4 +1,4 @@
-"""SQL text: whatever a name or value holds, a statement stays one statement and says what was meant."""
+"""SQL building: names and values cannot break out of their quotes, and secrets are redacted."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ names = st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0"
 
 
 @given(st.lists(names, min_size=1, max_size=3))
-def test_identifiers_read_back_as_they_were(parts: list[str]) -> None:
+def test_identifiers_round_trip(parts: list[str]) -> None:
     assert split(sql.identifier(*parts).text) == tuple(parts)
 
 
 @given(st.text())
-def test_a_literal_ends_where_it_should_and_holds_the_value(value: str) -> None:
+def test_literal_is_well_formed_and_round_trips(value: str) -> None:
     text = sql.literal(value).text
-    # A single-quoted constant: '' and backslash sequences inside, nothing that ends it early.
+    # A single-quoted string in which every quote and backslash is escaped.
     assert re.fullmatch(r"'(?:[^'\\]|''|\\.)*'", text, re.DOTALL)
     assert text[1:-1].replace("''", "'").replace("\\\\", "\\") == value
 
 
-def test_secrets_are_masked_for_people() -> None:
+def test_secrets_are_redacted_in_str_and_repr() -> None:
     statement = sql.sql(
         "ALTER USER {name} SET PASSWORD = {password}",
         name=sql.identifier("U"),
@@ -39,7 +39,7 @@ def test_secrets_are_masked_for_people() -> None:
 
 
 @given(st.text())
-def test_braces_in_values_are_no_templates(value: str) -> None:
+def test_braces_in_values_are_not_interpolated(value: str) -> None:
     assert sql.sql("X {a}", a=sql.literal(value)).text == "X " + sql.literal(value).text
 
 
@@ -64,16 +64,16 @@ SET_PASSWORD = sql.join(
         ("Password rejected. Reason: 'PRIOR_USE'", "Password rejected. Reason: 'PRIOR_USE'"),
     ],
 )
-def test_what_a_server_quotes_of_a_secret_is_masked(message: str, told: str) -> None:
+def test_secret_quoted_in_server_message_is_redacted(message: str, told: str) -> None:
     assert SET_PASSWORD.redact(message) == told
 
 
-def test_messages_about_statements_without_a_secret_are_left_as_they_are() -> None:
+def test_message_is_unchanged_if_statement_has_no_secret() -> None:
     assert sql.literal(SECRET).redact(f"unexpected '{SECRET}'") == f"unexpected '{SECRET}'"
 
 
 @given(st.text("abcdef0123456789", min_size=4, max_size=40), st.data())
-def test_no_telling_part_of_a_secret_is_told(secret: str, data: st.DataObject) -> None:
+def test_secret_fragment_of_four_or_more_characters_is_redacted(secret: str, data: st.DataObject) -> None:
     begin = data.draw(st.integers(0, len(secret) - 4))
     end = data.draw(st.integers(begin + 4, len(secret)))
     statement = sql.sql("X {a} {b}", a=sql.literal(secret, secret=True), b=sql.literal("plain"))

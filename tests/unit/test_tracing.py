@@ -1,4 +1,4 @@
-"""Traces cost nothing where nobody wants them."""
+"""Tracing has no overhead unless a collector is configured."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ COLLECTOR = {"OTEL_EXPORTER_OTLP_ENDPOINT": "http://collector:4318"}
         ({"OTEL_SERVICE_NAME": "freehold"}, False),
     ],
 )
-def test_traces_are_wanted_where_a_collector_is_named(environment: Mapping[str, str], wanted: bool) -> None:
+def test_tracing_is_enabled_when_collector_is_configured(environment: Mapping[str, str], wanted: bool) -> None:
     assert tracing.is_enabled(environment) is wanted
 
 
-def test_nothing_is_loaded_for_traces_that_nobody_wants() -> None:
+def test_opentelemetry_is_not_imported_when_tracing_is_disabled() -> None:
     program = (
         "import sys\n"
         "from freehold import tracing\n"

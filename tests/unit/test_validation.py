@@ -1,4 +1,4 @@
-"""Faults of a spec, with the place that each is in."""
+"""Spec validation errors and their field paths."""
 
 from __future__ import annotations
 
@@ -26,17 +26,17 @@ def found(kind: Kind, spec: dict[str, Any]) -> tuple[str, ...]:
         (GRANT, {"privileges": ["SELECT"], "schemaRef": {"name": "s"}, "every": "ALL", "roleName": "R"}),
     ],
 )
-def test_a_sound_spec_has_none(kind: Kind, spec: dict[str, Any]) -> None:
+def test_valid_spec_has_no_errors(kind: Kind, spec: dict[str, Any]) -> None:
     assert found(kind, spec) == ()
 
 
-def test_every_fault_is_told_with_its_place() -> None:
+def test_every_error_is_reported_with_field_path() -> None:
     arguments = [{"name": "A", "type": "INT"}, {"name": "B", "type": "CLOB"}, {"name": "C", "type": "("}]
     second, third = found(FUNCTION, {**AT, "arguments": arguments})
     assert second.startswith("spec.arguments[1].type: Snowflake has no type CLOB")
     assert third.startswith("spec.arguments[2].type: not a data type")
 
 
-def test_what_fields_only_together_make_impossible_is_told_too() -> None:
+def test_cross_field_error_is_reported() -> None:
     (fault,) = found(GRANT, {"privileges": ["USAGE", "SELECT"], "schemaRef": {"name": "s"}, "roleName": "R"})
     assert fault.startswith("spec.privileges[1]: SELECT can't be granted on SCHEMA")

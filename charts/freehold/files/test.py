@@ -1,4 +1,4 @@
-"""What `helm test` runs in a pod: is each Deployment available, and does the API server get the webhook's answers?"""
+"""The `helm test` script: checks that all Deployments are available and that the API server reaches the webhook."""
 
 import json
 import os
@@ -14,10 +14,10 @@ ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
 def ask(method: str, path: str, body: str | None = None) -> Any:
-    """The API server's answer, also where it is a refusal."""
+    """Send a request to the API server and return its JSON response, even for an error."""
     host, port = os.environ["KUBERNETES_SERVICE_HOST"], int(os.environ["KUBERNETES_SERVICE_PORT"])
     trust = ssl.create_default_context(cafile=ACCOUNT / "ca.crt")
-    trust.verify_flags &= ~ssl.VERIFY_X509_STRICT  # authorities of older clusters lack extensions that this demands
+    trust.verify_flags &= ~ssl.VERIFY_X509_STRICT  # CAs of older clusters lack extensions that strict mode requires
     token = (ACCOUNT / "token").read_text()
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/apply-patch+yaml"}
     with closing(HTTPSConnection(host, port, context=trust, timeout=60)) as connection:
@@ -26,7 +26,7 @@ def ask(method: str, path: str, body: str | None = None) -> Any:
 
 
 def unavailable(namespace: str, names: list[str]) -> Iterator[str]:
-    """Deployments without all their replicas."""
+    """Yield an error for each Deployment that does not have all its replicas available."""
     for name in names:
         found = ask("GET", f"/apis/apps/v1/namespaces/{namespace}/deployments/{name}")
         if found["kind"] == "Status":
@@ -36,7 +36,7 @@ def unavailable(namespace: str, names: list[str]) -> Iterator[str]:
 
 
 def unheard(namespace: str, name: str) -> Iterator[str]:
-    """Tries, in a dry run, what the schema takes and only the webhook refuses: a host that isn't allowed."""
+    """Yield an error unless the webhook denies a dry run with a disallowed host, which the CRD schema accepts."""
     group = "snowflake.freehold.dev/v1alpha1"
     spec = {
         "account": "HELM-TEST",

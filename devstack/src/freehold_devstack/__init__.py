@@ -1,1 +1,1 @@
-"""Everything that Freehold talks to, on one machine: real Kubernetes and a strict Snowflake endpoint."""
+"""Local development stack for Freehold: real Kubernetes and a strict Snowflake emulator."""

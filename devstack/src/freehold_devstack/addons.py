@@ -1,4 +1,4 @@
-"""What stateful workloads need of a cluster beside its nodes: DNS and persistent volumes."""
+"""Cluster add-ons for stateful workloads: DNS and persistent volumes."""
 
 import json
 from pathlib import Path
@@ -23,20 +23,20 @@ VOLUME_COUNT = 32
 
 
 def coredns() -> Path:
-    """The program, built if it is not in the cache.
+    """Return the CoreDNS binary, building it if it is not cached.
 
     Raises:
-        MissingPrerequisiteError: there is no Go, or it is too old and may not fetch another.
-        BuildError: the build failed.
+        MissingPrerequisiteError: No suitable Go toolchain is available.
+        BuildError: The build failed.
     """
     return COREDNS.ensure(lambda _: None) / "coredns"
 
 
 def start_dns(cluster: Cluster) -> None:
-    """Have pods find Services by name. CoreDNS runs beside the control plane, so that it outlives any node.
+    """Start cluster DNS. CoreDNS runs next to the control plane, so it survives the loss of any node.
 
     Raises:
-        DevstackError: it could not be built, or did not start.
+        DevstackError: CoreDNS could not be built or did not start.
     """
     corefile = cluster.state.directory / "Corefile"
     corefile.write_text(COREFILE.format(kubeconfig=cluster.kubeconfig))
@@ -44,7 +44,10 @@ def start_dns(cluster: Cluster) -> None:
 
 
 def add_volumes(cluster: Cluster) -> None:
-    """Provide for claims without a storage class: folders that all nodes see, each given out once, sizes unchecked."""
+    """Create PersistentVolumes for claims without a storage class.
+
+    Each is a folder that all nodes share. Volumes are not reused, and their capacity is not enforced.
+    """
     volumes = []
     for number in range(VOLUME_COUNT):
         folder = cluster.state.directory / "volumes" / f"volume-{number}"

@@ -1,4 +1,4 @@
-"""A synchronous client of the Kubernetes API. A request takes a millisecond, where starting kubectl takes a hundred."""
+"""Synchronous Kubernetes API client. A request takes about 1 ms, whereas starting kubectl takes 100 ms."""
 
 import json
 from collections.abc import Mapping
@@ -19,15 +19,15 @@ FIELD_MANAGER = "devstack"
 _RETRY = urllib3.Retry(
     total=30, connect=0, read=0, other=0, allowed_methods=None, status_forcelist=[429], raise_on_status=False
 )
-"""Repeats a request after 429 Too Many Requests, as kubectl does. The API server sends that while a cache starts."""
+"""Retries after 429 Too Many Requests, as kubectl does. The API server returns 429 while a watch cache starts."""
 
 
 class ApiError(DevstackError):
-    """The API server has refused a request.
+    """The API server rejected a request.
 
     Attributes:
         status: HTTP status code.
-        message: the server's explanation, as kubectl would print it.
+        message: The server's message, as kubectl would print it.
     """
 
     def __init__(self, request: str, status: int, message: str) -> None:
@@ -38,19 +38,19 @@ class ApiError(DevstackError):
 
 @dataclass(frozen=True)
 class Api:
-    """A thread-safe client with the administrator's certificate.
+    """Thread-safe client that uses the administrator's certificate.
 
-    Every method raises `ApiError` if the server refuses, and `ConnectionError` if it does not answer.
+    Every method raises `ApiError` if the server rejects the request, and `ConnectionError` if it does not respond.
     """
 
     _pool: urllib3.HTTPConnectionPool
     _collections: dict[tuple[str, str], tuple[str, bool]]
-    """Cached discovery: the plural name, and whether it is namespaced, by API version and kind."""
+    """Discovery cache: the plural name and whether the kind is namespaced, by API version and kind."""
     _user: str | None = None
 
     @classmethod
     def connect(cls, server: str, pki: Path) -> Self:
-        """Return a client of the server at that URL; `pki` is the folder of ca.crt, admin.crt and admin.key."""
+        """Return a client for the URL `server`. The folder `pki` holds ca.crt, admin.crt and admin.key."""
         files = {"ca_certs": pki / "ca.crt", "cert_file": pki / "admin.crt", "key_file": pki / "admin.key"}
         tls = {name: str(path) for name, path in files.items()}
         return cls(urllib3.connection_from_url(server, timeout=60, retries=_RETRY, maxsize=16, **tls), {})
@@ -60,7 +60,7 @@ class Api:
         self._pool.close()
 
     def impersonating(self, user: str) -> Self:
-        """Return a client that acts as that user, like `kubectl --as`."""
+        """Return a client that impersonates a user, like `kubectl --as`."""
         return replace(self, _user=user)
 
     def request(
@@ -93,18 +93,18 @@ class Api:
         return list(self.request("GET", path, **query).json()["items"])
 
     def create(self, manifest: Manifest, **query: str) -> dict[str, Any]:
-        """Create an object, and return it as stored. Unknown fields are refused. `dryRun="All"` stores nothing."""
+        """Create an object and return it. Unknown fields are rejected. Pass `dryRun="All"` for a dry run."""
         query = {"fieldValidation": "Strict"} | query
         return dict(self.request("POST", self._collection_of(manifest), manifest, **query).json())
 
     def apply(self, manifest: Manifest, **query: str) -> dict[str, Any]:
-        """Apply an object like `kubectl apply --server-side --force-conflicts`, and return it as stored."""
+        """Apply an object like `kubectl apply --server-side --force-conflicts`, and return it."""
         path = f"{self._collection_of(manifest)}/{manifest['metadata']['name']}"
         query = {"fieldManager": FIELD_MANAGER, "force": "true", "fieldValidation": "Strict"} | query
         return dict(self.request("PATCH", path, manifest, "application/apply-patch+yaml", **query).json())
 
     def patch(self, path: str, changes: Manifest, **query: str) -> dict[str, Any]:
-        """Change an object by a JSON merge patch, and return it as stored."""
+        """Apply a JSON merge patch, and return the object."""
         return dict(self.request("PATCH", path, changes, "application/merge-patch+json", **query).json())
 
     def delete(self, path: str, **query: str) -> None:

@@ -1,4 +1,4 @@
-"""The newest Kubernetes, with cert-manager, built from source into one binary."""
+"""Builds the latest Kubernetes and cert-manager from source into one binary."""
 
 import shutil
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ COMPONENTS = (
     "helm",
     "cert-manager",
 )
-"""The names that the binary answers to (main.go)."""
+"""Program names that the multi-call binary supports (main.go)."""
 
 CERT_MANAGER = "github.com/cert-manager/cert-manager"
 KUBERNETES = "k8s.io/kubernetes"
@@ -25,18 +25,18 @@ KUBERNETES = "k8s.io/kubernetes"
 
 @dataclass(frozen=True)
 class Binaries:
-    """A folder with the programs of a control plane. Only one that was built from source has pause and cert-manager."""
+    """A folder with control plane programs. Only a build from source includes pause and cert-manager."""
 
     folder: Path
 
     @property
     def bin(self) -> Path:
-        """The folder of the programs, for PATH."""
+        """The folder to put on PATH."""
         return self.folder / "bin"
 
     @property
     def pause(self) -> Path:
-        """The program that holds a pod's namespaces open."""
+        """The pause program, which holds a pod's namespaces open."""
         return self.folder / "pause"
 
     @property
@@ -46,20 +46,20 @@ class Binaries:
 
     @property
     def has_cert_manager(self) -> bool:
-        """Whether cert-manager is among the programs."""
+        """True if cert-manager is included."""
         return (self.bin / "cert-manager").exists()
 
     def path(self, component: str) -> str:
-        """The command of one component."""
+        """Return the path of a component's program."""
         return str(self.bin / component)
 
 
 def ensure() -> Binaries:
-    """The binaries for the sources as they are now, built if they are not in the cache; minutes the first time.
+    """Return the binaries for the current sources, building them if they are not cached. This takes minutes.
 
     Raises:
-        MissingPrerequisiteError: there is no Go, or it is too old and may not fetch another.
-        BuildError: the build failed.
+        MissingPrerequisiteError: No suitable Go toolchain is available.
+        BuildError: The build failed.
     """
     module = _module()
 
@@ -82,7 +82,7 @@ def _module() -> GoModule:
     folder = FOLDER / "kubernetes"
     version = required(folder, KUBERNETES)
     major, minor, _ = version.split(".")
-    # Without its version set, every node would call itself v0.0.0-master.
+    # Otherwise every node reports the version v0.0.0-master.
     set_to = {"gitVersion": f"v{version}", "gitMajor": major, "gitMinor": minor}
     variables = tuple((f"k8s.io/component-base/version.{name}", value) for name, value in set_to.items())
     return GoModule(folder, "Kubernetes", KUBERNETES, (".", "./pause"), variables)

@@ -1,4 +1,4 @@
-"""The user's cache folder: what was built once, and the state of running instances; with locks and keys for both."""
+"""The user's cache folder for builds and instance state, with its locks and cache keys."""
 
 import fcntl
 import hashlib
@@ -11,7 +11,7 @@ from freehold_devstack.errors import MissingPrerequisiteError
 
 
 def folder() -> Path:
-    """`$FREEHOLD_CACHE`, or `freehold` in the user's cache folder by the XDG base directory specification."""
+    """Return `$FREEHOLD_CACHE`, or `freehold` in the user's XDG cache folder."""
     if own := os.environ.get("FREEHOLD_CACHE"):
         return Path(own).absolute()
     base = os.environ.get("XDG_CACHE_HOME")
@@ -19,7 +19,7 @@ def folder() -> Path:
 
 
 def of_go() -> dict[str, str]:
-    """Variables that have Go keep its caches here where there is no home folder, their usual place, to write to."""
+    """Return environment variables that move Go's caches here if the home folder is not writable."""
     if os.access(os.environ.get("HOME", ""), os.W_OK):
         return {}
     return {name: str(folder() / name.lower()) for name in ("GOCACHE", "GOMODCACHE")}
@@ -27,10 +27,10 @@ def of_go() -> dict[str, str]:
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
-    """Hold the lock of that name; one process of this user at a time, released by the kernel when it dies.
+    """Hold an exclusive named lock among this user's processes. The kernel releases it if the process dies.
 
     Raises:
-        MissingPrerequisiteError: the cache folder is not writable.
+        MissingPrerequisiteError: The cache folder is not writable.
     """
     path = folder() / f"{name}.lock"
     try:
@@ -45,7 +45,7 @@ def locked(name: str) -> Iterator[None]:
 
 
 def key(*inputs: str | Path) -> str:
-    """A short hash of texts and of files' contents (of a folder: all in it), for naming what is made of them."""
+    """Return a short hash of strings and file contents, for use as a cache key. Folders are hashed recursively."""
     digest = hashlib.sha256()
     for part in _parts(inputs):
         digest.update(len(part).to_bytes(8, "big") + part)

@@ -1,4 +1,4 @@
-"""The control groups that a node's pods live in: one root per node, so that two kubelets never remove each other's."""
+"""Control groups for pods. Each node has its own root, so kubelets never remove each other's groups."""
 
 import time
 from collections.abc import Iterator
@@ -10,29 +10,28 @@ from freehold_devstack.errors import StartError
 HIERARCHIES = Path("/sys/fs/cgroup")
 
 CONTROLLERS = ("cpu", "cpuset", "memory", "pids", "hugetlb", "io")
-"""The controllers that a kubelet uses, where the kernel has them."""
+"""Controllers that the kubelet uses, if the kernel has them."""
 
 
 def unified() -> bool:
-    """Whether this machine has cgroup v2 alone."""
+    """Return whether this machine has only cgroup v2."""
     return (HIERARCHIES / "cgroup.controllers").exists()
 
 
 def root_name(instance: Path, node: str) -> str:
-    """The name of a node's root in every hierarchy.
+    """Return the name of a node's root group, which is the same in every hierarchy.
 
     Args:
-        instance: the instance's folder; two cache folders may each have one of the same name.
-        node: the node's name.
+        instance: The instance's folder. Instances in different cache folders may have the same name.
     """
     return f"freehold.{instance.name}-{cache.key(str(instance.resolve()))[:8]}.{node}"
 
 
 def create(name: str) -> None:
-    """Make a root of that name: one folder on cgroup v2, one in each controller's hierarchy on v1.
+    """Create a root group: one folder on cgroup v2, or one per controller hierarchy on v1.
 
     Raises:
-        StartError: on v2, groups below ours can't have controllers.
+        StartError: On v2, controllers cannot be enabled for child groups.
     """
     if unified():
         _pass_controllers_on()
@@ -40,12 +39,12 @@ def create(name: str) -> None:
         root = hierarchy / name
         root.mkdir(exist_ok=True)
         if not unified() and hierarchy.name == "cpuset":
-            for setting in ("cpuset.cpus", "cpuset.mems"):  # empty in a new group, which then takes no process
+            for setting in ("cpuset.cpus", "cpuset.mems"):  # a new group accepts no process until these are set
                 (root / setting).write_text((hierarchy / setting).read_text())
 
 
 def remove(instance: Path, seconds: float = 10) -> None:
-    """Remove all roots of an instance; groups stay busy for a moment after their last process has gone."""
+    """Remove all groups of an instance. Retries, because a group stays busy briefly after its last process exits."""
     deadline = time.monotonic() + seconds
     while (left := list(_roots(instance))) and time.monotonic() < deadline:
         for root in left:
@@ -56,7 +55,7 @@ def remove(instance: Path, seconds: float = 10) -> None:
 
 
 def _pass_controllers_on() -> None:
-    """On v2 a group has those controllers alone that its parent's cgroup.subtree_control names (cgroups(7))."""
+    """Enable controllers for child groups in cgroup.subtree_control, as v2 requires (cgroups(7))."""
     available = (HIERARCHIES / "cgroup.controllers").read_text().split()
     passed = " ".join(f"+{controller}" for controller in CONTROLLERS if controller in available)
     try:

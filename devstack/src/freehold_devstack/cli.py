@@ -1,4 +1,4 @@
-"""The `devstack` command: start, stop and look at instances, run kubectl and helm on them, or Snowflake alone."""
+"""The `devstack` command: manages instances, runs kubectl and helm on them, and serves the Snowflake emulator."""
 
 import json
 import os
@@ -64,7 +64,7 @@ def down(
         typer.Option("--name", envvar="DEVSTACK_NAME", help="Which; by default all but those of runs in progress."),
     ] = None,
 ) -> None:
-    """End instances, and clean up what killed runs left."""
+    """Stop instances, and clean up after killed runs."""
     stopped = end(name)
     if not stopped:
         console.print("Nothing is running." if name is None else f"{name}: not running")
@@ -90,7 +90,7 @@ def logs(
     follow: Annotated[bool, typer.Option("--follow", "-f", help="Go on as it grows.")] = False,
     name: Name = None,
 ) -> None:
-    """Print the log of a component; for a node also those of its programs, as node1/kubelet."""
+    """Print the log of a component, or of a program on a node, such as node1/kubelet."""
     directory = choose(name).state.directory
     files = {path.stem: path for path in sorted(directory.glob("logs/*.log"))}
     files |= {f"{path.parent.name}/{path.stem}": path for path in sorted(directory.glob("node*/*.log"))}
@@ -107,7 +107,7 @@ def shell(name: Name = None) -> None:
     variables = {"DEVSTACK_NAME": instance.name, "PS1": f"({instance.name}) $ "}
     if (ready := account.ready_file(instance.state.directory)).exists():
         variables["FREEHOLD_ALLOWED_HOSTS"] = account.allowed_host(ControlClient.read(ready))
-    # Start-up files are not read: they could point KUBECONFIG, or an alias of kubectl, at a real cluster.
+    # Skip startup files, which could point KUBECONFIG or a kubectl alias at a real cluster.
     environment = instance.process_environment | variables
     for variable in ("ENV", "BASH_ENV", "PROMPT_COMMAND"):
         environment.pop(variable, None)
@@ -132,19 +132,19 @@ def env(name: Name = None) -> None:
 
 @app.command(context_settings=PASS_THROUGH)
 def kubectl(context: typer.Context) -> None:
-    """Run kubectl on an instance (DEVSTACK_NAME says which, if several run)."""
+    """Run kubectl on an instance. If several are running, select one with DEVSTACK_NAME."""
     _become("kubectl", context.args)
 
 
 @app.command(context_settings=PASS_THROUGH)
 def helm(context: typer.Context) -> None:
-    """Run helm on an instance (DEVSTACK_NAME says which, if several run)."""
+    """Run helm on an instance. If several are running, select one with DEVSTACK_NAME."""
     _become("helm", context.args)
 
 
 @app.command(context_settings=PASS_THROUGH)
 def snowflake(context: typer.Context) -> None:
-    """Serve a Snowflake endpoint alone, until interrupted."""
+    """Run only the Snowflake emulator, until interrupted."""
     _replace((sys.executable, "-m", "freehold_devstack.snowflake", *context.args))
 
 
@@ -169,7 +169,7 @@ def statements(
     reads: Annotated[bool, typer.Option("--reads", help="Also list the statements that only read.")] = False,
     name: Name = None,
 ) -> None:
-    """List the statements that were sent to change the demo's Snowflake account, each after its user."""
+    """List the statements that were sent to change the demo's Snowflake account, with their users."""
     with _emulator(name) as emulator:
         for each in account.received(emulator):
             if reads or each.changes:
@@ -180,13 +180,13 @@ def statements(
 def images(
     repository: Annotated[Path, typer.Argument(help="The checkout.", exists=True, file_okay=False)] = Path(),
 ) -> None:
-    """Build the project's images; those whose inputs are unchanged are taken from the cache."""
+    """Build the project's images. Images whose inputs are unchanged are taken from the cache."""
     for image in container_images.project(repository.absolute()):
         sys.stdout.write(f"{image.reference}\t{image.archive}\n")
 
 
 def main() -> None:
-    """Run the command; what goes wrong is printed as a message, not as a trace."""
+    """Run the command, and print devstack errors without a traceback."""
     with reported():
         app()
 
@@ -215,7 +215,7 @@ def _replace(command: tuple[str, ...], environment: Mapping[str, str] = os.envir
     path = shutil.which(command[0])
     if path is None:
         raise DevstackError(f"{command[0]} is missing on this machine", "install it")
-    os.execve(path, command, environment)  # noqa: S606 - no shell is the point
+    os.execve(path, command, environment)  # noqa: S606 - no shell is wanted
 
 
 if __name__ == "__main__":

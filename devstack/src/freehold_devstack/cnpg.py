@@ -1,7 +1,7 @@
-"""CloudNativePG's own operator: built once from source, with the install manifest of its release.
+"""The CloudNativePG operator, built from source, and the install manifest of its release.
 
-Without nodes it runs as a plain process: its admission, its defaults and the objects that it makes are real, and no
-pod ever starts.
+Without nodes, the operator runs as a plain process. Its admission, defaulting and created objects are real, but no pod
+starts.
 """
 
 import base64
@@ -26,7 +26,7 @@ from freehold_devstack.supervisor import START_SECONDS
 MODULE = GoModule(FOLDER / "cnpg", "CloudNativePG", "github.com/cloudnative-pg/cloudnative-pg", ("tool",))
 
 COMPONENT = "cnpg"
-"""The operator among the processes of an instance."""
+"""Name of the operator among an instance's components."""
 
 _NAMESPACE, _SERVICE_ACCOUNT = "cnpg-system", "cnpg-manager"
 _SNAPSHOTTER = "github.com/kubernetes-csi/external-snapshotter/client/v8"
@@ -41,27 +41,27 @@ _PROBE = {
 
 @dataclass(frozen=True)
 class Operator:
-    """What a build left behind."""
+    """Build output of CloudNativePG."""
 
     folder: Path
 
     @property
     def manager(self) -> Path:
-        """The program, which is the operator, and in each pod what runs PostgreSQL."""
+        """The binary, which is both the operator and the instance manager in each PostgreSQL pod."""
         return self.folder / "manager"
 
     @property
     def manifest(self) -> Path:
-        """The release's own install manifest: CRDs, permissions, Deployment, webhook configurations."""
+        """The release's install manifest: CRDs, RBAC, Deployment and webhook configurations."""
         return self.folder / "manifest.yaml"
 
 
 def ensure() -> Operator:
-    """The operator as go.mod has it, built if it is not in the cache; minutes the first time.
+    """Return the operator version that go.mod requires, building it if it is not cached. This takes minutes.
 
     Raises:
-        MissingPrerequisiteError: there is no Go, or it is too old and may not fetch another.
-        BuildError: the build failed.
+        MissingPrerequisiteError: No suitable Go toolchain is available.
+        BuildError: The build failed.
     """
 
     def complete(made: Path) -> None:
@@ -71,20 +71,19 @@ def ensure() -> Operator:
 
 
 def run_without_nodes(instance: Instance) -> None:
-    """Install the release on a control plane, with a process in place of its Deployment, and wait until it admits.
+    """Install the release with a process instead of its Deployment, and wait until it admits a Cluster.
 
-    Args:
-        instance: the control plane; the operator ends with it.
+    The operator stops with the instance.
 
     Raises:
-        MissingPrerequisiteError: see `ensure`.
-        BuildError: the build failed.
-        StartError: the operator did not come to answer.
+        MissingPrerequisiteError: See `ensure`.
+        BuildError: The build failed.
+        StartError: The operator did not become ready.
     """
     operator, authority, (port,) = ensure(), Authority(), free_ports(1)
     _install(instance, operator, f"https://127.0.0.1:{port}", authority.pair.certificate)
     home = instance.state.directory / COMPONENT
-    # There it looks for the program that it gives to pods.
+    # The operator expects the instance manager binary for pods at this path.
     (home / "operator").mkdir(parents=True)
     (home / f"operator/manager_{_ARCHITECTURES[platform.machine()]}").symlink_to(operator.manager)
     authority.issue(COMPONENT, names=["127.0.0.1"]).write(home, "apiserver")
@@ -107,7 +106,7 @@ def run_without_nodes(instance: Instance) -> None:
 
 
 def _install(instance: Instance, operator: Operator, url: str, ca: bytes) -> None:
-    # It takes snapshots only where their type is known when it starts.
+    # The operator supports volume snapshots only if their CRD exists when it starts.
     snapshots = MODULE.source(_SNAPSHOTTER) / "config/crd/snapshot.storage.k8s.io_volumesnapshots.yaml"
     objects: list[dict[str, Any]] = [
         each

@@ -1,15 +1,15 @@
-"""The images that CloudNativePG's install manifest and its defaults name: operator, PostgreSQL and PgBouncer."""
+"""The operator, PostgreSQL and PgBouncer images that CloudNativePG's manifest and defaults refer to."""
 
 from freehold_devstack import cnpg, images
 from freehold_devstack.images import IMAGE_PATH, Image, Recipe
 
 REGISTRY = "ghcr.io/cloudnative-pg"
 MAJOR = 17
-"""The PostgreSQL of the Debian release that images are made of."""
+"""PostgreSQL major version of the Debian release that the images are based on."""
 
 POSTGRESQL = f"{REGISTRY}/postgresql:{MAJOR}"
 PGBOUNCER = f"{REGISTRY}/pgbouncer:1.25.1"
-"""What Poolers run by default (CloudNativePG's pkg/versions)."""
+"""Default image of a Pooler (CloudNativePG's pkg/versions)."""
 
 _UNUSED = (
     "/usr/lib/*/libLLVM*",
@@ -19,10 +19,10 @@ _UNUSED = (
     "/usr/share/doc/*",
     "/usr/share/locale/*/*",
 )
-"""Half of what each node would unpack: the just-in-time compiler, manuals, translations."""
+"""JIT compiler, manuals and translations. Excluding them halves what each node unpacks."""
 
 _ADJUSTMENTS = (
-    # The user ids that CloudNativePG runs them with, and where it looks for PgBouncer.
+    # The user IDs and the PgBouncer path that CloudNativePG expects.
     "usermod --uid 26 postgres",
     "useradd --system --non-unique --uid 998 pgbouncer",
     "ln -s ../sbin/pgbouncer /usr/bin/pgbouncer",
@@ -38,20 +38,20 @@ SERVERS = Recipe(
         *(f'--customize-hook=chroot "$1" {command}' for command in _ADJUSTMENTS),
     ),
 )
-"""One layer for both, so that a node unpacks it once."""
+"""PostgreSQL and PgBouncer share one layer, so a node unpacks it only once."""
 
 
 def ensure() -> list[Image]:
-    """The three images, built if they are not in the cache; minutes the first time.
+    """Return the three images, building them if they are not cached. This takes minutes.
 
     Raises:
-        MissingPrerequisiteError: there is no Go, or it is too old and may not fetch another.
-        BuildError: a build failed.
+        MissingPrerequisiteError: No suitable Go toolchain is available.
+        BuildError: A build failed.
     """
     return [
         images.of_packages(POSTGRESQL, SERVERS),
         images.of_packages(PGBOUNCER, SERVERS),
-        # The operator learns from the names in /operator which architectures it can serve.
+        # The operator derives its supported architectures from the file names in /operator.
         images.of_program(
             f"{REGISTRY}/cloudnative-pg:{cnpg.MODULE.version}",
             cnpg.ensure().manager,

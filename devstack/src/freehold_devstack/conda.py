@@ -43,11 +43,11 @@ class Environment:
     """A set of packages that is installed into one folder.
 
     Attributes:
-        name: key in the lock file, and name of the folder in the cache.
-        title: name in messages.
-        specs: conda match specifications of the packages.
-        programs: the files in `bin` that are used. If one is missing, the environment is installed again.
-        unused: declared dependencies that are not installed, because nothing runs them.
+        name: Key in the lock file, and name of the folder in the cache.
+        title: Name in messages.
+        specs: Conda match specifications of the packages.
+        programs: Files in `bin` that are used. If one is missing, the environment is reinstalled.
+        unused: Declared dependencies that are not installed, because nothing runs them.
     """
 
     name: str
@@ -75,15 +75,15 @@ class Environment:
         return prefix
 
     def install(self, prefix: Path, show: Callable[[str], None] = lambda _detail: None) -> None:
-        """Replace the folder `prefix` with the environment. Packages that are in the cache are not downloaded again.
+        """Replace the folder `prefix` with the environment. Cached packages are not downloaded again.
 
         Args:
-            prefix: the folder; it is removed if the installation fails.
-            show: called with a line of progress.
+            prefix: Removed if the installation fails.
+            show: Called with a progress line.
 
         Raises:
-            MissingPrerequisiteError: the platform is not supported.
-            DownloadError: a package could not be downloaded, or its checksum is wrong.
+            MissingPrerequisiteError: The platform is not supported.
+            DownloadError: A package could not be downloaded, or its checksum is wrong.
         """
         records = [_record(path, checksum) for path, checksum in self.pins().items()]
         shutil.rmtree(prefix, ignore_errors=True)

@@ -1,4 +1,4 @@
-"""What can go wrong in the devstack: each error says what happened and what the person can do about it."""
+"""Devstack errors. Each message states the cause and a remedy."""
 
 import sys
 from collections.abc import Iterator
@@ -8,27 +8,22 @@ from pathlib import Path
 from freehold_devstack.progress import console
 
 COMMAND = Path(sys.executable).with_name("devstack")
-"""What to type for `devstack`, which is on PATH only where the virtual environment is."""
+"""Full path of `devstack` for messages, because the virtual environment may not be on PATH."""
 
 
 class DevstackError(Exception):
-    """Something that the devstack needs is absent or has failed.
-
-    Args:
-        cause: what happened.
-        remedy: what the reader can do about it.
-    """
+    """Base class of devstack errors. The message is the cause, followed by the remedy on a new line."""
 
     def __init__(self, cause: str, remedy: str) -> None:
         super().__init__(f"{cause}\n{remedy}")
 
 
 class MissingPrerequisiteError(DevstackError):
-    """A program or a right is missing, and could not be obtained without the user."""
+    """A program or permission is missing and cannot be obtained automatically."""
 
 
 class BuildError(DevstackError):
-    """A build of a binary or an image has failed."""
+    """The build of a binary or an image failed."""
 
 
 class DownloadError(DevstackError):
@@ -36,11 +31,11 @@ class DownloadError(DevstackError):
 
 
 class StartError(DevstackError):
-    """A part did not come up in time, or ended at once."""
+    """A component exited or did not become ready in time."""
 
 
 class NotRunningError(DevstackError):
-    """No instance of that name is running."""
+    """No instance with this name is running."""
 
     def __init__(self, name: str) -> None:
         super().__init__(
@@ -50,7 +45,7 @@ class NotRunningError(DevstackError):
 
 
 class AlreadyRunningError(DevstackError):
-    """An instance of that name is running already."""
+    """An instance with this name is already running."""
 
     def __init__(self, name: str) -> None:
         super().__init__(
@@ -70,5 +65,5 @@ def reported() -> Iterator[None]:
 
 
 def tail(log: Path, lines: int = 15) -> str:
-    """The last lines of a log, for an error message; empty where there is no log."""
+    """Return the last lines of a log, or "" if it does not exist."""
     return "\n".join(log.read_text(errors="replace").splitlines()[-lines:]) if log.exists() else ""

@@ -1,5 +1,7 @@
-"""Programs of others, built once from a Go module of the devstack's into the user's cache, under a key of all that goes
-into them. Its go.mod says what is built, go.sum that it is what was meant."""
+"""Builds third-party Go programs into the user's cache, keyed by all build inputs.
+
+Each has a Go module in the devstack. Its go.mod selects the version, and its go.sum verifies the sources.
+"""
 
 import os
 import re
@@ -15,22 +17,22 @@ from freehold_devstack.errors import BuildError
 from freehold_devstack.processes import WITH_PARENT
 
 FOLDER = Path(__file__).parents[2]
-"""Where the modules are; beside src/, since the devstack is only ever used from a checkout."""
+"""Parent folder of the Go modules. It is outside src/, because the devstack runs only from a checkout."""
 
 COMPILER = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}
-"""Have the compiler collect garbage less often, until it gets large: a quarter less processor time for Kubernetes."""
+"""Less frequent garbage collection in the compiler, which saves a quarter of the CPU time for Kubernetes."""
 
 
 @dataclass(frozen=True)
 class GoModule:
-    """A module that requires what is built.
+    """A Go module that requires the programs to build.
 
     Attributes:
-        folder: where its go.mod is; its name is also that of the folder in the cache.
-        title: what is built, for people.
-        main: the module that the title and the version are of.
-        packages: the programs, as `go build` is told them.
-        variables: what the linker writes into the programs, by qualified name.
+        folder: Holds go.mod. The folder in the cache has the same name.
+        title: Name in messages.
+        main: The required module that `title` and `version` refer to.
+        packages: Package arguments for `go build`.
+        variables: Values that the linker sets, by qualified name.
     """
 
     folder: Path
@@ -41,23 +43,23 @@ class GoModule:
 
     @property
     def version(self) -> str:
-        """The version of what is built, without a v."""
+        """The version of `main`, without the leading v."""
         return required(self.folder, self.main)
 
     @property
     def architecture(self) -> str:
-        """What the programs are built for, as Go calls it."""
+        """The target architecture (GOARCH)."""
         return self._run("env", "GOARCH").strip()
 
     def ensure(self, complete: Callable[[Path], None]) -> Path:
-        """The folder of the programs for the sources as they are now, built if it is not in the cache.
+        """Return the folder of programs for the current sources, building them if they are not cached.
 
         Args:
-            complete: puts into the folder what it has beside the programs.
+            post_build: Adds other files to the output folder.
 
         Raises:
-            MissingPrerequisiteError: there is no Go, or it is too old and may not fetch another.
-            BuildError: the build failed.
+            MissingPrerequisiteError: No suitable Go toolchain is available.
+            BuildError: The build failed.
         """
         variables = " ".join(f"-X {name}={value}" for name, value in self.variables)
         flags = ("-trimpath", f"-ldflags=-s -w {variables}".rstrip())
@@ -72,14 +74,14 @@ class GoModule:
         return built
 
     def source(self, module: str | None = None) -> Path:
-        """The folder of a module's sources, in Go's own cache; fetched if it is not there.
+        """Return the source folder of a module in Go's module cache, downloading it if necessary.
 
         Args:
-            module: one that go.mod requires; the main one by default.
+            module: A module that go.mod requires; `main` by default.
 
         Raises:
-            MissingPrerequisiteError: see `ensure`.
-            BuildError: it could not be fetched.
+            MissingPrerequisiteError: See `ensure`.
+            BuildError: The download failed.
         """
         name = module or self.main
         self._run("mod", "download", name)
@@ -89,7 +91,7 @@ class GoModule:
         self, flags: tuple[str, ...], folder: Path, complete: Callable[[Path], None], show: Callable[[str], None]
     ) -> None:
         folder.parent.mkdir(parents=True, exist_ok=True)
-        for abandoned in folder.parent.glob(".build-*"):  # by a build that was killed
+        for abandoned in folder.parent.glob(".build-*"):  # left by a killed build
             shutil.rmtree(abandoned)
         with tempfile.TemporaryDirectory(dir=folder.parent, prefix=".build-") as scratch:
             made = Path(scratch) / folder.name
@@ -120,7 +122,7 @@ class GoModule:
         return result.stdout
 
     def _stream(self, *arguments: str, show: Callable[[int, str], None]) -> list[str]:
-        """Run a go command and show its lines as they come; returns those that are not about downloads."""
+        """Run a go command and stream its output to `show`. Return the lines that are not about downloads."""
         command = (self._go, *arguments)
         lines: list[str] = []
         with subprocess.Popen(
@@ -141,10 +143,10 @@ class GoModule:
 
 
 def required(folder: Path, module: str) -> str:
-    """The version of a module, or of `go` itself, that a folder's go.mod asks for; without a v.
+    """Return the version of a module, or of `go`, that go.mod requires, without the leading v.
 
     Raises:
-        BuildError: it asks for none.
+        BuildError: go.mod does not require the module.
     """
     match = re.search(rf"^(?:require)?\s*{re.escape(module)} v?(\S+)", (folder / "go.mod").read_text(), re.MULTILINE)
     if match is None:

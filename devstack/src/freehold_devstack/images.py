@@ -1,4 +1,4 @@
-"""Container images: the project's own Dockerfile, built by buildah as users build it, and what nodes need beside."""
+"""Builds container images with buildah: the project's Dockerfile, and the other images that nodes need."""
 
 import os
 import platform
@@ -21,7 +21,7 @@ from freehold_devstack.processes import WITH_PARENT
 BASE_REPOSITORY = "localhost/freehold/base"
 BASE_RELEASE = "trixie"
 BASE_PACKAGES = ("python3", "python3-venv", "ca-certificates")
-"""On Debian, what stands in for the Dockerfile's base image: Debian's Python, so that no image registry is needed."""
+"""On Debian, the Dockerfile's base image is replaced by one with these packages, so no registry is needed."""
 
 TARGETS = ("webhook", "controllers")
 """The images of a production installation."""
@@ -40,20 +40,20 @@ SOURCES = {
         *(f"devstack/src/freehold_devstack/{name}" for name in ("__init__.py", "pki.py", "snowflake")),
     ),
 }
-"""Further files and folders that each image depends on."""
+"""Additional files and folders that each image depends on."""
 
 KEPT = 4
-"""How many archives of a target the cache holds: other checkouts, and the release to upgrade from, have their own."""
+"""Archives kept in the cache per target. Other checkouts and the upgrade test's old release need their own."""
 
 CERTIFICATES = "/etc/ssl/certs"
-"""The machine's certificate authorities, which builds see too: there may be one between here and the package index."""
+"""The machine's CA certificates. Builds mount them, in case the package index is behind a TLS proxy."""
 
 APT_SOURCES = (Path("/etc/apt/sources.list.d/debian.sources"), Path("/etc/apt/sources.list"))
 
 IMAGE_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 PRIVATE = (*WITH_PARENT, "unshare", "--mount", "--")
-"""Prefix of commands that mount: neither they nor their mounts outlive us, even if we are killed."""
+"""Prefix for commands that mount. Neither they nor their mounts outlive this process, even if it is killed."""
 
 
 @dataclass(frozen=True)
@@ -61,8 +61,7 @@ class Image:
     """An image in a docker-archive tar.
 
     Attributes:
-        reference: repository and tag.
-        archive: the tar.
+        reference: Repository and tag.
     """
 
     reference: str
@@ -71,13 +70,13 @@ class Image:
 
 @dataclass(frozen=True)
 class Recipe:
-    """How an image is made of Debian's packages.
+    """Definition of an image that is built from Debian packages.
 
     Attributes:
-        packages: what it has beside a minimal system.
-        command: what it runs by default.
-        path: its PATH.
-        options: further ones of mmdebstrap, such as hooks.
+        packages: Installed on top of a minimal system.
+        command: Default command.
+        path: Value of PATH.
+        options: Extra options for mmdebstrap, such as hooks.
     """
 
     packages: tuple[str, ...]
@@ -87,16 +86,15 @@ class Recipe:
 
 
 def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | None = None) -> list[Image]:
-    """The images `freehold/TARGET:VERSION` of the repository's Dockerfile; built if anything in them has changed.
+    """Return the images `freehold/TARGET:VERSION` of the Dockerfile, rebuilding those whose inputs have changed.
 
     Args:
-        repository: the checkout.
-        targets: stages of the Dockerfile.
-        tag: in place of the version. It also becomes a label, so each tag gives another image from the same layers.
+        targets: Stages of the Dockerfile.
+        tag: Replaces the version. It is also set as a label, so each tag is a distinct image with the same layers.
 
     Raises:
-        MissingPrerequisiteError: not root, or the machine lacks something.
-        BuildError: a build failed.
+        MissingPrerequisiteError: The user is not root, or the machine lacks a prerequisite.
+        BuildError: A build failed.
     """
     prerequisites.ensure(Tier.CLUSTER)
     version = tomllib.loads((repository / "shared/pyproject.toml").read_text())["project"]["version"]
@@ -105,12 +103,12 @@ def project(repository: Path, targets: Sequence[str] = TARGETS, *, tag: str | No
 
 
 def build(repository: Path, target: str, image: Image, *options: str, label: str = "") -> None:
-    """Build a stage of the repository's Dockerfile into the image's archive, with further options of buildah.
+    """Build a stage of the Dockerfile into the image's archive. `options` are passed to buildah.
 
-    A label (`KEY=VALUE`) is added after the build: buildah 1.28 ignores `--label` when the last step is cached.
+    A label (`KEY=VALUE`) is added after the build, because buildah 1.28 ignores `--label` if the last step is cached.
 
     Raises:
-        BuildError: the build failed.
+        BuildError: The build failed.
     """
     file = repository / "Dockerfile"
     base, settings = _base(file.read_text()), _settings(file.read_text())
@@ -133,7 +131,7 @@ def build(repository: Path, target: str, image: Image, *options: str, label: str
 
 
 def pause(binaries: Binaries, reference: str = PAUSE_IMAGE) -> Image:
-    """The image that holds a pod's namespaces open.
+    """Return the pause image, which holds a pod's namespaces open.
 
     Raises:
         BuildError: buildah failed.
@@ -142,13 +140,12 @@ def pause(binaries: Binaries, reference: str = PAUSE_IMAGE) -> Image:
 
 
 def of_program(reference: str, program: Path, path: str, *links: str) -> Image:
-    """An image that holds one statically linked program, and runs it.
+    """Return an image whose entrypoint is a single statically linked program.
 
     Args:
-        reference: repository and tag.
-        program: the file.
-        path: where it is in the image.
-        links: further paths that lead to it.
+        reference: Repository and tag.
+        path: Location of the program in the image.
+        links: Symbolic links to the program.
 
     Raises:
         BuildError: buildah failed.
@@ -159,7 +156,7 @@ def of_program(reference: str, program: Path, path: str, *links: str) -> Image:
             file = Path(root + path)
             file.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(program, file)
-            for each in (file, file.parent):  # whatever the umask: pods run as any user
+            for each in (file, file.parent):  # pods run as any user, so override the umask
                 each.chmod(0o755)
             for link in links:
                 Path(root + link).symlink_to(path)
@@ -169,10 +166,10 @@ def of_program(reference: str, program: Path, path: str, *links: str) -> Image:
 
 
 def of_packages(reference: str, recipe: Recipe) -> Image:
-    """An image of Debian's packages that stands in for a public one; where apt has none of those, that one itself.
+    """Return a substitute for a public image, built from Debian packages. Without Debian, pull the public image.
 
     Raises:
-        BuildError: it could not be made, or not be pulled.
+        BuildError: The build or the pull failed.
     """
 
     def make() -> None:
@@ -207,13 +204,13 @@ def _cached(repository: Path, target: str, reference: str, label: str) -> Image:
 
 
 def _settings(dockerfile: str) -> list[str]:
-    """Those of the machine's settings (package index, certificates) that the Dockerfile's build understands."""
+    """Return the environment variables (package index, certificates) that the Dockerfile declares as ARG."""
     names = sorted(set(re.findall(r"^ARG (\w+)$", dockerfile, re.MULTILINE)))
     return [f"{name}={os.environ[name]}" for name in names if name in os.environ]
 
 
 def _base(dockerfile: str) -> str:
-    """The image that all stages begin with: ours where there is Debian to make it of, else the Dockerfile's own."""
+    """Return the base image of all stages: a local one on Debian, otherwise the Dockerfile's default."""
     match = re.search(r"^ARG BASE=(\S+)$", dockerfile, re.MULTILINE)
     if match is None:
         raise BuildError("the Dockerfile has no `ARG BASE=IMAGE`", "name there the image that all stages begin with")
@@ -247,7 +244,7 @@ def _bootstrap(base: str, recipe: Recipe, sources: Path) -> None:
         moved.write_text(re.sub(rf"\b{_codename()}\b", BASE_RELEASE, sources.read_text()))
         _run(
             *("mmdebstrap", "--quiet", "--variant=minbase", f"--include={','.join(recipe.packages)}", *recipe.options),
-            # The machine's clock or mirror may be far from the archive's.
+            # The machine's clock or mirror may be out of date relative to the Debian archive.
             *("--aptopt=Acquire::Check-Valid-Until false", "--aptopt=Acquire::Check-Date false"),
             *(BASE_RELEASE, str(archive), str(moved)),
         )
@@ -255,7 +252,7 @@ def _bootstrap(base: str, recipe: Recipe, sources: Path) -> None:
 
 
 def _commit(reference: str, root: Path, *configuration: str) -> None:
-    """Make an image of one layer, from a folder or a tar."""
+    """Create a single-layer image from a folder or a tar."""
     container = _buildah("from", "scratch")
     _buildah("add", container, str(root), "/")
     _buildah("config", *configuration, container)
@@ -263,7 +260,7 @@ def _commit(reference: str, root: Path, *configuration: str) -> None:
 
 
 def _debian_sources() -> Path | None:
-    """Where this machine's apt gets Debian from, if it does: what derives from Debian has archives of its own."""
+    """Return apt's sources file if this machine runs Debian. Derivatives do not count: their archives differ."""
     if platform.freedesktop_os_release()["ID"] == "debian":
         for path in APT_SOURCES:
             if path.exists() and _codename() in path.read_text():

@@ -1,4 +1,4 @@
-"""The command lines of Kubernetes' own processes: which flags this devstack gives them, and nothing else."""
+"""Command lines of the Kubernetes control plane components."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from freehold_devstack.build import Binaries
 
 SERVICE_SUBNET = "10.96.0.0/24"
 API_SERVICE = "10.96.0.1"
-"""The first address of the service subnet, which Kubernetes gives to its own API."""
+"""First address of the service subnet, which Kubernetes assigns to its API Service."""
 
 ISSUER = "https://kubernetes.default.svc"
 
@@ -19,10 +19,10 @@ ALL_INTERFACES = "0.0.0.0"
 LOOPBACK = "127.0.0.1"
 
 EGRESS_SOCKET, EGRESS_FILE = "egress.socket", "egress.json"
-"""Relative to the instance's folder, in which all components run: the path of a socket must be short."""
+"""Relative to the instance's folder, the working directory of all components, because socket paths must be short."""
 
 ETCD_SOCKET = "unix://etcd:0"
-"""The API server's way to etcd, which costs less CPU time than TLS. Only the owner can enter the instance's folder."""
+"""Connects the API server to etcd with less CPU than TLS. Only the owner can access the instance's folder."""
 
 EGRESS_CONFIGURATION = {
     "apiVersion": "apiserver.k8s.io/v1beta1",
@@ -50,11 +50,11 @@ class Ports:
 
 @dataclass(frozen=True)
 class Layout:
-    """Where one control plane keeps its files, and where it listens.
+    """File locations and addresses of one control plane.
 
     Attributes:
-        address: where nodes reach the API server; a loopback address means that there are no nodes.
-        process_node: whether pods run on the process node.
+        address: The address at which nodes reach the API server. Loopback means that there are no nodes.
+        process_node: Whether pods run on the process node.
     """
 
     binaries: Binaries
@@ -70,20 +70,20 @@ class Layout:
 
     @property
     def server(self) -> str:
-        """The URL of the API server for everything but nodes."""
+        """URL of the API server for all clients except nodes."""
         return f"https://{LOOPBACK}:{self.ports.api_server}"
 
     @property
     def server_for_nodes(self) -> str:
-        """The URL of the API server in the network of the nodes."""
+        """URL of the API server in the nodes' network."""
         return f"https://{self.address}:{self.ports.api_server}"
 
     def kubeconfig(self, user: str) -> Path:
-        """The kubeconfig of one of the components, or of the administrator."""
+        """Return the kubeconfig path of a component or of the administrator."""
         return self.directory / f"{user}.kubeconfig"
 
     def etcd(self) -> tuple[str, ...]:
-        """Etcd, on loopback with client certificates; without fsync, for nothing here outlives the machine's power."""
+        """Return the command for etcd, on loopback with client certificates. The data is disposable, so fsync is off."""
         client, peer = (f"https://{LOOPBACK}:{port}" for port in (self.ports.etcd, self.ports.etcd_peer))
         flags = {
             "data-dir": self.directory / "etcd",
@@ -106,13 +106,13 @@ class Layout:
         return self._command("etcd", flags)
 
     def api_server(self) -> tuple[str, ...]:
-        """The API server: RBAC on, service-account tokens signed by our key, webhooks reached at their endpoints."""
+        """Return the command for the API server, with RBAC, service account tokens and direct routing to webhooks."""
         alone = self.address == LOOPBACK
         flags = {
             "etcd-servers": ETCD_SOCKET,
             "secure-port": self.ports.api_server,
             "bind-address": LOOPBACK if alone else ALL_INTERFACES,
-            # A loopback address is refused as an endpoint, and an unset one is looked for on the machine's interfaces.
+            # Loopback is not a valid endpoint, and without this flag the machine's interfaces are searched.
             "advertise-address": API_SERVICE if alone else self.address,
             "endpoint-reconciler-type": "none" if alone else "lease",
             "tls-cert-file": self.pki / "server.crt",
@@ -125,7 +125,7 @@ class Layout:
             "authorization-mode": "Node,RBAC",
             "enable-admission-plugins": "NodeRestriction",
             "allow-privileged": "true",
-            # Services are reached at their endpoints, for there is no kube-proxy where the API server runs.
+            # Route directly to endpoints, because no kube-proxy runs in the API server's network.
             "enable-aggregator-routing": "true",
             "proxy-client-cert-file": self.pki / "front-proxy.crt",
             "proxy-client-key-file": self.pki / "front-proxy.key",
@@ -137,7 +137,7 @@ class Layout:
             "kubelet-client-certificate": self.pki / "admin.crt",
             "kubelet-client-key": self.pki / "admin.key",
             "kubelet-preferred-address-types": "InternalIP",
-            # Pods leave a dead node after seconds, not minutes.
+            # Evict pods from a dead node after seconds instead of minutes.
             "default-not-ready-toleration-seconds": "15",
             "default-unreachable-toleration-seconds": "15",
         }
@@ -146,7 +146,7 @@ class Layout:
         return self._command("kube-apiserver", flags)
 
     def controller_manager(self) -> tuple[str, ...]:
-        """All default controllers, each with a service account of its own, as RBAC (and garbage collection) expects."""
+        """Return the command for the default controllers, each with its own service account as RBAC expects."""
         flags = self._client_flags("kube-controller-manager") | {
             "service-account-private-key-file": self.pki / "service-account.key",
             "root-ca-file": self.pki / "ca.crt",
@@ -156,16 +156,16 @@ class Layout:
             "node-monitor-grace-period": "12s",
             "node-monitor-period": "2s",
         }
-        if self.process_node:  # it sends no heartbeats
+        if self.process_node:  # the process node sends no heartbeats
             flags["controllers"] = "*,-node-lifecycle-controller"
         return self._command("kube-controller-manager", flags)
 
     def scheduler(self) -> tuple[str, ...]:
-        """The scheduler, with its defaults."""
+        """Return the command for the scheduler."""
         return self._command("kube-scheduler", self._client_flags("kube-scheduler"))
 
     def cert_manager(self) -> tuple[str, ...]:
-        """cert-manager's controllers, CA injector and webhook in one process (certmanager.go)."""
+        """Return the command for cert-manager's controllers, CA injector and webhook in one process (certmanager.go)."""
         flags = {
             "kubeconfig": self.kubeconfig("admin"),
             "webhook-port": self.ports.cert_manager_webhook,
@@ -192,9 +192,9 @@ def _arguments(flags: Mapping[str, object]) -> Iterable[str]:
 
 
 def cert_manager_webhooks(port: int) -> dict[str, object]:
-    """cert-manager's namespace and its two webhook configurations, as its chart has them, but reached by URL.
+    """Return cert-manager's namespace and webhook configurations, as in its chart but addressed by URL.
 
-    Its own CA injector fills in the bundle.
+    Its CA injector fills in the CA bundle.
     """
     groups = ["cert-manager.io", "acme.cert-manager.io"]
     items = [

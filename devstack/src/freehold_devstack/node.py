@@ -1,8 +1,8 @@
-"""A node: containerd, kubelet and kube-proxy in namespaces of their own, so that one SIGKILL is a power cut.
+"""A node: containerd, kubelet and kube-proxy in their own namespaces, so one SIGKILL acts as a power failure.
 
-Started twice: first to plug itself into the instance's network and step into new namespaces; then, as process 1 of
-them, to lay private file systems over the machine's and run the three programs. What they write, they write into the
-node's own folder, or into memory that goes with the node.
+The module runs in two stages. The first connects to the instance's network and enters new namespaces. The second runs
+as PID 1 in them, mounts private file systems over the machine's, and starts the three programs. They write only to the
+node's folder or to its tmpfs mounts.
 """
 
 import json
@@ -24,10 +24,10 @@ CLONE_NEWNET = 0x40000000
 """The flag for a network namespace in unshare(2) and setns(2)."""
 
 HUB = "hub"
-"""The bridge in the control plane's network that all nodes are plugged into."""
+"""The bridge in the control plane's network that connects all nodes."""
 
 HUB_ADDRESS = "10.251.0.1"
-"""Where nodes and pods reach the control plane. All instances use the same addresses, each in networks of its own."""
+"""Address of the control plane for nodes and pods. Instances have separate networks, so all use the same one."""
 
 POD_SUBNET = "10.244.0.0/16"
 CLUSTER_DNS = HUB_ADDRESS
@@ -35,17 +35,17 @@ REGISTRY_PORT = 5000
 PAUSE_IMAGE = "devstack/pause:1"
 
 HOME = Path("/run/node")
-"""Where a node sees its folder, whatever the real one is called; short, for the sake of socket paths."""
+"""Mount point of the node's folder inside the node. It is short because socket paths are limited."""
 
 VOLUMES = Path("/run/volumes")
-"""Where a node sees the folder that all nodes of the instance share."""
+"""Mount point of the folder that all nodes of the instance share."""
 
 BINARIES = Path("/run/kubernetes")
 CNI_PLUGINS = Path("/usr/lib/cni")
 CONTAINERD_SOCKET = Path("/run/containerd/containerd.sock")
 
 CUT = "ip cut"
-"""The table of nftables that a node has while its network is cut."""
+"""The nftables table that exists while a node is isolated."""
 
 KERNEL_SETTINGS = {
     "kernel/panic": 10,
@@ -55,7 +55,7 @@ KERNEL_SETTINGS = {
     "vm/overcommit_memory": 1,
     "vm/panic_on_oom": 0,
 }
-"""What the kubelet would set for the whole machine; it is shown files with these values instead."""
+"""Sysctls that the kubelet would set machine-wide. Files with these values are mounted over them instead."""
 
 REGISTRIES = f"""\
 server = "http://{HUB_ADDRESS}:{REGISTRY_PORT}"
@@ -63,19 +63,19 @@ server = "http://{HUB_ADDRESS}:{REGISTRY_PORT}"
 [host."http://{HUB_ADDRESS}:{REGISTRY_PORT}"]
   capabilities = ["pull", "resolve"]
 """
-"""Every image, whatever registry its name begins with, comes from the instance's own registry."""
+"""Pulls every image from the instance's registry, regardless of the registry in its name."""
 
 
 @dataclass(frozen=True)
 class Node:
-    """One node.
+    """Configuration of one node.
 
     Attributes:
-        index: from 1; the last part of its addresses.
-        cgroup: name of its root in every cgroup hierarchy.
-        directory: its own folder, with kubelet.kubeconfig, proxy.kubeconfig and ca.crt.
-        volumes: the folder shared by all nodes.
-        binaries: the folder of the Kubernetes binary.
+        index: Starts at 1, and determines the node's addresses.
+        cgroup: Name of its root in every cgroup hierarchy.
+        directory: Its folder, with kubelet.kubeconfig, proxy.kubeconfig and ca.crt.
+        volumes: The folder that all nodes share.
+        binaries: The folder of the Kubernetes binary.
     """
 
     index: int
@@ -86,30 +86,30 @@ class Node:
 
     @property
     def name(self) -> str:
-        """Its name in Kubernetes and its host name."""
+        """Node name and host name."""
         return f"node{self.index}"
 
     @property
     def address(self) -> str:
-        """Its address on the hub."""
+        """The node's address on the hub."""
         return f"10.251.0.{10 + self.index}"
 
     @property
     def pod_subnet(self) -> str:
-        """Where its pods' addresses come from."""
+        """CIDR of the node's pods."""
         return f"10.244.{self.index}.0/24"
 
     def command(self, network: int) -> tuple[str, ...]:
-        """The command that runs it.
+        """Return the command that runs the node.
 
         Args:
-            network: a process in the network that has the hub.
+            network: PID of a process in the hub's network namespace.
         """
         return ("unshare", "--net", "--", *_python("plug-in", str(network), json.dumps(asdict(self))))
 
 
 def main() -> None:
-    """Run a stage of a node (see the module's docstring)."""
+    """Run one of the two stages of a node."""
     match sys.argv[1:]:
         case ["plug-in", network, description]:
             node = Node(**json.loads(description))
@@ -117,7 +117,7 @@ def main() -> None:
             cgroups.create(node.cgroup)
             namespaces = ("--mount", "--pid", "--uts", "--ipc", "--fork", "--kill-child", "--mount-proc")
             command = ("unshare", *namespaces, "--", *_python("run", description))
-            os.execvp(command[0], command)  # noqa: S606 - no shell is the point
+            os.execvp(command[0], command)  # noqa: S606 - no shell is wanted
         case ["run", description]:
             run(Node(**json.loads(description)))
         case _:
@@ -125,11 +125,11 @@ def main() -> None:
 
 
 def plug_in(node: Node, network: str) -> None:
-    """Connect this process's new, empty network to the hub by a pair of virtual ethernet devices."""
+    """Connect this process's new network namespace to the hub with a veth pair."""
     port = f"port{node.index}"
     hub = ("nsenter", f"--net={network}", "--")
     here = f"/proc/{os.getpid()}/ns/net"
-    subprocess.run((*hub, "ip", "link", "delete", port), check=False, stderr=subprocess.DEVNULL)  # of a node that died
+    subprocess.run((*hub, "ip", "link", "delete", port), check=False, stderr=subprocess.DEVNULL)  # stale after a kill
     _run(*hub, "ip", "link", "add", port, "up", "master", HUB, "type", "veth", "peer", "name", "eth0", "netns", here)
     _run("ip", "link", "set", "lo", "up")
     _run("ip", "address", "add", f"{node.address}/24", "dev", "eth0")
@@ -140,7 +140,7 @@ def plug_in(node: Node, network: str) -> None:
 
 
 def run(node: Node) -> None:
-    """As process 1: start the node's programs and reap; end, and with it the node, when one of them does."""
+    """Run as PID 1: start the node's programs and reap orphans. Exit, stopping the node, if a program exits."""
     socket.sethostname(node.name)
     mount_private(node)
     for path, text in files(node):
@@ -167,9 +167,9 @@ def run(node: Node) -> None:
 
 
 def mount_private(node: Node) -> None:
-    """Lay file systems in memory over what containerd and the kubelet write to, with the node's folders bound in."""
+    """Mount tmpfs over the paths that containerd and the kubelet write to, and bind-mount the node's folders."""
     bound = {HOME: node.directory, VOLUMES: node.volumes, BINARIES: node.binaries}
-    run = Path(node.directory) / "run"  # not yet /run itself, which may have the node's folders in it
+    run = Path(node.directory) / "run"  # moved to /run later, which may contain the bind sources
     run.mkdir(exist_ok=True)
     _mount("-t", "tmpfs", "tmpfs", str(run))
     for target, source in bound.items():
@@ -183,11 +183,11 @@ def mount_private(node: Node) -> None:
         file.parent.mkdir(exist_ok=True)
         file.write_text(f"{value}\n")
         _mount("--bind", str(file), f"/proc/sys/{setting}")
-    _mount("--make-rshared", "/")  # volumes may ask for mount propagation
+    _mount("--make-rshared", "/")  # volumes may request mount propagation
 
 
 def files(node: Node) -> Iterator[tuple[Path, str]]:
-    """The configuration of the node's programs: paths as the node sees them, and contents."""
+    """Yield the path inside the node and the content of each configuration file."""
     yield HOME / "containerd.toml", containerd_configuration("overlayfs" if overlays(HOME) else "native")
     yield HOME / "registries/_default/hosts.toml", REGISTRIES
     yield HOME / "cni/10-bridge.conflist", json.dumps(network(node))
@@ -197,7 +197,7 @@ def files(node: Node) -> Iterator[tuple[Path, str]]:
 
 
 def containerd_configuration(snapshotter: str) -> str:
-    """containerd's configuration: all its files in the node's folder, images from the instance's registry."""
+    """Return containerd's configuration, which uses the node's folder and the instance's registry."""
     return f"""\
 version = 2
 root = "{HOME}/containerd"
@@ -227,7 +227,7 @@ state = "/run/containerd"
 
 
 def network(node: Node) -> Mapping[str, object]:
-    """The CNI configuration: a bridge per node, no address translation."""
+    """Return the CNI configuration: one bridge per node, without NAT."""
     return {
         "cniVersion": "0.4.0",
         "name": "devstack",
@@ -249,7 +249,7 @@ def network(node: Node) -> Mapping[str, object]:
 
 
 def cut(sparing: int | None) -> str:
-    """Rules of nftables that drop all between a node and the hub, but for connections to a TCP port that is spared."""
+    """Return nftables rules that drop all traffic between a node and the hub, except to `allowed_port`."""
     rules = [f"add table {CUT}"]
     for hook, interface, port in (("prerouting", "iifname", "sport"), ("postrouting", "oifname", "dport")):
         rules.append(f"add chain {CUT} {hook} {{ type filter hook {hook} priority filter; }}")
@@ -260,7 +260,7 @@ def cut(sparing: int | None) -> str:
 
 
 def kubelet_configuration(node: Node) -> Mapping[str, object]:
-    """The kubelet's configuration: its own cgroup root, no disk thresholds, quick signs of life."""
+    """Return the kubelet's configuration: its own cgroup root, no disk thresholds, and frequent heartbeats."""
     return {
         "apiVersion": "kubelet.config.k8s.io/v1beta1",
         "kind": "KubeletConfiguration",
@@ -268,7 +268,7 @@ def kubelet_configuration(node: Node) -> Mapping[str, object]:
         "cgroupDriver": "cgroupfs",
         "cgroupRoot": f"/{node.cgroup}",
         "enforceNodeAllocatable": [],
-        "cpuCFSQuota": False,  # all nodes share a few cores: a pod that is throttled as well fails its probes
+        "cpuCFSQuota": False,  # nodes share a few cores, and throttled pods would fail their probes
         "authentication": {
             "anonymous": {"enabled": False},
             "webhook": {"enabled": True},
@@ -292,14 +292,14 @@ def kubelet_configuration(node: Node) -> Mapping[str, object]:
         },
         "imageGCHighThresholdPercent": 100,
         "nodeStatusUpdateFrequency": "2s",
-        "nodeStatusReportFrequency": "20s",  # of a status that has not changed; by default as often as it is computed
+        "nodeStatusReportFrequency": "20s",  # for an unchanged status; defaults to the update frequency
         "nodeLeaseDurationSeconds": 10,
         "maxPods": 60,
     }
 
 
 def proxy_configuration(node: Node) -> Mapping[str, object]:
-    """kube-proxy's configuration: nftables, and none of the machine's connection-tracking limits touched."""
+    """Return kube-proxy's configuration: nftables mode, without changing the machine's conntrack limits."""
     return {
         "apiVersion": "kubeproxy.config.k8s.io/v1alpha1",
         "kind": "KubeProxyConfiguration",
@@ -319,7 +319,7 @@ def _start(name: str, command: tuple[str, ...], environment: Mapping[str, str]) 
 
 
 def _mount(*arguments: str) -> None:
-    _run("mount", "--no-mtab", *arguments)  # mount's own table is in /run, which we replace
+    _run("mount", "--no-mtab", *arguments)  # the mount table is in /run, which is replaced
 
 
 def _run(*command: str) -> None:

@@ -1,4 +1,4 @@
-"""A public-key infrastructure of the devstack's own: one CA that signs everything, and the kubeconfigs that use it."""
+"""The devstack's PKI: one CA that signs all certificates, and kubeconfigs that use it."""
 
 import base64
 import ipaddress
@@ -16,7 +16,7 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 LIFETIME = timedelta(days=365)
 SKEW = timedelta(hours=1)
-"""How far clocks may be apart: certificates are valid from this long ago."""
+"""Certificates are backdated by this much to tolerate clock skew."""
 
 Key = ec.EllipticCurvePrivateKey | rsa.RSAPrivateKey
 
@@ -37,18 +37,15 @@ class Pair:
 
     @classmethod
     def read(cls, folder: Path, name: str) -> Self:
-        """The pair that `write` has left."""
+        """Read the files that `write` created."""
         return cls((folder / f"{name}.crt").read_bytes(), (folder / f"{name}.key").read_bytes())
 
 
 class Authority:
-    """A certificate authority that lives as long as what it was made for."""
+    """A disposable certificate authority."""
 
     def __init__(self, known: Pair | None = None) -> None:
-        """
-        Args:
-            known: certificate and key of an authority that was made earlier; a new one by default.
-        """
+        """Load the CA from `existing`, or generate a new one."""
         if known is not None:
             key = serialization.load_pem_private_key(known.key, None)
             if not isinstance(key, ec.EllipticCurvePrivateKey):
@@ -77,18 +74,18 @@ class Authority:
         key: Key | None = None,
         valid: tuple[datetime, datetime] | None = None,
     ) -> Pair:
-        """Sign a certificate for servers and clients.
+        """Issue a certificate for both server and client authentication.
 
         Args:
-            common_name: to Kubernetes, the user.
-            organization: to Kubernetes, the group.
-            names: DNS names and IP addresses that the server is reached by.
-            key: what it is for; a new EC key by default.
-            valid: from when to when; from now on for `LIFETIME` by default.
+            common_name: The Kubernetes user.
+            organization: The Kubernetes group.
+            names: DNS names and IP addresses of the server.
+            key: The certificate's key; a new EC key by default.
+            valid: Start and end of validity; from now for `LIFETIME` by default.
         """
         key = key or ec.generate_private_key(ec.SECP256R1())
         usages = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH])
-        # From Python 3.13 on, clients refuse a leaf that doesn't identify its authority's key.
+        # Since Python 3.13, clients reject a leaf certificate without an authority key identifier.
         authority = x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
         builder = (
             _builder(_name(common_name, organization), self._subject, key.public_key(), valid)
@@ -105,20 +102,20 @@ class Authority:
 
 
 def private_pem(key: Key | None = None) -> bytes:
-    """A private key as unencrypted PEM; a new one by default."""
+    """Return a private key as unencrypted PEM; a new key by default."""
     return (key or ec.generate_private_key(ec.SECP256R1())).private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.TraditionalOpenSSL, serialization.NoEncryption()
     )
 
 
 def kubeconfig(server: str, ca: bytes, credentials: Pair | str, namespace: str = "default") -> str:
-    """A self-contained kubeconfig.
+    """Return a self-contained kubeconfig.
 
     Args:
         server: URL of the API server.
-        ca: PEM of the authority that its certificate is checked against.
-        credentials: a client certificate, or a service account's token.
-        namespace: the one that commands mean when they name none.
+        ca: PEM of the CA that signed the server's certificate.
+        credentials: A client certificate or a service account token.
+        namespace: The default namespace.
     """
     match credentials:
         case Pair(certificate, key):

@@ -13,22 +13,22 @@ VARIABLE = "DEVSTACK_PORTS"
 """Environment variable with the range of ports to use, as FIRST-LAST."""
 
 DEFAULT_RANGE = "20000-31999"
-"""Below the ports that the kernel gives to outgoing connections."""
+"""Below the kernel's ephemeral port range."""
 
 FEWEST = 50
-"""Ports in the smallest range. The demo takes about 20."""
+"""Minimum size of the range. The demo uses about 20 ports."""
 
 _RESERVED: dict[int, socket.socket] = {}
 """Sockets that are bound to the allocated ports."""
 
 
 def free_ports(count: int) -> list[int]:
-    """Return different ports that are not in use, and that no other caller gets while this process lives.
+    """Reserve distinct free ports until this process exits or releases them.
 
-    They stay bound. A server that sets SO_REUSEADDR can listen there, and other callers find them in use.
+    The ports stay bound, so other callers skip them. A server that sets SO_REUSEADDR can still listen on them.
 
     Raises:
-        StartError: the range is malformed, or too many of its ports are in use.
+        StartError: The range is malformed, or too many of its ports are in use.
     """
     ports, found = _range(), list[int]()
     offset = randbelow(len(ports))
@@ -54,7 +54,7 @@ def free_ports(count: int) -> list[int]:
 
 
 def release(ports: Iterable[int]) -> None:
-    """Let other callers have ports that `free_ports` has returned."""
+    """Release ports that `free_ports` has reserved."""
     for port in ports:
         _RESERVED.pop(port).close()
 

@@ -1,4 +1,4 @@
-"""What each tier needs of the machine: programs, installed by apt where possible, and rights; else the remedy."""
+"""Checks the programs and permissions that each tier needs, and installs missing programs with apt."""
 
 import functools
 import os
@@ -18,7 +18,7 @@ from freehold_devstack.errors import MissingPrerequisiteError
 
 
 class Tier(StrEnum):
-    """How much of Kubernetes runs."""
+    """The extent of an instance: only a control plane, or a cluster with nodes."""
 
     CONTROL_PLANE = "control-plane"
     CLUSTER = "cluster"
@@ -42,25 +42,25 @@ PACKAGES: Mapping[str, str] = MappingProxyType(
 """The Debian package of each program that the cluster tier runs."""
 
 SERVICES = frozenset({"containerd", "prometheus"})
-"""Packages that would have a service of the same name run on the machine, where we need only their programs."""
+"""Packages that would start a service of the same name. Only their programs are needed."""
 
 POLICY = Path("/usr/sbin/policy-rc.d")
-"""What packages' scripts ask whether to start a service: 101 is no (invoke-rc.d(8), deb-systemd-invoke(1p))."""
+"""Package scripts run this before starting a service; 101 forbids it (invoke-rc.d(8), deb-systemd-invoke(1p))."""
 
 SYSTEM_PATH = os.pathsep.join((os.environ.get("PATH", os.defpath), "/usr/local/sbin", "/usr/sbin", "/sbin"))
-"""Where programs are looked for: some shells of root leave out the sbin folders."""
+"""PATH plus the sbin folders, which some root shells omit."""
 
 CANDIDATE = r"Candidate: (?:\d+:)?(\d\S*)"
 
 FIRST_TO_FETCH = (1, 21)
-"""From this release on, go fetches the release that go.mod asks for, unless GOTOOLCHAIN forbids it."""
+"""First Go release that downloads the toolchain required by go.mod, unless GOTOOLCHAIN forbids it."""
 
 
 def ensure(tier: Tier) -> None:
-    """Check the rights that the tier needs, and install its programs. The control-plane tier needs neither.
+    """Check the tier's permissions and install its programs. The control-plane tier needs neither.
 
     Raises:
-        MissingPrerequisiteError: a right is missing, or a program is missing and could not be installed.
+        MissingPrerequisiteError: A permission is missing, or a program could not be installed.
     """
     if tier is Tier.CONTROL_PLANE:
         return
@@ -70,13 +70,13 @@ def ensure(tier: Tier) -> None:
 
 
 def promtool() -> str:
-    """The path of Prometheus' checker of rules, installed if need be.
+    """Return the path of promtool, installing it if necessary.
 
     Raises:
-        MissingPrerequisiteError: it is not there and could not be installed.
+        MissingPrerequisiteError: promtool is missing and could not be installed.
     """
     if not _found("promtool"):
-        # Up to Debian 12 it has no package of its own.
+        # Up to Debian 12, promtool is part of the prometheus package.
         install(["promtool" if _apt_candidate("promtool") else "prometheus"])
     return shutil.which("promtool", path=SYSTEM_PATH) or "promtool"
 
@@ -104,7 +104,7 @@ def _ensure_rights() -> None:
 
 @functools.cache
 def overlays(folder: Path) -> bool:
-    """Whether the file system of that folder can be the upper side of an overlay; another overlay, for one, can't."""
+    """Return whether the folder's file system can be an overlay's upper layer. An overlay, for example, cannot."""
     with tempfile.TemporaryDirectory(dir=folder, prefix=".overlay-") as scratch:
         sides = {name: Path(scratch) / name for name in ("lowerdir", "upperdir", "workdir")}
         for side in sides.values():
@@ -114,7 +114,7 @@ def overlays(folder: Path) -> bool:
 
 
 def _mounting(*arguments: str) -> subprocess.CompletedProcess[str]:
-    """Try a mount, in namespaces that go with the command."""
+    """Try a mount in temporary namespaces."""
     return subprocess.run(
         ("unshare", "--net", "--mount", "--", "mount", "--no-mtab", *arguments),
         env=os.environ | {"PATH": SYSTEM_PATH},
@@ -125,10 +125,10 @@ def _mounting(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 
 def install(packages: list[str]) -> None:
-    """Install Debian packages; no service that comes with them is left running.
+    """Install Debian packages without leaving their services running.
 
     Raises:
-        MissingPrerequisiteError: not root, no apt, or apt failed.
+        MissingPrerequisiteError: The user is not root, or apt is missing or failed.
     """
     command = f"apt-get install --no-install-recommends {' '.join(packages)}"
     if shutil.which("apt-get", path=SYSTEM_PATH) is None or os.geteuid() != 0:
@@ -144,11 +144,11 @@ def install(packages: list[str]) -> None:
 
 @contextmanager
 def _services_kept_down(packages: list[str]) -> Iterator[None]:
-    """Have packages' scripts start no service, and undo that they enable one."""
-    ours = not POLICY.exists()  # else the machine has a policy, as most containers do
+    """Prevent package scripts from starting services, and disable the services afterwards."""
+    ours = not POLICY.exists()  # most containers already have a policy
     try:
         if ours:
-            # Should we be killed, it forbids nothing.
+            # The policy has no effect after this process is killed.
             POLICY.write_text(f"#!/bin/sh\n[ ! -d /proc/{os.getpid()} ] || exit 101\n")
             POLICY.chmod(0o755)
         yield
@@ -171,13 +171,13 @@ def _apt(program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
 
 
 def go(needed: str) -> str:
-    """The path of a go command that can build what runs here; installed from apt where its release is new enough.
+    """Return the path of a suitable go command. If there is none, install it with apt if that version suffices.
 
     Args:
-        needed: the release that go.mod asks for.
+        needed: The Go version that go.mod requires.
 
     Raises:
-        MissingPrerequisiteError: none, or one that is too old and fetches no newer one.
+        MissingPrerequisiteError: Go is missing, or is too old and cannot download a newer toolchain.
     """
     remedy = (
         f"install Go {needed} or newer and put it on PATH; or one from 1.21 on, and set GOTOOLCHAIN=auto, by which it "
@@ -204,19 +204,19 @@ def _found(program: str) -> bool:
 
 
 def _settings(go: str, *names: str) -> list[str]:
-    """What `go env` says outside of all modules, which may ask for another release."""
+    """Return `go env` values. Runs outside any module, which could select another toolchain."""
     command = (go, "env", *names)
     return subprocess.run(command, cwd="/", capture_output=True, text=True, check=True).stdout.split("\n")[: len(names)]
 
 
 def _suffices(version: str, needed: str, toolchain: str) -> bool:
-    """Whether a Go of that version is the needed release, or fetches it (go.dev/doc/toolchain)."""
+    """Return whether this Go version is new enough or downloads the needed one (go.dev/doc/toolchain)."""
     fetches = toolchain.endswith("auto") and _release(version) >= FIRST_TO_FETCH
     return fetches or _release(version) >= _release(needed)
 
 
 def _apt_candidate(package: str) -> str:
-    """The version that apt would install, by lists that are fetched if there are none; empty where it has none."""
+    """Return the version that apt would install, or "". Updates the package lists if necessary."""
     if not _found("apt-cache"):
         return ""
     asked = ("apt-cache", "policy", package)
@@ -227,6 +227,6 @@ def _apt_candidate(package: str) -> str:
 
 
 def _release(version: str) -> tuple[int, ...]:
-    """Major, minor and patch number in a version: of "go1.26.8", 1, 26 and 8."""
+    """Parse a version: "go1.26.8" becomes (1, 26, 8)."""
     match = re.search(r"(\d+)\.(\d+)(?:\.(\d+))?", version)
     return tuple(int(number or 0) for number in match.groups()) if match else ()

@@ -51,27 +51,26 @@ SYNC_SECONDS = 0.2
 """Interval at which pods are compared with their processes."""
 
 LONGEST_BACK_OFF = 30
-"""Seconds before a process that keeps failing is started again."""
+"""Maximum delay before a failing process is restarted."""
 
 
 class UnsupportedPodError(Exception):
-    """The pod needs a container runtime; the message says why."""
+    """The pod needs a container runtime. The message gives the reason."""
 
 
 def local_command(pod: Manifest, folder: Path, ports: Mapping[int, int]) -> tuple[list[str], dict[str, str]]:
-    """Return the command line and the environment variables that run a pod's container on this machine.
+    """Return the command line and environment variables that run a pod's container on this machine.
 
     Args:
-        pod: the Pod.
-        folder: holds a folder for each volume, by its name.
-        ports: the local port for each container port.
+        folder: Holds one folder per volume, named after it.
+        ports: The local port for each container port.
 
     Raises:
-        UnsupportedPodError: it is in another namespace, is not a program of Freehold, or needs a container.
+        UnsupportedPodError: The pod is in another namespace, does not run Freehold, or needs a container.
     """
     container, *others = pod["spec"]["containers"]
     program, *arguments = container.get("command", [""]) + container.get("args", [])
-    # A pod's arguments and variables can run any code on this machine, so tenants get none.
+    # A pod's arguments and variables can run any code on this machine, so tenants' pods are rejected.
     if pod["metadata"]["namespace"] != RELEASE_NAMESPACE:
         raise UnsupportedPodError(f"the pod is not in the namespace {RELEASE_NAMESPACE}")
     if others or pod["spec"].get("initContainers"):
@@ -111,8 +110,8 @@ class PodProcess:
     """The process of one pod.
 
     Attributes:
-        address: the pod's IP address.
-        ports: the local port for each container port.
+        address: The pod's IP address.
+        ports: The local port for each container port.
     """
 
     def __init__(self, instance: Instance, pod: Manifest, address: str) -> None:
@@ -163,7 +162,7 @@ class PodProcess:
         shutil.rmtree(self._folder, ignore_errors=True)
 
     def _start(self) -> None:
-        # Checked first, so that a pod that is refused takes no ports.
+        # Validate first, so that a rejected pod reserves no ports.
         local_command(self._pod, self._folder, {})
         declared = {each["containerPort"] for each in self._container.get("ports", ())}
         self.ports = self.ports or dict(zip(declared, free_ports(len(declared)), strict=True))
@@ -201,7 +200,7 @@ class PodProcess:
         try:
             self._ready = urllib3.request("GET", url, timeout=1, retries=False).status == HTTPStatus.OK
         except urllib3.exceptions.ReadTimeoutError:
-            pass  # a busy machine makes no pod unready
+            pass  # a timeout on a busy machine does not change readiness
         except urllib3.exceptions.HTTPError:
             self._ready = False
         self._probe_at = time.monotonic() + probe["periodSeconds"] * self._ready
@@ -245,7 +244,7 @@ class ProcessNode:
         threading.Thread(target=loop.run_forever, daemon=True).start()
         self._register()
         while True:
-            with suppress(ConnectionError, ApiError):  # the API server restarts
+            with suppress(ConnectionError, ApiError):  # the API server may be restarting
                 self._sync(self._api.items("/api/v1/pods"))
             time.sleep(SYNC_SECONDS)
 
@@ -267,7 +266,7 @@ class ProcessNode:
         for pod in pods:
             try:
                 self._sync_pod(pod)
-            except Exception as error:  # one pod must not end the node, and with it all others
+            except Exception as error:  # one failing pod must not stop the node and all other pods
                 sys.stderr.write(f"{pod['metadata']['name']}: {error}\n")
 
     def _sync_pod(self, pod: Manifest) -> None:
@@ -293,7 +292,7 @@ class ProcessNode:
             self._reported[uid] = status
 
     async def _serve(self) -> None:
-        """Start the kubelet's API for logs, and the proxy through which the API server reaches that and the pods."""
+        """Start the kubelet's log API, and the proxy through which the API server reaches it and the pods."""
         pki = self._instance.ca.parent
         tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=self._instance.ca)
         tls.load_cert_chain(pki / "server.crt", pki / "server.key")

@@ -1,4 +1,4 @@
-"""Processes that never outlive what they belong to: tied to their parent's life, known by more than a number."""
+"""Process utilities: children that die with their parent, process identity that survives PID reuse, and polling."""
 
 import shutil
 import signal
@@ -12,22 +12,21 @@ import psutil
 from freehold_devstack.errors import StartError
 
 WITH_PARENT = ("setpriv", "--pdeathsig", "KILL", "--") if shutil.which("setpriv") else ()
-"""Prefix of a command that Linux kills when the thread that started it ends (PR_SET_PDEATHSIG).
+"""Command prefix that makes Linux kill the process when the starting thread exits (PR_SET_PDEATHSIG).
 
-Other systems have no such call. There, the next start or `devstack down` ends what a killed supervisor has left.
+Other systems lack this. There, the next start or `devstack down` stops the processes of a killed supervisor.
 """
 
 GO_RUNTIME = {"GOGC": "300"}
-"""Variables that have programs in Go collect garbage less often: processor time is scarcer here than memory."""
+"""Less frequent garbage collection for Go programs, because CPU is scarcer here than memory."""
 
 
 @dataclass(frozen=True)
 class ProcessId:
-    """A process by number and start time, so that a number given again to another process is never mistaken for it.
+    """Identifies a process by PID and start time, so that a reused PID is never mistaken for it.
 
     Attributes:
-        pid: the process's number.
-        start: its start time in hundredths of a second: since boot on Linux, since the epoch elsewhere.
+        start: Start time in hundredths of a second: since boot on Linux, since the epoch elsewhere.
     """
 
     pid: int
@@ -35,10 +34,10 @@ class ProcessId:
 
     @classmethod
     def of(cls, pid: int) -> "ProcessId":
-        """Return the process that has this number now.
+        """Return the identity of the process that currently has this PID.
 
         Raises:
-            ProcessLookupError: there is none.
+            ProcessLookupError: There is no such process.
         """
         try:
             return cls(pid, _start(psutil.Process(pid)))
@@ -47,24 +46,24 @@ class ProcessId:
 
     @property
     def alive(self) -> bool:
-        """Whether it runs; a zombie, which only waits to be reaped, does not."""
+        """True if the process is running. A zombie is not."""
         return self._find() is not None
 
     def signal(self, number: signal.Signals) -> None:
-        """Send a signal, unless the process is gone."""
+        """Send a signal, unless the process has exited."""
         if process := self._find():
             with suppress(psutil.NoSuchProcess):
                 process.send_signal(number)
 
     def wait(self, seconds: float) -> bool:
-        """Wait until it is gone, and return whether that happened in time."""
+        """Wait for the process to exit, and return whether it did in time."""
         deadline = time.monotonic() + seconds
         while (alive := self.alive) and time.monotonic() < deadline:
             time.sleep(0.01)
         return not alive
 
     def kill(self) -> None:
-        """End the process and all its descendants at once, and wait until they are gone."""
+        """Kill the process and all its descendants, and wait until they have exited."""
         tree = [self]
         if process := self._find():
             with suppress(psutil.NoSuchProcess):
@@ -79,7 +78,7 @@ class ProcessId:
     def _find(self) -> psutil.Process | None:
         with suppress(psutil.Error):
             process = psutil.Process(self.pid)
-            # The first thread of a process is a zombie already while the others end, and its ports are still open.
+            # The main thread becomes a zombie while other threads are still exiting and ports are still open.
             ended = process.status() in (psutil.STATUS_ZOMBIE, psutil.STATUS_DEAD) and process.num_threads() <= 1
             if _start(process) == self.start and not ended:
                 return process
@@ -92,16 +91,15 @@ def _start(process: psutil.Process) -> int:
 
 
 def until(condition: Callable[[], bool], seconds: float, what: str, remedy: Callable[[], str] = str) -> None:
-    """Wait for a condition.
+    """Poll until a condition holds.
 
     Args:
-        condition: asked again and again until it holds.
-        seconds: the deadline.
-        what: what is waited for, as a noun and a state ("the API server to be ready").
-        remedy: where to look when it does not come; only asked for then.
+        seconds: The timeout.
+        description: Completes "waited for ...", as in "the API server to be ready".
+        remedy: Returns a hint for the error message. Called only on timeout.
 
     Raises:
-        StartError: the deadline has passed.
+        StartError: The wait timed out.
     """
     started = time.monotonic()
     deadline = started + seconds
@@ -111,6 +109,6 @@ def until(condition: Callable[[], bool], seconds: float, what: str, remedy: Call
             return
         if asked > deadline:
             raise StartError(f"waited {seconds:.0f} s in vain for {what}", remedy())
-        # Polling must not take the CPU from the work that it waits for: back off as the wait or the check gets longer.
+        # Back off as the wait or the check gets longer, so that polling does not starve the awaited work.
         back_off = min(0.05 + (asked - started) / 10, 0.25)
         time.sleep(min(max(time.monotonic() - asked, back_off), 0.5))

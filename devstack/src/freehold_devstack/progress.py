@@ -1,4 +1,4 @@
-"""What a person sees while something takes time: a spinner on a terminal, plain lines everywhere else."""
+"""Progress output for long tasks: a spinner on a terminal, plain lines otherwise."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -15,7 +15,7 @@ QUIET_SECONDS = 20.0
 
 @contextmanager
 def task(title: str) -> Iterator[Callable[[str], None]]:
-    """Show that `title` is being worked on and for how long; the function it yields sets the detail shown beside it."""
+    """Show a task's title and elapsed time. Yields a function that sets the detail text."""
     started = time.monotonic()
     with _spinner(title) if console.is_terminal else _lines(title, started) as show:
         yield show

@@ -1,8 +1,8 @@
-"""A read-only image registry (OCI distribution specification) over a folder of docker-archive tars.
+"""A read-only image registry (OCI distribution specification) that serves a folder of docker-archive tars.
 
-Images are found by repository and tag alone, whatever registry their name begins with: so unmodified image names and
-`imagePullPolicy: Always` work on the nodes, and a wrong tag is refused as by any registry. The folder is looked at anew
-with each question for a manifest; where two tars have the same reference, the younger one counts.
+Images are matched by repository and tag, ignoring the registry in their name. Unmodified image names and
+`imagePullPolicy: Always` therefore work, and an unknown tag fails as usual. The folder is rescanned for each manifest
+request. If two tars have the same reference, the newer one is served.
 """
 
 import hashlib
@@ -24,12 +24,7 @@ BLOB = "application/octet-stream"
 
 @dataclass(frozen=True)
 class Blob:
-    """A part of a tar.
-
-    Attributes:
-        offset: where it begins, in bytes.
-        size: how long it is, in bytes.
-    """
+    """A byte range of a tar."""
 
     archive: Path
     offset: int
@@ -47,12 +42,12 @@ class Images:
         self._blobs: dict[str, Blob] = {}
 
     def manifest(self, repository: str, reference: str) -> bytes | None:
-        """The manifest of an image, by tag or digest."""
+        """Return an image's manifest by tag or digest, or None."""
         self._scan()
         return self._manifests.get(reference if reference.startswith("sha256:") else f"{_path(repository)}:{reference}")
 
     def blob(self, digest: str) -> Blob | None:
-        """A layer or an image's configuration, of a manifest that was asked for."""
+        """Return a layer or image configuration, or None. Its manifest must have been requested first."""
         return self._blobs.get(digest)
 
     def _scan(self) -> None:
@@ -86,12 +81,12 @@ class Images:
 
 
 def digest_of(data: bytes) -> str:
-    """The digest by which registries name content."""
+    """Return the OCI digest of the data."""
     return f"sha256:{hashlib.sha256(data).hexdigest()}"
 
 
 def _path(reference: str) -> str:
-    """A reference without its registry, and without the `library/` that clients add to names of one part."""
+    """Strip the registry from a reference, and the `library/` that clients add to single-part names."""
     first, separator, rest = reference.partition("/")
     is_registry = bool(separator) and (first == "localhost" or bool(re.search(r"[.:]", first)))
     return (rest if is_registry else reference).removeprefix("library/")
@@ -105,7 +100,7 @@ def _content(tar: tarfile.TarFile, name: str) -> bytes:
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Answers the pulling half of the distribution protocol."""
+    """Implements the pull side of the distribution protocol."""
 
     protocol_version = "HTTP/1.1"
     images: Images
@@ -122,10 +117,10 @@ class Handler(BaseHTTPRequestHandler):
         else:
             self._send(None, "")
 
-    do_HEAD = do_GET  # noqa: N815 - the name that http.server looks for
+    do_HEAD = do_GET  # noqa: N815 - name required by http.server
 
-    def log_message(self, format: str, *arguments: object) -> None:  # noqa: A002 - http.server's own signature
-        """One line per request."""
+    def log_message(self, format: str, *arguments: object) -> None:  # noqa: A002 - signature of http.server
+        """Log one line per request."""
         sys.stdout.write(f"{format % arguments}\n")
         sys.stdout.flush()
 
@@ -157,7 +152,7 @@ class Handler(BaseHTTPRequestHandler):
 
 
 def server(folder: Path, address: str, port: int) -> ThreadingHTTPServer:
-    """A registry over the tars in that folder; it serves once `serve_forever` is called."""
+    """Return a registry server for the tars in a folder. Call `serve_forever` to start it."""
     handler = type("FolderHandler", (Handler,), {"images": Images(folder)})
     return ThreadingHTTPServer((address, port), handler)
 

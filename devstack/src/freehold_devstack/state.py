@@ -1,4 +1,4 @@
-"""What is written down about an instance: what it is, what should run, what does run. Survives whoever wrote it."""
+"""On-disk state of an instance: its record, desired components and running processes."""
 
 import json
 import os
@@ -16,13 +16,12 @@ from freehold_devstack.processes import ProcessId
 
 @dataclass(frozen=True)
 class Component:
-    """One of an instance's processes as it should be; the supervisor makes it so.
+    """Desired state of one process of an instance, which the supervisor enforces.
 
     Attributes:
-        name: also the name of its log.
-        command: program and arguments.
-        environment: what is added to the supervisor's own.
-        wanted: whether it should run.
+        name: Also the name of its log.
+        environment: Added to the supervisor's environment.
+        wanted: Whether the process should run.
     """
 
     name: str
@@ -33,14 +32,14 @@ class Component:
 
 @dataclass(frozen=True)
 class Record:
-    """What is known of an instance from its start on.
+    """Description of an instance, written when it starts.
 
     Attributes:
-        supervisor: the process that owns all others.
+        supervisor: The parent of all its other processes.
         server: URL of the API server.
-        binaries: folder of the Kubernetes that it runs.
-        owner: the process that it belongs to, if any.
-        ready: whether all that was to come up has come up.
+        binaries: Folder of its Kubernetes binaries.
+        owner: The process whose exit stops the instance, if any.
+        ready: Whether all components have become ready.
     """
 
     tier: Tier
@@ -53,23 +52,23 @@ class Record:
 
 @dataclass(frozen=True)
 class State:
-    """The folder of one instance, readable by its user alone: it holds private keys."""
+    """The state folder of one instance. Only its user can read it, because it holds private keys."""
 
     name: str
 
     @property
     def directory(self) -> Path:
-        """Where it is."""
+        """Path of the folder."""
         return folder() / self.name
 
     def create(self) -> None:
-        """Make the folder."""
+        """Create the folder."""
         for part in ("components", "processes", "logs", "pki", "images", "volumes"):
             (self.directory / part).mkdir(parents=True, mode=0o700)
         self.directory.chmod(0o700)
 
     def remove(self) -> None:
-        """Kill recorded processes that still run; remove control groups and files."""
+        """Kill recorded processes that are still running, and remove control groups and files."""
         for path in self.directory.glob("processes/*"):
             if process := self.process(path.name):
                 process.kill()
@@ -77,7 +76,7 @@ class State:
         shutil.rmtree(self.directory, ignore_errors=True)
 
     def record(self) -> Record | None:
-        """The record, where there is one."""
+        """Return the record, or None if there is none."""
         fields = _read(self.directory / "instance.json")
         if fields is None:
             return None
@@ -94,14 +93,14 @@ class State:
         _write(self.directory / "instance.json", json.dumps(asdict(record)))
 
     def components(self) -> list[Component]:
-        """All that was ever asked to run, by name."""
+        """Return all components, including stopped ones, sorted by name."""
         return [self.component(name) for name in self._names()]
 
     def component(self, name: str) -> Component:
-        """One of them.
+        """Return a component by name.
 
         Raises:
-            DevstackError: there is none of that name.
+            DevstackError: There is no such component.
         """
         path = self.directory / "components" / f"{name}.json"
         fields = _read(path)
@@ -110,16 +109,16 @@ class State:
         return Component(**fields | {"command": tuple(fields["command"])})
 
     def save_component(self, component: Component) -> None:
-        """Write down what should run, or should not any more."""
+        """Write the desired state of a component."""
         _write(self.directory / "components" / f"{component.name}.json", json.dumps(asdict(component)))
 
     def process(self, component: str) -> ProcessId | None:
-        """The process of a component, alive or not; None where it was never started or has been stopped."""
+        """Return a component's process, which may have exited. None if it was never started or was stopped."""
         fields = _read(self.directory / "processes" / component)
         return ProcessId(**fields) if fields else None
 
     def save_process(self, component: str, process: ProcessId | None) -> None:
-        """Write down which process a component is."""
+        """Record a component's process, or clear the entry if `process` is None."""
         path = self.directory / "processes" / component
         if process is None:
             path.unlink(missing_ok=True)
@@ -127,7 +126,7 @@ class State:
             _write(path, json.dumps(asdict(process)))
 
     def log(self, component: str) -> Path:
-        """Where the output of a component goes."""
+        """Return the path of a component's log."""
         return self.directory / "logs" / f"{component}.log"
 
     def _names(self) -> list[str]:
@@ -135,7 +134,7 @@ class State:
 
 
 def folder() -> Path:
-    """Where the instances of this user keep their state."""
+    """Return the folder that holds the state of this user's instances."""
     return cache.folder() / "instances"
 
 
@@ -147,7 +146,7 @@ def _read(path: Path) -> dict[str, Any] | None:
 
 
 def _write(path: Path, text: str) -> None:
-    """Write a file at once, so that nobody reads half of it."""
+    """Write a file atomically."""
     new = path.with_name(f".{path.name}.{os.getpid()}")
     new.write_text(text)
     new.rename(path)

@@ -1,8 +1,8 @@
-"""The process that owns an instance: starts its parts, keeps them as wanted, and takes them all along at its end.
+"""The supervisor process, which starts, reconciles and stops the components of an instance.
 
-It ends on SIGTERM, and with the process that the instance belongs to, where it belongs to one. What it starts is killed
-by the kernel if it dies itself. On SIGHUP it reads again what should run. For the cluster tier it moves into a new
-network namespace, which is the control plane's, and forwards the API server's port from the machine's loopback address.
+It exits on SIGTERM, or when the instance's owner exits. If it dies, the kernel kills its children. On SIGHUP it rereads
+the desired components. For the cluster tier, it moves into a new network namespace for the control plane, and forwards
+the API server's port from the machine's loopback address.
 """
 
 import ctypes
@@ -37,7 +37,7 @@ from freehold_devstack.processes import GO_RUNTIME, WITH_PARENT, ProcessId, unti
 from freehold_devstack.state import Component, Record, State
 
 READY = "ready"
-"""The last line that a supervisor prints when all went well."""
+"""The last line that a supervisor prints after a successful start."""
 
 FAILED = "failed"
 """The line that a supervisor prints before an error message."""
@@ -48,11 +48,11 @@ START_SECONDS = 120.0
 
 @dataclass(frozen=True)
 class Plan:
-    """What a supervisor is asked to bring up.
+    """Configuration of the instance that a supervisor starts.
 
     Attributes:
-        run_pods: whether a control plane gets the node that runs Freehold's pods as processes.
-        owner: the process whose end ends the instance; none for an instance that stays until it is told to end.
+        run_pods: Whether to add the node that runs Freehold's pods as processes.
+        owner: PID whose exit stops the instance. With None, it runs until stopped explicitly.
     """
 
     name: str
@@ -63,9 +63,9 @@ class Plan:
     owner: int | None = None
 
     def launch(self) -> subprocess.Popen[str]:
-        """Start a supervisor in a session of its own; its output is a line per step, at last `READY` or an error."""
-        # Nothing in an instance leaves the machine, and the API server would send requests for webhooks to a proxy.
-        # etcd refuses to start if one of its own variables repeats a flag.
+        """Start a supervisor in a new session. It prints one line per step, then `READY` or an error."""
+        # Drop proxy variables, or the API server would send webhook requests to the proxy. Drop ETCD_ variables,
+        # because etcd does not start if one duplicates a flag.
         inherited = {name: value for name, value in os.environ.items() if not re.match(r"(?i).*_proxy$|ETCD_", name)}
         return subprocess.Popen(
             (sys.executable, "-m", "freehold_devstack.supervisor", json.dumps(asdict(self))),
@@ -79,7 +79,7 @@ class Plan:
 
 
 class Supervisor:
-    """The parts of one instance, and the order in which they come up."""
+    """Starts the components of one instance in order, and manages their processes."""
 
     def __init__(self, plan: Plan, report: Callable[[str], None]) -> None:
         self._plan = plan
@@ -92,10 +92,10 @@ class Supervisor:
         self._authority = pki.Authority()
 
     def bring_up(self) -> None:
-        """Start everything.
+        """Start all components.
 
         Raises:
-            StartError: a part did not become ready in time.
+            StartError: A component did not become ready in time.
         """
         self._state.create()
         record = Record(
@@ -105,7 +105,7 @@ class Supervisor:
             binaries=self._plan.binaries,
             owner=ProcessId.of(self._plan.owner) if self._plan.owner else None,
         )
-        self._state.save_record(record)  # so that it can be ended from now on
+        self._state.save_record(record)  # from here on, the instance can be stopped
         self._report("starting")
         if self._plan.tier is Tier.CLUSTER:
             self._isolate_network()
@@ -126,7 +126,7 @@ class Supervisor:
         self._state.save_record(replace(record, ready=True))
 
     def reconcile(self) -> None:
-        """Stop what should not run any more, start what should."""
+        """Start and stop components to match their desired state."""
         for component in self._state.components():
             process = self._running.get(component.name)
             if component.wanted and (process is None or process.poll() is not None):
@@ -135,7 +135,7 @@ class Supervisor:
                 self._stop(component.name)
 
     def tear_down(self) -> None:
-        """Kill everything, the last started first."""
+        """Kill all components in reverse start order."""
         for name in reversed(list(self._running)):
             self._stop(name)
 
@@ -190,13 +190,13 @@ class Supervisor:
         crds = str(self._layout.binaries.cert_manager_crds)
         webhooks = kubernetes.cert_manager_webhooks(ports.cert_manager_webhook)
         self._kubectl("create", "--validate=false", "-f", crds, "-f", "-", manifest=webhooks)
-        # `kubectl wait` fails at once on a definition that has no conditions yet.
+        # `kubectl wait` fails immediately on a CRD that has no conditions yet.
         established = ("wait", "crd", "--all", "--for=condition=Established")
         self._wait("kube-apiserver", lambda: self._try_kubectl(*established).returncode == 0)
         self._add("cert-manager", self._layout.cert_manager())
 
     def _cert_manager_answers(self) -> bool:
-        # Its webhook is usable once its own CA has been injected, which only an object that it admits can tell.
+        # The webhook works only after its CA is injected, and only an admitted object proves that.
         issuer = {
             "apiVersion": "cert-manager.io/v1",
             "kind": "ClusterIssuer",
@@ -207,7 +207,7 @@ class Supervisor:
         return self._try_kubectl("create", *flags, "-f", "-", manifest=issuer).returncode == 0
 
     def _roles_are_aggregated(self) -> bool:
-        # The controller manager's work, without which `view`, `edit` and `admin` allow nothing.
+        # `view`, `edit` and `admin` allow nothing until the controller manager has aggregated them.
         return bool(self._try_kubectl("get", "clusterrole", "view", "-o", "jsonpath={.rules}").stdout)
 
     def _start_nodes(self) -> None:
@@ -297,7 +297,7 @@ class Supervisor:
 
 
 def exit_error(component: str, code: int, log: Path) -> StartError:
-    """Return the error for a component that has ended during the start."""
+    """Return the error for a component that exited during startup."""
     if taken := re.search(r":(\d+): bind: address already in use", tail(log)):
         return StartError(
             f"{component} cannot listen on port {taken[1]}: another program has taken it",
@@ -307,7 +307,7 @@ def exit_error(component: str, code: int, log: Path) -> StartError:
 
 
 def make_hub() -> None:
-    """In this process's own, new network: the bridge that nodes are plugged into, with the control plane's address."""
+    """Create the bridge for the nodes, with the control plane's address, in this process's network namespace."""
     for arguments in (
         ("link", "set", "lo", "up"),
         ("link", "add", HUB, "type", "bridge"),
@@ -319,7 +319,7 @@ def make_hub() -> None:
 
 
 def answers(url: str, trust: ssl.SSLContext) -> bool:
-    """Whether a server answers a GET with success."""
+    """Return whether a GET request succeeds."""
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
     try:
         with direct.open(url, timeout=5):
@@ -329,7 +329,7 @@ def answers(url: str, trust: ssl.SSLContext) -> bool:
 
 
 def end_with(owner: int) -> None:
-    """Have this process told to end when that one has ended."""
+    """Send SIGTERM to this process when the owner exits."""
     try:
         process = ProcessId.of(owner)
     except ProcessLookupError:
@@ -344,8 +344,8 @@ def end_with(owner: int) -> None:
 
 
 def main() -> NoReturn:
-    """Bring up the instance that the only argument describes; then do what signals say, until the end."""
-    if os.fork():  # the caller waits for its child, and the instance may outlive the caller
+    """Start the instance described by the only argument, then handle signals until terminated."""
+    if os.fork():  # detach: the caller waits for its child, and the instance may outlive the caller
         os._exit(0)
     fields = json.loads(sys.argv[1])
     plan = Plan(**fields | {"tier": Tier(fields["tier"])})
@@ -389,7 +389,7 @@ def _fail(error: DevstackError) -> NoReturn:
 
 
 def _leave_terminal(log: Path) -> None:
-    """Let go of the pipe to whoever waits for readiness; what is said from now on goes to the log."""
+    """Redirect output to the log, which closes the pipe to the process that waits for readiness."""
     with log.open("ab") as file:
         for stream in (sys.stdout, sys.stderr):
             os.dup2(file.fileno(), stream.fileno())

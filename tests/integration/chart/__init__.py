@@ -1,1 +1,1 @@
-"""The chart, installed by helm."""
+"""Tests of the Helm chart."""

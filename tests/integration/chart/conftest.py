@@ -1,4 +1,4 @@
-"""The chart, installed by helm on a control plane of its own: its policies hold for the whole cluster."""
+"""Chart fixtures. They use dedicated control planes because the chart's admission policies are cluster-wide."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ PROVIDED = (
 
 
 def install(control_plane: ControlPlane, *values: str) -> Release:
-    """Install the chart with its CRDs in a namespace that takes only restricted pods. Upgrades leave the CRDs out."""
+    """Install the chart with its CRDs in a namespace that only admits restricted pods. Upgrades skip the CRDs."""
     metadata = {"name": NAMESPACE, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
     installed = Release(control_plane, values=(WITHOUT_CRDS, *values))
@@ -28,10 +28,10 @@ def install(control_plane: ControlPlane, *values: str) -> Release:
 
 @pytest.fixture(scope="package")
 def release() -> Iterator[Release]:
-    """The chart with its default values, but with provided certificates in place of cert-manager's."""
+    """Install the chart with default values, except that certificates are provided instead of using cert-manager."""
     with ControlPlane() as control_plane:
         installed = install(control_plane, *PROVIDED)
-        # Upgrades replace helm's own Secret.
+        # Copy Helm's release Secret, because upgrades replace it.
         first = installed.get("secret", "sh.helm.release.v1.freehold.v1", "--namespace", NAMESPACE)
         installed.create("v1", "Secret", FIRST_REVISION, NAMESPACE, data=first["data"])
         for service in "webhook", "metrics":
@@ -44,6 +44,6 @@ def release() -> Iterator[Release]:
 
 @pytest.fixture(scope="package")
 def default_release() -> Iterator[Release]:
-    """The chart with its default values, on the newest Kubernetes with cert-manager. Its tests need the marker `go`."""
+    """Install the chart with default values on the newest Kubernetes with cert-manager. Requires the `go` marker."""
     with ControlPlane(from_source=True) as control_plane:
         yield install(control_plane)

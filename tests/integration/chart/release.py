@@ -1,4 +1,4 @@
-"""A release of the chart on a control plane, and what its tests ask of it."""
+"""Helpers to render, install and inspect a Helm release of the chart."""
 
 from __future__ import annotations
 
@@ -27,24 +27,21 @@ CLAIMS = "/apis/freehold.dev/v1alpha1/claims"
 RBAC = "rbac.authorization.k8s.io"
 
 WITH_CRDS, WITHOUT_CRDS = "crds.enabled=true", "crds.enabled=false"
-"""The CRDs take most of the time of a rendering or an upgrade. An upgrade without them keeps those that exist."""
+"""The CRDs dominate the time to render or upgrade. An upgrade without them keeps the installed CRDs."""
 
 FIRST_REVISION = "first-revision"
-"""Name of a copy of the Secret in which helm has stored the installation with CRDs."""
+"""Name of a copy of Helm's release Secret for the initial installation, which includes the CRDs."""
 
 COMPANY = Authority()
-"""The authority of certificates that the user provides, or that cert-manager issues with the user's Issuer."""
+"""The user's CA. It signs provided certificates and backs the user's cert-manager Issuer."""
 
 
 @dataclass(frozen=True)
 class Release:
-    """A release, installed or not.
+    """A Helm release, which may not be installed yet.
 
     Attributes:
-        control_plane: where it is.
-        name: its name.
-        namespace: its namespace.
-        values: of every installation (`key=value`), unless `install` overrides them.
+        values: `key=value` pairs for every installation, unless `install` overrides them.
     """
 
     control_plane: ControlPlane
@@ -53,11 +50,11 @@ class Release:
     values: tuple[str, ...] = ()
 
     def install(self, *values: str, force_conflicts: bool = False) -> None:
-        """Install it, or upgrade it to other values (`key=value`), if need be taking fields from other managers."""
+        """Install or upgrade with `key=value` pairs. `force_conflicts` takes over fields of other managers."""
         self.control_plane.helm(
             *("upgrade", "--install", self.name, str(CHART), "--namespace", self.namespace, "--create-namespace"),
             f"--force-conflicts={str(force_conflicts).lower()}",
-            # Helm would parse an OpenAPI document for every object. `dry_run` has the API server check the fields.
+            # Helm would parse an OpenAPI document for every object. `dry_run` validates fields on the server.
             *("--disable-openapi-validation", "--history-max=2", *_set((*self.values, *values))),
         )
 
@@ -67,18 +64,18 @@ class Release:
     def render(
         self, *values: str, files: Sequence[str] = (), chart: Path = CHART, check: bool = True
     ) -> subprocess.CompletedProcess[str]:
-        """What helm makes of the chart with values (`key=value`, `key=path`), without installing it."""
+        """Run `helm template` with `values` (`key=value`) and `files` (`key=path`)."""
         given = (*_set(values), *(part for each in files for part in ("--set-file", each)))
         return self.control_plane.helm(
             "template", self.name, str(chart), "--namespace", self.namespace, "--skip-tests", *given, check=check
         )
 
     def manifests(self, *values: str, files: Sequence[str] = ()) -> list[dict[str, Any]]:
-        """Return the rendered manifests, without the CRDs unless `values` has `WITH_CRDS`."""
+        """Return the rendered manifests. CRDs are omitted unless `values` contains `WITH_CRDS`."""
         return parsed(self.render(WITHOUT_CRDS, *values, files=files).stdout)
 
     def api(self, user: str | None = None) -> Api:
-        """Return a client that acts as a user, or as the administrator."""
+        """Return a client that impersonates `user`, or the administrator's client if `user` is None."""
         return self.control_plane.api if user is None else self.control_plane.api.impersonating(user)
 
     def create(self, api_version: str, kind: str, name: str, namespace: str = "", **fields: object) -> None:
@@ -87,7 +84,7 @@ class Release:
         self.api().create({"apiVersion": api_version, "kind": kind, "metadata": metadata, **fields})
 
     def bind(self, name: str, role: str, user: str, namespace: str = "") -> None:
-        """Bind a ClusterRole to a user, in a namespace or cluster-wide, and wait until the authorizer knows it."""
+        """Bind a ClusterRole to a user, in a namespace or cluster-wide, and wait until the binding takes effect."""
         self.create(
             *(f"{RBAC}/v1", "RoleBinding" if namespace else "ClusterRoleBinding", name, namespace),
             roleRef={"apiGroup": RBAC, "kind": "ClusterRole", "name": role},
@@ -102,7 +99,7 @@ class Release:
         until(known, READY_SECONDS, f"the binding {name} to take effect")
 
     def rules(self, user: str, namespace: str) -> list[dict[str, Any]]:
-        """Return the RBAC rules on resources that apply to a user in a namespace, the cluster-wide ones included."""
+        """Return a user's RBAC resource rules in a namespace, including cluster-wide rules."""
         review = {"spec": {"namespace": namespace}}
         answer = self.api(user).request("POST", "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", review)
         return list(answer.json()["status"]["resourceRules"])
@@ -110,24 +107,24 @@ class Release:
     def kubectl(
         self, *arguments: str, user: str | None = None, manifest: object = None, check: bool = True
     ) -> subprocess.CompletedProcess[str]:
-        """Run kubectl, as another user if need be, with a manifest to read where `-f -` asks for one."""
+        """Run kubectl, optionally impersonating `user` and with `manifest` on standard input."""
         impersonate = () if user is None else ("--as", user)
         text = None if manifest is None else json.dumps(manifest)
         return self.control_plane.kubectl(*arguments, *impersonate, input=text, check=check)
 
     def dry_run(self, manifests: list[dict[str, Any]]) -> None:
-        """Have the API server check every field of the manifests, and assert that it would store each."""
+        """Apply the manifests as a server-side dry run and assert that no field is dropped or changed."""
         pairs = ((each, self.api().apply(each, dryRun="All", fieldManager="helm")) for each in manifests)
         lost = [path for a, b in pairs for path in dropped(a, b, f"{a['kind']}/{a['metadata']['name']}")]
         assert not lost, f"the API server drops or changes {lost}"
 
     def get(self, *arguments: str) -> Any:
-        """An object or a list, as JSON."""
+        """Return the parsed JSON output of `kubectl get`."""
         return json.loads(self.kubectl("get", *arguments, "--output", "json").stdout)
 
 
 def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
-    """Yield the path of each value of a manifest that the stored object lacks or has changed."""
+    """Yield the path of each manifest value that is missing or different in the stored object."""
     if isinstance(sent, dict) and isinstance(stored, dict):
         for key, value in sent.items():
             if key != "stringData":  # a write-only field of a Secret
@@ -140,26 +137,25 @@ def dropped(sent: object, stored: object, path: str) -> Iterator[str]:
 
 
 def built_in(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return the manifests that need neither cert-manager nor the Prometheus operator."""
+    """Return the manifests that require neither cert-manager nor the Prometheus operator."""
     return [each for each in manifests if not each["apiVersion"].startswith(("cert-manager.", "monitoring.coreos."))]
 
 
 def service_account(component: str) -> str:
-    """The user that a component of the release is."""
+    """Return the username of a component's service account."""
     return f"system:serviceaccount:{NAMESPACE}:freehold-{component}"
 
 
 @contextmanager
 def webhook_process(release: Release, folder: Path, *options: str) -> Iterator[Callable[[], bool]]:
-    """Run the webhook as the release's service account, outside of a pod.
+    """Run the webhook as a local process under the release's service account.
 
     Args:
-        release: where it works.
-        folder: of its certificate and its log.
-        options: further options.
+        folder: Directory for the certificate and the log.
+        options: Additional command-line options.
 
     Yields:
-        Whether it is ready.
+        A function that returns whether the webhook is ready.
     """
     port, health_port = free_ports(2)
     control_plane = release.control_plane

@@ -1,4 +1,7 @@
-"""Which requests the API server asks the webhook about: with strict admission and no webhook, those are refused."""
+"""Tests of the requests that the API server sends to the webhook.
+
+Admission is strict and no webhook is running, so exactly those requests fail.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,7 @@ def database(name: str, namespace: str = "default") -> dict[str, object]:
 
 @pytest.fixture(scope="module")
 def strict(release: Release) -> Iterator[Release]:
-    """The release with a database, then with strict admission; no pod of the webhook can run here."""
+    """Create Databases, then enable strict admission. No webhook pod can run on this control plane."""
     release.api().create(database("scope"))
     release.create("v1", "Namespace", GOING)
     release.api().create(database("scope", GOING))
@@ -52,7 +55,7 @@ def patch(release: Release, change: Manifest, path: str = DATABASE, user: str | 
 
 
 def asked(refused: str) -> bool:
-    """Whether the webhook would have been asked: nobody answers there."""
+    """Return whether the request failed because the API server tried to call the webhook."""
     if not refused:
         return False
     assert 'failed calling webhook "admission.freehold.dev"' in refused
@@ -64,28 +67,28 @@ LABEL = {"metadata": {"labels": {"team": "a"}}}
 STATUS = {"status": {"observedGeneration": 1}}
 
 
-def test_it_is_asked_about_new_resources(strict: Release) -> None:
+def test_webhook_is_called_on_create(strict: Release) -> None:
     assert asked(create(strict))
 
 
-def test_it_is_asked_about_a_changed_spec(strict: Release) -> None:
+def test_webhook_is_called_on_spec_change(strict: Release) -> None:
     assert asked(patch(strict, SPEC, dryRun="All"))
 
 
-def test_it_is_not_asked_about_labels(strict: Release) -> None:
+def test_webhook_is_skipped_on_label_change(strict: Release) -> None:
     assert not asked(patch(strict, LABEL))
 
 
-def test_it_is_not_asked_about_status(strict: Release) -> None:
+def test_webhook_is_skipped_on_status_change(strict: Release) -> None:
     assert not asked(patch(strict, STATUS, f"{DATABASE}/status"))
 
 
 @pytest.mark.parametrize("user", [service_account("account"), COLLECTOR])
-def test_it_is_not_asked_about_what_controllers_do(strict: Release, user: str) -> None:
+def test_webhook_is_skipped_for_controller_requests(strict: Release, user: str) -> None:
     assert not asked(patch(strict, SPEC, dryRun="All", user=user))
 
 
-def test_a_resource_goes_without_it(strict: Release) -> None:
+def test_webhook_is_skipped_on_deletion(strict: Release) -> None:
     assert not asked(patch(strict, {"metadata": {"finalizers": ["freehold.dev/claim"]}}))
     strict.api().delete(DATABASE)
     assert not asked(patch(strict, {"metadata": {"finalizers": None}}))
@@ -93,16 +96,16 @@ def test_a_resource_goes_without_it(strict: Release) -> None:
 
 
 @pytest.mark.parametrize("namespace", [NAMESPACE, "kube-system"])
-def test_what_brings_freehold_back_is_applied_without_it(strict: Release, namespace: str) -> None:
+def test_webhook_is_skipped_in_release_and_system_namespaces(strict: Release, namespace: str) -> None:
     assert not asked(create(strict, namespace))
 
 
-def test_a_namespace_goes_with_its_resources_without_it(strict: Release) -> None:
+def test_namespace_deletion_does_not_need_webhook(strict: Release) -> None:
     strict.kubectl("delete", "namespace", GOING, "--timeout=60s")
 
 
-def test_a_webhook_gets_ready_without_it(strict: Release, tmp_path: Path) -> None:
-    """Nothing that it needs on its way back waits for admission, also after the API server was away."""
+def test_webhook_becomes_ready_while_admission_is_down(strict: Release, tmp_path: Path) -> None:
+    """Webhook startup does not depend on admission, even after an API server restart."""
     strict.control_plane.stop_apiserver()
     strict.control_plane.start_apiserver()
     mounted = strict.get("secret", "freehold-webhook", "--namespace", NAMESPACE)["data"]

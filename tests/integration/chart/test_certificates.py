@@ -1,4 +1,4 @@
-"""The webhook's certificates, in each of the chart's ways."""
+"""Tests of the webhook's certificates in each `certificates.mode`."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SELF_MANAGED = "certificates.mode=selfManaged"
 
 @pytest.fixture(scope="module")
 def issued(default_release: Release) -> Release:
-    """The release once cert-manager has issued the webhook's certificate."""
+    """Wait until cert-manager has issued the webhook's certificate."""
     default_release.kubectl(
         *("wait", "--namespace", NAMESPACE, "--for=condition=Ready", "certificate/freehold-webhook", "--timeout=60s")
     )
@@ -37,13 +37,13 @@ def secret(release: Release, name: str) -> dict[str, bytes]:
 
 
 def bundle(release: Release) -> bytes:
-    """What the API server is told to trust."""
+    """Return the CA bundle of the ValidatingWebhookConfiguration."""
     [webhook] = release.get("validatingwebhookconfiguration", "freehold")["webhooks"]
     return base64.b64decode(webhook["clientConfig"]["caBundle"])
 
 
 @pytest.mark.go
-def test_the_root_verifies_what_the_webhook_serves(issued: Release) -> None:
+def test_root_ca_verifies_webhook_certificate(issued: Release) -> None:
     root = x509.load_pem_x509_certificate(secret(issued, "freehold-root")["tls.crt"])
     leaf = x509.load_pem_x509_certificate(secret(issued, "freehold-webhook")["tls.crt"])
     verifier = PolicyBuilder().store(Store([root])).build_server_verifier(x509.DNSName("freehold-webhook.freehold.svc"))
@@ -51,7 +51,7 @@ def test_the_root_verifies_what_the_webhook_serves(issued: Release) -> None:
 
 
 @pytest.mark.go
-def test_both_are_p256_and_last_ten_years_and_ninety_days(issued: Release) -> None:
+def test_certificates_use_p256_and_default_lifetimes(issued: Release) -> None:
     for name, lifetime in (("freehold-root", timedelta(hours=87_600)), ("freehold-webhook", timedelta(hours=2_160))):
         certificate = x509.load_pem_x509_certificate(secret(issued, name)["tls.crt"])
         key = certificate.public_key()
@@ -61,14 +61,14 @@ def test_both_are_p256_and_last_ten_years_and_ninety_days(issued: Release) -> No
 
 
 @pytest.mark.go
-def test_the_api_server_is_told_to_trust_the_root(issued: Release) -> None:
+def test_root_ca_is_injected_into_ca_bundle(issued: Release) -> None:
     injected = "--for=jsonpath={.webhooks[0].clientConfig.caBundle}"
     issued.kubectl("wait", "validatingwebhookconfiguration/freehold", injected, "--timeout=60s")
     assert secret(issued, "freehold-root")["tls.crt"].strip() in bundle(issued)
 
 
 @pytest.mark.go
-def test_an_upgrade_to_self_managed_certificates_removes_those_of_cert_manager(issued: Release) -> None:
+def test_upgrade_to_self_managed_removes_cert_manager_certificates(issued: Release) -> None:
     issued.install(SELF_MANAGED)
     try:
         assert not issued.get("certificates", "--namespace", NAMESPACE)["items"]
@@ -78,17 +78,17 @@ def test_an_upgrade_to_self_managed_certificates_removes_those_of_cert_manager(i
 
 @pytest.fixture(scope="module")
 def self_managed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Release]:
-    """The release without cert-manager, and a webhook that has become ready with a certificate of its own."""
+    """Upgrade to self-managed certificates and run a webhook until it is ready."""
     changed = replace(release, values=(WITHOUT_CRDS, SELF_MANAGED))
     changed.install()
     secret_of_ours = f"--self-managed-secret={NAMESPACE}/{AUTHORITY}"
     with webhook_process(release, tmp_path_factory.mktemp("webhook"), secret_of_ours) as ready:
         until(ready, READY_SECONDS, "the webhook to be ready")
         yield changed
-    release.install(force_conflicts=True)  # the webhook has become the manager of caBundle
+    release.install(force_conflicts=True)  # the webhook now manages the caBundle field
 
 
-def test_without_cert_manager_the_webhook_makes_what_the_api_server_trusts(self_managed: Release) -> None:
+def test_self_managed_webhook_creates_trusted_certificate(self_managed: Release) -> None:
     data = secret(self_managed, AUTHORITY)
     root, leaf = (x509.load_pem_x509_certificate(data[name]) for name in ("ca.crt", "tls.crt"))
     verifier = PolicyBuilder().store(Store([root])).build_server_verifier(x509.DNSName("freehold-webhook.freehold.svc"))
@@ -96,13 +96,13 @@ def test_without_cert_manager_the_webhook_makes_what_the_api_server_trusts(self_
     assert bundle(self_managed) == data["ca.crt"]
 
 
-def test_an_upgrade_keeps_what_the_webhook_has_made(self_managed: Release) -> None:
+def test_upgrade_keeps_self_managed_certificate(self_managed: Release) -> None:
     before = secret(self_managed, AUTHORITY), bundle(self_managed)
     self_managed.install("logLevel=debug")
     assert (secret(self_managed, AUTHORITY), bundle(self_managed)) == before
 
 
-def test_a_webhook_that_manages_certificates_writes_its_own_secret_and_configuration_alone(
+def test_self_managed_webhook_can_only_write_its_own_secret_and_configuration(
     self_managed: Release,
 ) -> None:
     user = service_account("webhook")
@@ -122,7 +122,7 @@ def test_a_webhook_that_manages_certificates_writes_its_own_secret_and_configura
     assert not any(may(verb, what) for verb in everywhere for what in (ours, configuration, "secrets"))
 
 
-def test_a_certificate_of_ones_own_is_mounted_and_its_authority_trusted(release: Release, tmp_path: Path) -> None:
+def test_provided_certificate_is_mounted_and_its_ca_trusted(release: Release, tmp_path: Path) -> None:
     authority = Authority().pair.certificate
     (tmp_path / "ca.crt").write_bytes(authority)
     values = ("certificates.mode=provided", "certificates.secretName=mine")

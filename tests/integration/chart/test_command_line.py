@@ -1,4 +1,4 @@
-"""`freehold claims` and `freehold whoowns` against a real API server, with the rights that people have."""
+"""Tests of `freehold claims` and `freehold whoowns` against a real API server, with the chart's user roles."""
 
 from __future__ import annotations
 
@@ -25,11 +25,7 @@ DEADLINE = 60.0
 
 @dataclass(frozen=True)
 class Person:
-    """Somebody at a command line.
-
-    Attributes:
-        kubeconfig: with his credentials.
-    """
+    """A user of the `freehold` CLI."""
 
     kubeconfig: Path
 
@@ -45,14 +41,14 @@ class Person:
         )
 
     def runs(self, *arguments: str) -> tuple[int, str, str]:
-        """Exit code, standard output and standard error of `freehold`."""
+        """Run `freehold` and return its exit code, standard output and standard error."""
         process = self.starts(*arguments)
         out, err = process.communicate("", DEADLINE)
         return process.returncode, out, err
 
 
 def person(release: Release, name: str) -> Person:
-    """Somebody with a service account, who may read claims, and edit in the team's namespace."""
+    """Create a service account that can read claims and has the `edit` role in the team's namespace."""
     release.create("v1", "ServiceAccount", name, TEAM)
     account = f"system:serviceaccount:{TEAM}:{name}"
     release.bind(name, "freehold-claims-view", account)
@@ -69,7 +65,7 @@ def reader(release: Release) -> Iterator[Person]:
 
 @pytest.fixture(scope="module")
 def releaser(release: Release, reader: Person) -> Iterator[Person]:
-    """Somebody who may delete claims too."""
+    """Create a user who can also delete claims."""
     assert reader
     someone = person(release, "releaser")
     release.bind("releases-claims", "freehold-claims-admin", f"system:serviceaccount:{TEAM}:releaser")
@@ -79,7 +75,7 @@ def releaser(release: Release, reader: Person) -> Iterator[Person]:
 
 @pytest.fixture
 def claim(release: Release) -> Iterator[dict[str, Any]]:
-    """A claim whose holder has been gone for long."""
+    """Create a claim whose holder does not exist and whose grace period has expired."""
     account = Account(key=IDENTITY.account, name="ACME.PROD")
     identity = ClaimedIdentity(account=account, namespace_class=IDENTITY.namespace_class, fqn=IDENTITY.fqn)
     holder = Holder(group="snowflake.freehold.dev", kind="Database", namespace=TEAM, name="sales", uid="1")
@@ -101,7 +97,7 @@ def left(release: Release) -> bool:
 
 
 @pytest.mark.usefixtures("claim")
-def test_who_may_read_claims_and_a_namespace_is_told_who_owns_what_and_whether_it_binds(reader: Person) -> None:
+def test_claim_reader_sees_owner_and_liveness(reader: Person) -> None:
     code, out, _ = reader.runs("whoowns", "sales", "--output=json")
     assert code == 0
     (found,) = orjson.loads(out)
@@ -112,7 +108,7 @@ def test_who_may_read_claims_and_a_namespace_is_told_who_owns_what_and_whether_i
 
 
 @pytest.mark.usefixtures("claim")
-def test_who_may_only_read_claims_releases_none(release: Release, reader: Person) -> None:
+def test_claim_reader_cannot_release_claim(release: Release, reader: Person) -> None:
     code, _, err = reader.runs("claims", "release", "sales", "--yes")
     assert code == 2
     assert "forbidden" in err
@@ -120,14 +116,14 @@ def test_who_may_only_read_claims_releases_none(release: Release, reader: Person
 
 
 @pytest.mark.usefixtures("claim")
-def test_who_may_delete_claims_releases_one_whose_holder_is_gone(release: Release, releaser: Person) -> None:
+def test_claim_admin_can_release_orphaned_claim(release: Release, releaser: Person) -> None:
     code, out, err = releaser.runs("claims", "release", "sales", "--yes")
     assert code == 0, err
     assert 'released "SALES"' in out
     assert not left(release)
 
 
-def test_a_claim_that_is_taken_while_its_release_is_confirmed_stays(
+def test_release_fails_if_claim_is_acquired_during_confirmation(
     release: Release, releaser: Person, claim: dict[str, Any]
 ) -> None:
     process = releaser.starts("claims", "release", "sales")
@@ -145,8 +141,8 @@ def test_a_claim_that_is_taken_while_its_release_is_confirmed_stays(
 
 
 @pytest.mark.usefixtures("claim")
-def test_a_second_owner_is_explained_from_a_manifest(release: Release, reader: Person, tmp_path: Path) -> None:
-    """What the API server itself would be asked at kubectl apply, without writing a thing."""
+def test_explain_reports_conflict_for_manifest(release: Release, reader: Person, tmp_path: Path) -> None:
+    """The command runs the same check as admission on `kubectl apply`, without writing anything."""
     provider = {"account": "ACME-PROD", "user": "U", "authenticationType": "KeyPair", "role": "R"}
     secret = {"credentials": {"secretRef": {"name": "key", "key": "key.pem"}}}
     api = "snowflake.freehold.dev/v1alpha1"

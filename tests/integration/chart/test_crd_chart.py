@@ -1,4 +1,4 @@
-"""The subchart freehold-crds: it can be installed alone, and Helm's release Secret has room for 150 CRDs."""
+"""Tests that the freehold-crds subchart installs alone and that 150 CRDs fit in Helm's release Secret."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ from tests.integration.chart.release import FIRST_REVISION, ROOT, Release
 SUBCHART = "charts/freehold-crds"
 CRDS = 150
 SECRET_BYTES = 1024 * 1024
-"""The most data that the API server accepts in a Secret."""
+"""Maximum size of a Secret's data."""
 
 
 @pytest.fixture(scope="module")
 def large_chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The chart, filled up to CRDS with copies of its CRDs in other API groups.
+    """Copy the chart and pad it to `CRD_COUNT` CRDs with duplicates in other API groups.
 
-    Each group repeats the whole set in order. Copies of one CRD are therefore a megabyte apart, and gzip, which looks
-    back 32 KiB, compresses them no better than the originals.
+    Each group repeats the whole set in order, so copies of a CRD are a megabyte apart. The gzip window is 32 KiB, so
+    the copies compress no better than the originals.
     """
     chart = shutil.copytree(CHART, tmp_path_factory.mktemp("large") / "freehold")
     originals = sorted((chart / SUBCHART / "charts/definitions/files").iterdir())
@@ -49,7 +49,7 @@ def secret_bytes(record: bytes) -> int:
 
 
 @pytest.mark.parametrize(("folder", "options"), [(".", ("--set", REGISTRY)), (SUBCHART, ())], ids=["parent", "alone"])
-def test_150_crds_leave_a_quarter_of_the_release_secret_free(
+def test_150_crds_leave_quarter_of_release_secret_free(
     release: Release, large_chart: Path, folder: str, options: tuple[str, ...]
 ) -> None:
     record = release_record(release, large_chart / folder, *options)
@@ -57,7 +57,7 @@ def test_150_crds_leave_a_quarter_of_the_release_secret_free(
     assert secret_bytes(record) < SECRET_BYTES * 3 / 4
 
 
-def test_the_computed_size_is_that_of_the_secret_that_helm_stores(release: Release, tmp_path: Path) -> None:
+def test_computed_size_matches_stored_release_secret(release: Release, tmp_path: Path) -> None:
     secret = release.get("secret", FIRST_REVISION, "--namespace", release.namespace)
     stored = base64.b64decode(secret["data"]["release"])
     values = tmp_path / "values.json"
@@ -65,14 +65,14 @@ def test_the_computed_size_is_that_of_the_secret_that_helm_stores(release: Relea
     assert secret_bytes(release_record(release, CHART, f"--values={values}")) == pytest.approx(len(stored), rel=0.05)
 
 
-def test_the_subchart_alone_renders_the_crds_of_the_chart(release: Release) -> None:
+def test_subchart_renders_same_crds_as_parent_chart(release: Release) -> None:
     alone = release.control_plane.helm("template", release.name, str(CHART / SUBCHART)).stdout
     within = release.render("crds.enabled=true").stdout.replace("freehold/charts/crds/", "freehold-crds/")
     assert alone.count("\nkind: CustomResourceDefinition\n") == len(list((ROOT / "crds").iterdir()))
     assert alone.strip() in within
 
 
-def test_the_crds_have_the_labels_of_the_release(release: Release) -> None:
+def test_crds_have_release_labels(release: Release) -> None:
     crd = release.get("crd", "claims.freehold.dev")["metadata"]["labels"]
     role = release.get("clusterrole", "freehold-secrets")["metadata"]["labels"]
     assert crd == role | {"helm.sh/chart": role["helm.sh/chart"].replace("freehold", "freehold-crds")}

@@ -1,4 +1,4 @@
-"""The chart's emulator without pods: its manifests, and the requests that its pod sends to the API server."""
+"""Tests of the chart's emulator manifests and of its pod's API requests. No pod is started."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ def manifests(release: Release) -> list[dict[str, Any]]:
     return release.manifests(*VALUES)
 
 
-def test_there_is_no_emulator_by_default(release: Release) -> None:
+def test_emulator_is_disabled_by_default(release: Release) -> None:
     assert "emulator" not in release.render("crds.enabled=false").stdout
 
 
-def test_every_rendering_is_the_same_and_has_no_secret_value_or_hook(
+def test_rendering_is_deterministic_without_secret_values_or_hooks(
     release: Release, manifests: list[dict[str, Any]]
 ) -> None:
     assert release.manifests(*VALUES) == manifests
@@ -42,18 +42,18 @@ def test_every_rendering_is_the_same_and_has_no_secret_value_or_hook(
     assert not {each["kind"] for each in manifests} & {"Job", "ProviderConfig"}
 
 
-def test_its_objects_are_marked_as_not_for_production(manifests: list[dict[str, Any]]) -> None:
+def test_emulator_objects_are_labeled_not_for_production(manifests: list[dict[str, Any]]) -> None:
     labels = [each["metadata"]["labels"] for each in manifests if each["metadata"]["name"] == "freehold-emulator"]
     assert {each["freehold.dev/emulator"] for each in labels} == {"not-for-production"}
 
 
-def test_its_host_is_allowed_beside_the_others(manifests: list[dict[str, Any]]) -> None:
+def test_emulator_host_is_added_to_allowed_hosts(manifests: list[dict[str, Any]]) -> None:
     for component in ("webhook", "account", "schema"):
         allowed = f"--allowed-hosts=.snowflakecomputing.com,.snowflakecomputing.cn,{HOST}:8443"
         assert allowed in containers(manifests)[component]["args"]
 
 
-def test_the_network_policies_let_only_the_controllers_connect(manifests: list[dict[str, Any]]) -> None:
+def test_network_policies_only_allow_controllers(manifests: list[dict[str, Any]]) -> None:
     policies = {each["metadata"]["name"]: each["spec"] for each in of_kind(manifests, "NetworkPolicy")}
     controllers = [policies[f"freehold-{each}"] for each in ("account", "schema")]
     [rule] = (each for each in policies["freehold-emulator"]["ingress"] if {"port": 8443} in each["ports"])
@@ -62,11 +62,11 @@ def test_the_network_policies_let_only_the_controllers_connect(manifests: list[d
         assert {"port": 8443, "protocol": "TCP"} in each["egress"][0]["ports"]
 
 
-def test_no_namespace_is_rendered_without_a_cluster_to_ask(manifests: list[dict[str, Any]]) -> None:
+def test_namespace_is_not_rendered_without_cluster_access(manifests: list[dict[str, Any]]) -> None:
     assert not of_kind(manifests, "Namespace")
 
 
-def test_an_existing_namespace_is_not_taken_over(release: Release) -> None:
+def test_existing_namespace_is_not_adopted(release: Release) -> None:
     def namespaces(name: str) -> list[str]:
         values = (REGISTRY, *ENABLED, "certificates.mode=selfManaged", f"emulator.providerConfig.namespace={name}")
         template = ("template", release.name, str(CHART), f"--namespace={NAMESPACE}", "--dry-run=server")
@@ -86,13 +86,13 @@ def test_an_existing_namespace_is_not_taken_over(release: Release) -> None:
         ("emulator.providerConfig.namespace=Data", "/emulator/providerConfig/namespace"),
     ],
 )
-def test_values_that_cannot_work_are_refused(release: Release, values: str, complaint: str) -> None:
+def test_invalid_values_are_rejected(release: Release, values: str, complaint: str) -> None:
     assert complaint in release.render(*ENABLED, values, check=False).stderr
 
 
 @dataclass(frozen=True)
 class Pod:
-    """The pod's client, as an administrator, and the ProviderConfig that the chart passes to the pod."""
+    """The emulator pod's API client, with admin permissions, and the ProviderConfig that the chart passes to it."""
 
     api: ApiServer
     manifest: dict[str, Any]
@@ -123,7 +123,7 @@ def pod(release: Release, manifests: list[dict[str, Any]], tmp_path_factory: pyt
     release.kubectl("delete", "providerconfigs,databases", "--all", "--namespace", TEAM)
 
 
-def test_a_new_pod_keeps_the_key_and_replaces_the_certificate(release: Release, pod: Pod) -> None:
+def test_new_pod_keeps_key_and_replaces_certificate(release: Release, pod: Pod) -> None:
     assert pod.config("renewed").public_key() == pod.config("renewed").public_key()
     for ca in (CA, Authority().pair.certificate.decode()):
         with pytest.raises(PendingError, match="is not Ready: waiting for the account controller"):
@@ -131,7 +131,7 @@ def test_a_new_pod_keeps_the_key_and_replaces_the_certificate(release: Release, 
         assert release.get("providerconfig/renewed", "--namespace", TEAM)["spec"]["caBundle"] == ca
 
 
-def test_a_ready_condition_counts_only_for_the_certificate_that_it_was_set_for(release: Release, pod: Pod) -> None:
+def test_ready_condition_only_counts_for_current_certificate(release: Release, pod: Pod) -> None:
     with suppress(PendingError):
         pod.config("verified").apply(CA)
     ready = {"type": "Ready", "status": "True", "reason": "Available", "message": "verified", "observedGeneration": 1}
@@ -143,7 +143,7 @@ def test_a_ready_condition_counts_only_for_the_certificate_that_it_was_set_for(r
         pod.config("verified").apply(Authority().pair.certificate.decode())
 
 
-def test_the_provider_config_of_another_account_is_neither_changed_nor_deleted(release: Release, pod: Pod) -> None:
+def test_provider_config_of_other_account_is_not_modified(release: Release, pod: Pod) -> None:
     pod.create("ProviderConfig", "real", pod.manifest["spec"] | {"host": "acme-demo.snowflakecomputing.com"})
     pod.create("Database", "real", {"name": "REAL", "providerRef": {"name": "real"}})
     both = ("providerconfig/real", "database/real", "--namespace", TEAM)
@@ -154,7 +154,7 @@ def test_the_provider_config_of_another_account_is_neither_changed_nor_deleted(r
     assert release.get(*both) == before
 
 
-def test_an_uninstall_deletes_only_the_resources_that_use_the_emulator(release: Release, pod: Pod) -> None:
+def test_uninstall_deletes_only_resources_that_use_emulator(release: Release, pod: Pod) -> None:
     references = {
         "implicit": {},
         "explicit": {"providerRef": {"name": "default", "namespace": TEAM}},

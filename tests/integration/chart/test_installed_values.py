@@ -1,5 +1,8 @@
-"""Values that change behaviour, installed: all four processes run with the command lines of their Deployments, the
-rights of their service accounts, and certificates that are provided or that cert-manager has issued."""
+"""Tests of the runtime effect of chart values.
+
+All four processes run with the arguments of their Deployments and the permissions of their service accounts.
+Certificates are either provided or issued by cert-manager.
+"""
 
 from __future__ import annotations
 
@@ -50,15 +53,13 @@ VALUES = (
 
 @dataclass
 class Running:
-    """The release and its processes.
+    """An installed release and its local processes.
 
     Attributes:
-        release: the release.
-        team: the namespace that it works in.
-        folder: stands for the pods' volumes.
-        ports: of metrics, by component.
-        controllers: those that run.
-        values: that it is installed with, beside `VALUES`.
+        team: The watched namespace.
+        folder: Replaces the pods' volumes.
+        ports: Metrics port by component.
+        values: Installed values in addition to `VALUES`, or None before the first installation.
     """
 
     release: Release
@@ -69,7 +70,7 @@ class Running:
     values: tuple[str, ...] | None = None
 
     def install(self, *values: str) -> None:
-        """Have the release installed with further values, and its controllers run, unless that is so already."""
+        """Upgrade with additional values and restart the controllers, unless these values are installed already."""
         if values == self.values:
             return
         self.stop()
@@ -86,7 +87,7 @@ class Running:
         self.values = values
 
     def mount(self, service: str) -> None:
-        """Put a certificate into the folder, once the company has issued it."""
+        """Wait for a certificate signed by the user's CA and write it to the folder."""
         name = f"freehold-{service}"
         self.release.kubectl("wait", "--namespace", NAMESPACE, "--for=create", f"secret/{name}", "--timeout=60s")
         until(
@@ -97,7 +98,7 @@ class Running:
             (self.folder / service / key).write_bytes(content)
 
     def options(self, component: str) -> list[str]:
-        """Those of its Deployment, but for ports and paths that only a pod has."""
+        """Return the Deployment's arguments, with pod-specific ports and paths replaced or removed."""
         deployment = self.release.api().request("GET", f"{DEPLOYMENTS}/freehold-{component}").json()
         (self.ports[component],) = free_ports(1)
         return [
@@ -113,7 +114,7 @@ class Running:
             self.controllers.pop().stop()
 
     def scrape(self, component: str, account: str | None = "prometheus") -> tuple[int, str]:
-        """Status and text that a service account of the team gets, asking as the ServiceMonitor says."""
+        """Scrape metrics as the ServiceMonitor does, as a tenant's service account. Return status and body."""
         tokens = f"/api/v1/namespaces/{TEAM}/serviceaccounts/{account}/token"
         token = account and self.release.api().request("POST", tokens, {}).json()["status"]["token"]
         trust = ssl.create_default_context(cadata=COMPANY.pair.certificate.decode())
@@ -132,7 +133,7 @@ class Running:
 
 @contextmanager
 def run(release: Release, tmp_path_factory: pytest.TempPathFactory, *certificates: str) -> Iterator[Running]:
-    """Upgrade a release to `VALUES` and to the values of its certificates, and run its processes."""
+    """Upgrade a release to `VALUES` and the given certificate values, and run its processes."""
     with ExitStack() as stack:
         endpoint = Endpoint(tmp_path_factory.mktemp("endpoint"), SEED)
         stack.callback(endpoint.stop)
@@ -165,7 +166,7 @@ def installed(release: Release, tmp_path_factory: pytest.TempPathFactory) -> Ite
 
 @pytest.fixture(scope="module")
 def issued(default_release: Release, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
-    """With certificates from cert-manager, by an Issuer of the company."""
+    """Run the release with certificates from the user's cert-manager Issuer."""
     pair = {"tls.crt": COMPANY.pair.certificate.decode(), "tls.key": COMPANY.pair.key.decode()}
     default_release.create("v1", "Secret", "company", NAMESPACE, stringData=pair)
     default_release.create("cert-manager.io/v1", "Issuer", "company", NAMESPACE, spec={"ca": {"secretName": "company"}})
@@ -175,13 +176,13 @@ def issued(default_release: Release, tmp_path_factory: pytest.TempPathFactory) -
 
 @pytest.fixture
 def running(installed: Running) -> Running:
-    """With `VALUES`, whatever the test before has upgraded to."""
+    """Reset the release to `VALUES`, undoing upgrades by earlier tests."""
     installed.install()
     return installed
 
 
 @pytest.mark.go
-def test_the_api_server_trusts_the_issuer_that_is_given_and_no_root_is_made(issued: Running) -> None:
+def test_custom_issuer_is_trusted_and_no_root_ca_is_created(issued: Running) -> None:
     assert COMPANY.pair.certificate.strip() in bundle(issued.release)
     issuers = issued.release.get("issuers", "--namespace", NAMESPACE)["items"]
     assert [each["metadata"]["name"] for each in issuers] == ["company"]
@@ -189,7 +190,7 @@ def test_the_api_server_trusts_the_issuer_that_is_given_and_no_root_is_made(issu
 
 @pytest.mark.parametrize("component", COMPONENTS)
 @pytest.mark.parametrize("fixture", [pytest.param("issued", marks=pytest.mark.go), "running"])
-def test_metrics_are_served_over_tls_to_their_readers_alone(
+def test_metrics_are_served_over_tls_to_authorized_readers_only(
     request: pytest.FixtureRequest, fixture: str, component: str
 ) -> None:
     running: Running = request.getfixturevalue(fixture)
@@ -197,7 +198,7 @@ def test_metrics_are_served_over_tls_to_their_readers_alone(
     assert running.count(component, "freehold_kubernetes_requests_total")
 
 
-def test_a_secret_of_a_listed_namespace_is_read_and_left_untouched(running: Running) -> None:
+def test_secret_in_listed_namespace_is_read_but_not_modified(running: Running) -> None:
     granted = permissions(running.release, service_account("account"), TEAM)
     assert {verb for _, resource, verb in granted if resource == "secrets"} == READ
     for each in "secret/default", "rolebinding/freehold-secrets":
@@ -205,7 +206,7 @@ def test_a_secret_of_a_listed_namespace_is_read_and_left_untouched(running: Runn
     assert "CredentialsHeld" not in running.team.conditions("providerconfig", "default")
 
 
-def test_a_secret_that_was_protected_before_is_told_of_until_its_finalizer_is_removed(running: Running) -> None:
+def test_previously_protected_secret_is_reported_until_finalizer_is_removed(running: Running) -> None:
     team = running.team
     team.secret("held", PASSWORD)
     team.kubectl("patch", "secret/held", "--type=merge", "-p", json.dumps({"metadata": {"finalizers": [IN_USE]}}))
@@ -225,18 +226,18 @@ def test_a_secret_that_was_protected_before_is_told_of_until_its_finalizer_is_re
     until(lambda: "CredentialsHeld" not in team.conditions("providerconfig", "held"), DEADLINE, "it to be told no more")
 
 
-def test_statements_bear_the_installations_id_and_keep_to_its_budget(running: Running) -> None:
+def test_statements_carry_installation_id_and_respect_rate_limit(running: Running) -> None:
     taken = "freehold_snowflake_budget_wait_seconds_count"
     began, before = time.monotonic(), running.count("account", taken)
     for name in "one", "two":
         running.team.apply("Database", name, spec={"name": f"TUNED_{name}"})
     running.team.ready("database", "one", "two")
     assert creators(running.team.endpoint, "TUNED_one") == {"west"}
-    # A slower machine only has more to spare.
+    # A slow machine only raises the upper bound.
     assert 0 < running.count("account", taken) - before <= 1 + RATE * (time.monotonic() - began)
 
 
-def test_a_second_owner_is_not_told_who_the_first_is(running: Running) -> None:
+def test_conflict_message_does_not_name_owner(running: Running) -> None:
     running.team.apply("Database", "incumbent", spec={"name": "TUNED_TAKEN"})
     running.team.ready("database", "incumbent")
     running.team.apply("Database", "rival", spec={"name": "TUNED_TAKEN"})
@@ -244,7 +245,7 @@ def test_a_second_owner_is_not_told_who_the_first_is(running: Running) -> None:
     assert "incumbent" not in message
 
 
-def test_other_hosts_and_the_workload_identity_are_refused(running: Running) -> None:
+def test_disallowed_host_and_workload_identity_are_rejected(running: Running) -> None:
     running.team.provider(
         "ANNA", "elsewhere", port=1, budget=None, credentials={"secretRef": {"name": "default", "key": "password"}}
     )
@@ -253,24 +254,24 @@ def test_other_hosts_and_the_workload_identity_are_refused(running: Running) -> 
     running.team.reaches("providerconfig", "workload", "WorkloadIdentityNotAllowed")
 
 
-def test_a_disabled_kind_is_not_watched(running: Running) -> None:
+def test_disabled_kind_is_not_watched(running: Running) -> None:
     assert running.count("account", "freehold_kubernetes_requests_total", resource="warehouses")
     assert not running.count("account", "freehold_kubernetes_requests_total", resource="shares")
 
 
-def test_postgresqls_resources_are_counted_by_their_own_controller(running: Running) -> None:
+def test_postgres_controller_reports_resource_metrics(running: Running) -> None:
     running.team.apply("PostgresCluster", "classless", api="postgres.freehold.dev/v1alpha1", spec={"class": "none"})
     until(lambda: running.count("postgres", "freehold_resources", ready="False") > 0, DEADLINE, "it to be counted")
 
 
-def test_the_log_is_json_without_debugging(running: Running) -> None:
+def test_log_is_json_without_debug_level(running: Running) -> None:
     lines = (running.folder / "webhook/webhook.log").read_text().splitlines()
     levels = {json.loads(line)["level"].lower() for line in lines}
     assert "info" in levels
     assert "debug" not in levels
 
 
-def test_an_upgrade_to_read_only_plans_and_creates_nothing(running: Running) -> None:
+def test_upgrade_to_read_only_mode_creates_nothing(running: Running) -> None:
     running.install(
         "mode=ReadOnly", *(f"{each}.enabled=false" for each in ("postgres", "schema", "fieldExports", "sqlStatements"))
     )

@@ -1,4 +1,4 @@
-"""Alerts and dashboards ask for what the processes count, and Prometheus' own promtool reads and evaluates them."""
+"""Tests that alerts and dashboards match the exported metrics and evaluate correctly in promtool."""
 
 from __future__ import annotations
 
@@ -26,17 +26,17 @@ PANELS = {
     for panel in row
 }
 OF_TARGETS = {"namespace", "pod", "container"}
-"""Labels that the Prometheus operator gives to all that it scrapes."""
+"""Labels that the Prometheus operator adds to every scraped series."""
 
 
 def promtool(*arguments: str | Path) -> None:
-    """Run promtool. It is installed by apt, so its tests have the marker `root`."""
+    """Run promtool. It is installed with apt, so callers need the `root` marker."""
     done = subprocess.run((prerequisites.promtool(), *arguments), capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
 def evaluate(folder: Path, *cases: tuple[dict[str, str], dict[str, float | None]]) -> None:
-    """Check, for series with a value a minute, the number that queries have after three hours; None is no data."""
+    """Assert query results after three hours of series with one sample per minute. None expects no data."""
     tests = [
         {
             "interval": "1m",
@@ -64,8 +64,8 @@ def evaluate(folder: Path, *cases: tuple[dict[str, str], dict[str, float | None]
     promtool("test", "rules", folder / "test.yaml")
 
 
-def test_queries_name_only_metrics_and_labels_that_are_registered() -> None:
-    # `make lint` keeps the page as the registries of the four processes are.
+def test_queries_use_only_registered_metrics_and_labels() -> None:
+    # `make lint` keeps this page in sync with the metric registries of the four processes.
     rows = re.findall(
         r"^\| `(\w+)` \| (\w+) \|([^|]*)\|", (ROOT / "docs/reference/metrics.md").read_text(), re.MULTILINE
     )
@@ -82,7 +82,7 @@ def test_queries_name_only_metrics_and_labels_that_are_registered() -> None:
 
 
 @pytest.mark.root
-def test_prometheus_loads_the_alerts_and_reads_the_query_of_every_panel(tmp_path: Path) -> None:
+def test_prometheus_accepts_alerts_and_panel_queries(tmp_path: Path) -> None:
     rules = [{"record": f"panel{number}", "expr": query} for number, query in enumerate(PANELS.values())]
     (tmp_path / "panels.yaml").write_text(yaml.safe_dump({"groups": [{"name": "panels", "rules": rules}]}))
     promtool("check", "rules", "--lint-fatal", ALERTS, tmp_path / "panels.yaml")
@@ -90,28 +90,28 @@ def test_prometheus_loads_the_alerts_and_reads_the_query_of_every_panel(tmp_path
 
 @pytest.mark.root
 @pytest.mark.parametrize("alert", sorted({rule["alert"] for rule in RULES}))
-def test_an_alert_fires_once_for_all_replicas_and_not_without_cause(alert: str, tmp_path: Path) -> None:
+def test_alert_fires_once_across_replicas_and_not_when_healthy(alert: str, tmp_path: Path) -> None:
     case: dict[str, Any] = CASES["alerts"][alert]
     firing = f'count(ALERTS{{alertname="{alert}", alertstate="firing", namespace="freehold"}})'
     evaluate(tmp_path, (case["fires"], {firing: 1}), (case["quiet"], {firing: None}))
 
 
 @pytest.mark.root
-def test_panels_count_a_resource_once_however_many_replicas_see_it_and_nothing_without_them(tmp_path: Path) -> None:
+def test_panels_count_resources_once_across_replicas_and_show_no_data_without_series(tmp_path: Path) -> None:
     shown = {PANELS[title]: value for title, value in CASES["panels"]["shown"].items()}
     evaluate(tmp_path, (CASES["panels"]["series"], shown), ({}, dict.fromkeys(shown)))
 
 
-def test_alerts_and_the_guide_name_the_same_ones() -> None:
+def test_monitoring_guide_lists_every_alert() -> None:
     guide = (ROOT / "docs/operations/monitoring.md").read_text()
     assert set(re.findall(r"^\| `(Freehold\w+)` \|", guide, re.MULTILINE)) == {rule["alert"] for rule in RULES}
 
 
-def test_nobody_is_woken_for_what_somebody_wants_so() -> None:
+def test_alerts_exclude_intentional_not_ready_reasons() -> None:
     [excluded] = re.findall(r'reason!~"([^"]+)"', ALERTS.read_text())
     assert set(excluded.split("|")) == NON_FAILURE_REASONS
 
 
-def test_all_partitions_are_expected_to_be_held() -> None:
+def test_unowned_shard_alert_uses_shard_count() -> None:
     [rule] = (each for each in RULES if each["alert"] == "FreeholdPartitionsUnheld")
     assert rule["expr"].endswith(f"< {SHARD_COUNT}")

@@ -1,4 +1,4 @@
-"""Each process may do what it must and nothing more, as the API server itself sees it."""
+"""Tests that each process and user role has exactly the required permissions, as reported by the API server."""
 
 from __future__ import annotations
 
@@ -31,12 +31,14 @@ DECLARABLE = {each.path.plural for each in RESOURCES} - {"claims"}
 AGGREGATED_SECONDS = 30.0
 
 Permission = tuple[str, str, str]
-"""Group, resource (with the object's name where the rule has one) and verb."""
+"""API group, resource (`resource/name` if the rule names an object) and verb."""
 
 
 def definitions(domain: Domain) -> set[Permission]:
-    """What a controller sees of the definitions of our kinds: it drops nothing while one goes, and hears of its
-    return."""
+    """Return a controller's permissions on Freehold's CRDs.
+
+    A controller watches the CRDs to avoid drops while one is being deleted and to notice when it is recreated.
+    """
     foreign = () if domain is Domain.ACCOUNT else (POSTGRES_GROUP,)
     return {
         ("apiextensions.k8s.io", f"customresourcedefinitions/{resource.path.crd_name}", verb)
@@ -47,12 +49,12 @@ def definitions(domain: Domain) -> set[Permission]:
 
 
 def elsewhere_leased(domain: Domain) -> set[Permission]:
-    """What a controller sees of other releases."""
+    """Return the permission that a controller needs to detect other releases."""
     return {("coordination.k8s.io", f"leases/freehold-{domain.value}", "list")}
 
 
 def permissions(release: Release, user: str, namespace: str) -> set[Permission]:
-    """What a user may do in a namespace and cluster-wide."""
+    """Return a user's permissions in a namespace, including cluster-wide permissions."""
     return {
         (group, f"{resource}/{name}" if name else resource, verb)
         for rule in release.rules(user, namespace)
@@ -64,17 +66,17 @@ def permissions(release: Release, user: str, namespace: str) -> set[Permission]:
 
 
 def of_ours(granted: set[Permission], resource: str) -> set[str]:
-    """Verbs on a resource of our groups."""
+    """Return the verbs granted on a resource in Freehold's API groups."""
     return {verb for group, name, verb in granted if group in GROUPS and name == resource}
 
 
 def on_our_kinds(release: Release, user: str, namespace: str) -> set[tuple[str, str]]:
-    """All that a user may do in our groups: resource and verb."""
+    """Return a user's (resource, verb) pairs in Freehold's API groups."""
     return {(name, verb) for group, name, verb in permissions(release, user, namespace) if group in GROUPS}
 
 
 def anybodys(release: Release, namespace: str) -> set[Permission]:
-    """What every service account may do."""
+    """Return the permissions that every service account has."""
     return permissions(release, f"system:serviceaccount:{NAMESPACE}:default", namespace)
 
 
@@ -92,7 +94,7 @@ def anybodys(release: Release, namespace: str) -> set[Permission]:
         ),
     ],
 )
-def test_beside_our_own_resources_a_process_may_do_exactly(
+def test_process_has_exact_permissions_outside_freehold_groups(
     release: Release, component: str, here: set[Permission], elsewhere: set[Permission]
 ) -> None:
     for namespace, expected in ((NAMESPACE, here), ("default", elsewhere)):
@@ -122,14 +124,14 @@ def test_beside_our_own_resources_a_process_may_do_exactly(
         ("webhook", "postgresclusterclasses", {"get"}),
     ],
 )
-def test_of_our_own_resources_a_process_may_do_exactly(
+def test_process_has_exact_permissions_on_freehold_resources(
     release: Release, component: str, resource: str, expected: set[str]
 ) -> None:
     assert of_ours(permissions(release, service_account(component), "default"), resource) == expected
 
 
 @pytest.mark.parametrize("component", ["webhook", "account", "schema"])
-def test_a_process_writes_claims_and_its_own_domain_and_is_denied_all_else(release: Release, component: str) -> None:
+def test_process_can_only_write_claims_and_its_own_domain(release: Release, component: str) -> None:
     own = {each.resource.path.plural for each in DECLARED_KINDS.values() if each.domain.value == component}
     shared = {
         "webhook": (),
@@ -145,7 +147,7 @@ def test_a_process_writes_claims_and_its_own_domain_and_is_denied_all_else(relea
         assert "forbidden: User" in refusal(partial(release.api(service_account(component)).get, path))
 
 
-def test_a_namespace_lets_its_secrets_be_read_by_a_binding_of_its_own(release: Release) -> None:
+def test_role_binding_grants_secret_access_in_namespace(release: Release) -> None:
     release.create("v1", "Namespace", "tenant")
     release.bind("freehold-secrets", "freehold-secrets", service_account("account"), "tenant")
     assert permissions(release, service_account("account"), "tenant") >= SECRETS
@@ -156,13 +158,13 @@ TEAM = "team"
 
 @pytest.fixture(scope="module")
 def team(release: Release) -> Release:
-    """The release with a namespace in which each of three users has the built-in role that is the user's name."""
+    """Create a namespace with the users `view`, `edit` and `admin`, each bound to the built-in role of that name."""
     release.create("v1", "Namespace", TEAM)
     for role in ("view", "edit", "admin"):
         release.bind(role, role, role, TEAM)
 
     def aggregated() -> bool:
-        """Whether the controller manager has passed our rules on."""
+        """Return whether the controller manager has aggregated Freehold's rules into the built-in roles."""
         least = {"view": READ, "edit": EDIT, "admin": EDIT}
         return all(of_ours(permissions(release, user, TEAM), "databases") >= verbs for user, verbs in least.items())
 
@@ -171,7 +173,7 @@ def team(release: Release) -> Release:
 
 
 @pytest.mark.parametrize("role", ["view", "edit", "admin"])
-def test_who_has_a_builtin_role_or_ours_in_a_namespace_may_do_there_exactly(team: Release, role: str) -> None:
+def test_builtin_and_freehold_roles_grant_exact_permissions_in_namespace(team: Release, role: str) -> None:
     ours = f"freehold-{role}"
     team.bind(ours, ours, ours, TEAM)
     edited = set() if role == "view" else DECLARABLE - {"sqlstatements", "postgresclusterclasses"}
@@ -182,11 +184,11 @@ def test_who_has_a_builtin_role_or_ours_in_a_namespace_may_do_there_exactly(team
 
 @pytest.mark.parametrize("user", ["view", "edit", "admin"])
 @pytest.mark.parametrize("resource", ["claims", "databases/status", "providerconfigs/status"])
-def test_nobody_in_a_namespace_reaches_claims_or_status(team: Release, user: str, resource: str) -> None:
+def test_namespace_roles_cannot_access_claims_or_status(team: Release, user: str, resource: str) -> None:
     assert not of_ours(permissions(team, user, TEAM), resource)
 
 
-def test_an_editor_declares_what_a_viewer_only_sees(team: Release) -> None:
+def test_editor_can_write_and_viewer_can_only_read(team: Release) -> None:
     database = {
         "apiVersion": "snowflake.freehold.dev/v1alpha1",
         "kind": "Database",
@@ -209,6 +211,6 @@ def test_an_editor_declares_what_a_viewer_only_sees(team: Release) -> None:
 
 
 @pytest.mark.parametrize(("role", "expected"), [("claims-view", READ), ("claims-admin", READ | {"delete"})])
-def test_claims_are_for_whom_an_administrator_binds(release: Release, role: str, expected: set[str]) -> None:
+def test_claim_roles_grant_exact_verbs(release: Release, role: str, expected: set[str]) -> None:
     release.bind(role, f"freehold-{role}", role)
     assert of_ours(permissions(release, role, "default"), "claims") == expected

@@ -1,4 +1,4 @@
-"""What no right of a user reaches: the evidence in claims, the account that a log-in has proved, releases' Leases."""
+"""Tests of the admission policies that protect claims, verified accounts and Leases regardless of RBAC."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def claim(**parts: object) -> dict[str, Any]:
 
 @pytest.fixture(autouse=True, scope="module")
 def users(release: Release) -> None:
-    """Somebody who may do everything that RBAC can allow, and somebody who may edit everything."""
+    """Create a cluster administrator and a user who can create and edit any resource."""
     release.bind(ADMINISTRATOR, "cluster-admin", ADMINISTRATOR)
     rule = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch", "create", "update", "patch"]}
     release.create(f"{RBAC}/v1", "ClusterRole", "edit-everything", rules=[rule])
@@ -67,7 +67,7 @@ def clean(release: Release) -> Iterator[None]:
 
 
 def created(release: Release, user: str, manifest: Manifest, **query: str) -> str:
-    """Create an object as a user. Return the refusal, like all helpers here; empty if there is none."""
+    """Create an object as `user`. Like all helpers here, return the denial message or an empty string."""
     return refusal(lambda: release.api(user).create(manifest, **query))
 
 
@@ -76,7 +76,7 @@ def patched(release: Release, user: str, changes: Manifest, path: str = CLAIM) -
 
 
 def replaced(release: Release, user: str, change: dict[str, Any], path: str = CLAIM) -> str:
-    """Replace an object with one that has other spec fields; None removes a field."""
+    """Replace an object with changed spec fields. A value of None removes the field."""
     manifest = release.api().request("GET", path).json()
     manifest["spec"] = {key: value for key, value in (manifest["spec"] | change).items() if value is not None}
     return refusal(lambda: release.api(user).request("PUT", path, manifest, fieldValidation="Strict"))
@@ -85,7 +85,7 @@ def replaced(release: Release, user: str, change: dict[str, Any], path: str = CL
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
 @pytest.mark.parametrize("verb", [Api.create, Api.apply])
-def test_nobody_else_creates_a_claim(release: Release, user: str, verb: Callable[[Api, Manifest], object]) -> None:
+def test_users_cannot_create_claims(release: Release, user: str, verb: Callable[[Api, Manifest], object]) -> None:
     assert ALONE in refusal(lambda: verb(release.api(user), claim()))
 
 
@@ -94,7 +94,7 @@ def test_nobody_else_creates_a_claim(release: Release, user: str, verb: Callable
 @pytest.mark.parametrize(
     "change", [*({part: PARTS[part]} for part in PARTS), {"holder": OTHER}], ids=[*PARTS, "holder"]
 )
-def test_nobody_else_writes_into_a_claim(release: Release, user: str, change: dict[str, Any]) -> None:
+def test_users_cannot_modify_claims(release: Release, user: str, change: dict[str, Any]) -> None:
     assert not created(release, ACCOUNT, claim())
     assert ALONE in replaced(release, user, change)
     assert ALONE in patched(release, user, {"spec": change})
@@ -102,19 +102,19 @@ def test_nobody_else_writes_into_a_claim(release: Release, user: str, change: di
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("metadata", [{"labels": {"freehold.dev/holder": "x"}}, {"finalizers": ["example.com/hold"]}])
-def test_nobody_else_hides_or_holds_a_claim(release: Release, metadata: Manifest) -> None:
+def test_users_cannot_set_claim_labels_or_finalizers(release: Release, metadata: Manifest) -> None:
     assert not created(release, ACCOUNT, claim())
     assert ALONE in patched(release, EDITOR, {"metadata": metadata})
 
 
-def test_a_claim_that_is_deleted_in_the_foreground_goes(release: Release) -> None:
+def test_foreground_deletion_of_claim_completes(release: Release) -> None:
     assert not created(release, ACCOUNT, claim(**PARTS))
     release.api(ADMINISTRATOR).delete(CLAIM, propagationPolicy="Foreground")
     until(lambda: release.api().get(CLAIM) is None, 60, "the claim to be gone")
 
 
 @pytest.mark.usefixtures("clean")
-def test_kubernetes_own_controllers_change_nothing_that_counts(release: Release) -> None:
+def test_garbage_collector_cannot_change_claim_spec(release: Release) -> None:
     assert not created(release, ACCOUNT, claim())
     release.bind("collector", "cluster-admin", COLLECTOR)
     try:
@@ -125,7 +125,7 @@ def test_kubernetes_own_controllers_change_nothing_that_counts(release: Release)
 
 
 @pytest.mark.usefixtures("clean")
-def test_a_backup_restores_claims_where_it_may_and_changes_none(release: Release) -> None:
+def test_claim_restorer_can_create_but_not_modify_claims(release: Release) -> None:
     release.bind("velero", "cluster-admin", BACKUP)
     assert ALONE in created(release, BACKUP, claim(**PARTS))
     release.install(f"claimRestorers={{{BACKUP}}}")
@@ -139,7 +139,7 @@ def test_a_backup_restores_claims_where_it_may_and_changes_none(release: Release
 
 
 @pytest.mark.parametrize("domain", Domain)
-def test_a_tenant_can_not_pose_as_another_release(release: Release, domain: Domain) -> None:
+def test_tenant_cannot_write_release_lease(release: Release, domain: Domain) -> None:
     def lease(name: str) -> dict[str, Any]:
         metadata = {"name": name, "namespace": "default"}
         return {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata}
@@ -157,13 +157,13 @@ def test_a_tenant_can_not_pose_as_another_release(release: Release, domain: Doma
 
 
 @pytest.mark.usefixtures("clean")
-def test_an_administrator_may_release_a_claim(release: Release) -> None:
+def test_administrator_can_delete_claim(release: Release) -> None:
     assert not created(release, ACCOUNT, claim(**PARTS))
     release.api(ADMINISTRATOR).delete(CLAIM)
 
 
 @pytest.mark.usefixtures("clean")
-def test_releases_that_know_of_one_another_share_the_claims(release: Release) -> None:
+def test_releases_listed_in_other_releases_share_claims(release: Release) -> None:
     other = replace(release, name="other", namespace="other")
     release.install(WITH_CRDS, "otherReleases={other/other-freehold}")
     other.install("watchNamespaces={team-a}", "otherReleases={freehold/freehold}")
@@ -182,7 +182,7 @@ def test_releases_that_know_of_one_another_share_the_claims(release: Release) ->
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("controller", [ACCOUNT, SCHEMA])
-def test_a_controller_sets_and_clears(release: Release, controller: str) -> None:
+def test_controller_can_set_and_clear_protected_fields(release: Release, controller: str) -> None:
     assert not created(release, controller, claim())
     assert not replaced(release, controller, PARTS)
     assert not replaced(release, controller, dict.fromkeys(PARTS))
@@ -190,14 +190,14 @@ def test_a_controller_sets_and_clears(release: Release, controller: str) -> None
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
-def test_the_webhook_creates_claims_without_evidence_mark_and_intent(release: Release, part: str) -> None:
+def test_webhook_cannot_create_claim_with_protected_fields(release: Release, part: str) -> None:
     assert created(release, WEBHOOK, claim(**{part: PARTS[part]}))
     assert not created(release, WEBHOOK, claim())
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
-def test_the_webhook_neither_sets_nor_clears_for_the_same_holder(release: Release, part: str) -> None:
+def test_webhook_cannot_change_protected_fields_for_same_holder(release: Release, part: str) -> None:
     assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
     assert replaced(release, WEBHOOK, {part: None})
     assert replaced(release, WEBHOOK, {part: None, "holder": HOLDER | {"uid": "2"}})
@@ -207,7 +207,7 @@ def test_the_webhook_neither_sets_nor_clears_for_the_same_holder(release: Releas
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
-def test_the_webhook_gives_a_claim_to_another_holder_only_cleared(release: Release, part: str) -> None:
+def test_webhook_must_clear_protected_fields_when_changing_holder(release: Release, part: str) -> None:
     assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
     assert replaced(release, WEBHOOK, {"holder": OTHER})
     assert not replaced(release, WEBHOOK, {"holder": OTHER, part: None})
@@ -215,26 +215,26 @@ def test_the_webhook_gives_a_claim_to_another_holder_only_cleared(release: Relea
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("part", PARTS)
-def test_the_webhook_gives_back_no_claim_that_has_or_had_evidence_mark_or_intent(release: Release, part: str) -> None:
+def test_webhook_cannot_delete_claim_that_ever_had_protected_fields(release: Release, part: str) -> None:
     assert not created(release, ACCOUNT, claim(**{part: PARTS[part]}))
     assert "only gives back a claim as it was created" in given_back(release)
     assert not replaced(release, WEBHOOK, {"holder": OTHER, part: None})
     assert "only gives back a claim as it was created" in given_back(release)
 
 
-def test_the_webhook_gives_back_what_it_has_created(release: Release) -> None:
+def test_webhook_can_delete_unmodified_claim(release: Release) -> None:
     assert not created(release, WEBHOOK, claim())
     assert not given_back(release)
 
 
 def given_back(release: Release) -> str:
-    """Delete the claim as the webhook, who may not look for it; what it is told when that is refused."""
+    """Delete the claim as the webhook, which cannot list claims. Return the denial message, if any."""
     return refusal(lambda: release.api(WEBHOOK).delete(CLAIM))
 
 
 @pytest.mark.usefixtures("clean")
 @pytest.mark.parametrize("user", [ACCOUNT, WEBHOOK])
-def test_a_claim_stays_with_its_object(release: Release, user: str) -> None:
+def test_claim_identity_is_immutable(release: Release, user: str) -> None:
     assert not created(release, user, claim())
     moved = {"identity": claim()["spec"]["identity"] | {"fqn": '"OTHER"'}}
     assert "identity can't be changed" in replaced(release, user, moved)
@@ -259,7 +259,7 @@ def provider_config(release: Release) -> Iterator[None]:
 
 
 def report(release: Release, user: str, **status: object) -> str:
-    """Apply a part of the ProviderConfig's status as controllers do."""
+    """Apply status fields to the ProviderConfig as a controller does."""
     manifest = {
         "apiVersion": "snowflake.freehold.dev/v1alpha1",
         "kind": "ProviderConfig",
@@ -272,7 +272,7 @@ def report(release: Release, user: str, **status: object) -> str:
 
 @pytest.mark.usefixtures("provider_config")
 @pytest.mark.parametrize("user", [ADMINISTRATOR, EDITOR])
-def test_no_way_of_writing_it_lets_anybody_say_which_account_is_proven(release: Release, user: str) -> None:
+def test_users_cannot_forge_verified_account(release: Release, user: str) -> None:
     forged = {"status": {"account": {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}}}
     assert "account controller alone writes it" in patched(release, user, forged, f"{PROVEN}/status")
     api = release.api(user)
@@ -286,7 +286,7 @@ def test_no_way_of_writing_it_lets_anybody_say_which_account_is_proven(release: 
 
 
 @pytest.mark.usefixtures("provider_config")
-def test_the_account_controller_alone_says_which_account_is_proven(release: Release) -> None:
+def test_only_account_controller_can_write_verified_account(release: Release) -> None:
     proven = {"key": "R.L", "name": "O.A", "region": "R", "locator": "L"}
     assert "account controller alone writes it" in report(release, ADMINISTRATOR, account=proven)
     assert report(release, SCHEMA, account=proven)
@@ -297,7 +297,7 @@ def test_the_account_controller_alone_says_which_account_is_proven(release: Rele
 
 @pytest.mark.usefixtures("provider_config")
 @pytest.mark.parametrize("other", [{}, {"role": "OTHER"}, {"heldSecret": "mine"}])
-def test_of_a_provider_configs_status_the_other_controllers_write_recent_drops_alone(
+def test_other_controllers_can_only_write_recent_drops_in_provider_status(
     release: Release, other: dict[str, str]
 ) -> None:
     assert not report(release, ACCOUNT, role="R", version="1")
@@ -315,7 +315,7 @@ def test_of_a_provider_configs_status_the_other_controllers_write_recent_drops_a
         (ACCOUNT, "/apis/snowflake.freehold.dev/v1alpha1/databases", "service-accounts"),
     ],
 )
-def test_claims_and_leases_have_queues_of_their_own(release: Release, user: str, path: str, schema: str) -> None:
+def test_claims_and_leases_have_dedicated_flow_schemas(release: Release, user: str, path: str, schema: str) -> None:
     said = release.kubectl("get", "--raw", path, "-v=8", user=user, check=False).stderr
     found = release.api().request("GET", f"/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{schema}").json()
     assert f"X-Kubernetes-Pf-Flowschema-Uid: {found['metadata']['uid']}" in said

@@ -1,4 +1,4 @@
-"""What the chart brings for PostgreSQL's kinds, and for these alone."""
+"""Tests of the chart's PostgreSQL support."""
 
 from __future__ import annotations
 
@@ -47,13 +47,13 @@ DISCOVERY = {
 
 @pytest.fixture(scope="module")
 def enabled(release: Release) -> Iterator[Release]:
-    """The release with PostgreSQL's kinds."""
+    """Upgrade the release with `postgres.enabled=true`."""
     release.install(ON)
     yield release
     release.install()
 
 
-def test_the_controller_may_do_exactly_what_its_kinds_take(enabled: Release) -> None:
+def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
     expected = {NAMESPACE: EVENTS | LEASES | MADE | DISCOVERY, "default": EVENTS | MADE | DISCOVERY}
     for namespace, rights in expected.items():
         granted = permissions(enabled, service_account("postgres"), namespace) - anybodys(enabled, namespace)
@@ -67,7 +67,7 @@ def test_the_controller_may_do_exactly_what_its_kinds_take(enabled: Release) -> 
         }
 
 
-def test_in_a_release_of_some_namespaces_it_reaches_secrets_of_those_alone(release: Release) -> None:
+def test_namespaced_release_only_accesses_secrets_in_watched_namespaces(release: Release) -> None:
     manifests = release.manifests(ON, "watchNamespaces={team-a,team-b}")
     bound = [each for each in manifests if each["metadata"]["name"] == "freehold-postgres-made" and "roleRef" in each]
     assert {(each["kind"], each["metadata"]["namespace"]) for each in bound} == {
@@ -77,7 +77,7 @@ def test_in_a_release_of_some_namespaces_it_reaches_secrets_of_those_alone(relea
     assert "--watch-namespaces=team-a,team-b" in containers(manifests)["postgres"]["args"]
 
 
-def test_it_is_told_nothing_of_snowflake(release: Release) -> None:
+def test_postgres_controller_gets_no_snowflake_settings(release: Release) -> None:
     container = containers(release.manifests(ON, "workloadIdentity.enabled=true"))["postgres"]
     assert container["command"] == ["freehold-postgres"]
     assert {each.partition("=")[0] for each in container["args"]} == {
@@ -88,18 +88,18 @@ def test_it_is_told_nothing_of_snowflake(release: Release) -> None:
     assert {each["name"] for each in container["volumeMounts"]} == {"tmp"}
 
 
-def test_without_it_there_is_nothing_of_it(release: Release) -> None:
+def test_nothing_is_rendered_when_postgres_is_disabled(release: Release) -> None:
     assert "postgres" not in containers(release.manifests())
     assert not [each for each in of_kind(release.manifests(), "ClusterRole") if "-made" in each["metadata"]["name"]]
 
 
-def test_a_release_that_only_plans_does_not_run_it(release: Release) -> None:
+def test_read_only_mode_rejects_postgres(release: Release) -> None:
     refused = release.render(ON, "mode=ReadOnly", check=False)
     assert refused.returncode != 0
     assert "set postgres.enabled=false" in refused.stderr
 
 
-def test_classes_are_for_whom_an_administrator_binds(enabled: Release) -> None:
+def test_editing_classes_requires_dedicated_role(enabled: Release) -> None:
     user = "platform"
     role = "freehold-postgresclusterclasses-edit"
     enabled.bind(user, role, user)
@@ -113,7 +113,7 @@ def test_classes_are_for_whom_an_administrator_binds(enabled: Release) -> None:
         assert verbs == READ
 
 
-def test_the_api_server_asks_about_classes_which_lie_in_no_namespace(release: Release) -> None:
+def test_webhook_rules_cover_cluster_scoped_classes(release: Release) -> None:
     [configuration] = of_kind(release.manifests(), "ValidatingWebhookConfiguration")
     [webhook] = configuration["webhooks"]
     scopes = {(rule["scope"], name) for rule in webhook["rules"] for name in rule["resources"]}

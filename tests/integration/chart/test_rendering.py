@@ -1,4 +1,4 @@
-"""What helm makes of the chart, and what it refuses."""
+"""Tests of the rendered manifests and of value validation."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ def of_kind(manifests: list[dict[str, Any]], kind: str) -> list[dict[str, Any]]:
 
 
 def containers(manifests: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
-    """The containers of all Deployments, by name."""
+    """Return the containers of all Deployments by name."""
     templates = (deployment["spec"]["template"]["spec"] for deployment in of_kind(manifests, "Deployment"))
     return {container["name"]: container for template in templates for container in template["containers"]}
 
 
-def test_lint_finds_nothing(release: Release) -> None:
+def test_helm_lint_passes(release: Release) -> None:
     release.control_plane.helm("lint", "--strict", str(CHART))
 
 
-def test_how_many_controllers_there_are_is_left_to_who_scales_them_unless_a_value_says_it(release: Release) -> None:
+def test_controller_replicas_are_unset_by_default(release: Release) -> None:
     def replicas(*values: str) -> dict[str, int | None]:
         deployments = of_kind(release.manifests(*values), "Deployment")
         return {each["metadata"]["name"]: each["spec"].get("replicas") for each in deployments}
@@ -66,7 +66,7 @@ def test_how_many_controllers_there_are_is_left_to_who_scales_them_unless_a_valu
         ("image.registry=", "set image.registry to the registry that Freehold's images were pushed to"),
     ],
 )
-def test_a_value_that_means_nothing_is_refused_by_name(release: Release, value: str, complaint: str) -> None:
+def test_invalid_value_is_rejected_by_name(release: Release, value: str, complaint: str) -> None:
     refused = release.render(value, check=False)
     assert refused.returncode != 0
     assert complaint in refused.stderr
@@ -76,18 +76,18 @@ STRICT = ("strictAdmission=true", "crds.keep=false", "image.pullSecrets[0].name=
 
 
 @pytest.mark.parametrize("values", [(), STRICT])
-def test_the_api_server_takes_every_built_in_kind_as_it_is(release: Release, values: tuple[str, ...]) -> None:
+def test_api_server_accepts_builtin_kinds_unchanged(release: Release, values: tuple[str, ...]) -> None:
     release.dry_run(built_in(release.manifests(WITH_CRDS, *values)))
 
 
 @pytest.mark.go
 @pytest.mark.parametrize("values", [(), STRICT])
-def test_the_api_server_takes_every_manifest_as_it_is(default_release: Release, values: tuple[str, ...]) -> None:
+def test_api_server_accepts_all_manifests_unchanged(default_release: Release, values: tuple[str, ...]) -> None:
     default_release.dry_run(default_release.manifests(WITH_CRDS, *values))
 
 
 def test_provided_certificates_change_no_permission_or_policy(release: Release) -> None:
-    """Tests of the installed release, which has no cert-manager, therefore hold for the default values too."""
+    """Tests of the installed release, which has no cert-manager, therefore also cover the default values."""
 
     def common(*values: str) -> list[dict[str, Any]]:
         different = ("Deployment", "ValidatingWebhookConfiguration")
@@ -96,11 +96,11 @@ def test_provided_certificates_change_no_permission_or_policy(release: Release) 
     assert common(*release.values) == common()
 
 
-def test_rendering_twice_gives_the_same_bytes(release: Release) -> None:
+def test_rendering_is_deterministic(release: Release) -> None:
     assert release.render().stdout == release.render().stdout
 
 
-def test_the_definitions_are_those_of_the_generator_and_kept(release: Release) -> None:
+def test_crds_match_generated_files_and_are_kept_on_uninstall(release: Release) -> None:
     definitions = of_kind(parsed(release.render().stdout), "CustomResourceDefinition")
     rendered = {manifest["metadata"]["name"]: manifest for manifest in definitions}
     generated = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in sorted((ROOT / "crds").glob("*.yaml"))]
@@ -111,13 +111,13 @@ def test_the_definitions_are_those_of_the_generator_and_kept(release: Release) -
         assert manifest["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
-def test_the_definitions_go_with_the_release_if_one_says_so(release: Release) -> None:
+def test_crds_keep_false_removes_resource_policy(release: Release) -> None:
     definitions = of_kind(release.manifests(WITH_CRDS, "crds.keep=false"), "CustomResourceDefinition")
     assert definitions
     assert all("helm.sh/resource-policy" not in each["metadata"].get("annotations", {}) for each in definitions)
 
 
-def test_the_definitions_can_be_left_out(release: Release) -> None:
+def test_crds_can_be_disabled(release: Release) -> None:
     assert not of_kind(release.manifests(WITHOUT_CRDS), "CustomResourceDefinition")
 
 
@@ -128,17 +128,17 @@ def test_the_definitions_can_be_left_out(release: Release) -> None:
         ("issuer.yaml", ("certificates.issuerRef.name=company", "certificates.issuerRef.kind=ClusterIssuer")),
     ],
 )
-def test_the_plain_certificates_are_those_of_the_chart(release: Release, name: str, values: tuple[str, ...]) -> None:
+def test_standalone_certificate_manifests_match_chart(release: Release, name: str, values: tuple[str, ...]) -> None:
     charted = [each for each in release.manifests(*values) if each["apiVersion"] == "cert-manager.io/v1"]
     assert without_labels(charted) == without_labels(plain(name))
 
 
 @pytest.mark.go
-def test_the_api_server_takes_all_plain_manifests(default_release: Release) -> None:
+def test_api_server_accepts_standalone_manifests(default_release: Release) -> None:
     default_release.dry_run([each for path in (ROOT / "certs").glob("*.yaml") for each in plain(path.name)])
 
 
-def test_the_plain_manifests_without_cert_manager_grant_what_the_chart_does(release: Release) -> None:
+def test_standalone_self_managed_manifests_grant_same_permissions_as_chart(release: Release) -> None:
     charted = release.manifests("certificates.mode=selfManaged")
     ours = [each for each in charted if each["metadata"]["name"] == "freehold-webhook-authority"]
     manifests = plain("self-managed.yaml")
@@ -151,12 +151,12 @@ def test_the_plain_manifests_without_cert_manager_grant_what_the_chart_does(rele
 
 
 def plain(name: str) -> list[dict[str, Any]]:
-    """Manifests for those who don't use the chart."""
+    """Load a manifest file for installations without Helm."""
     return list(yaml.safe_load_all((ROOT / "certs" / name).read_text()))
 
 
 def without_labels(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """The manifests in an order of their own, without what marks those of a release."""
+    """Return the manifests without labels, in a stable order."""
     bare = [
         {**each, "metadata": {key: value for key, value in each["metadata"].items() if key != "labels"}}
         for each in manifests
@@ -175,31 +175,31 @@ def without_labels(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
         (("image.registry=10.1.2.3:5000/my-team", "image.tag=v1"), "10.1.2.3:5000/my-team/freehold/webhook:v1"),
     ],
 )
-def test_an_image_is_named_by_registry_tag_and_digest(release: Release, values: tuple[str, ...], image: str) -> None:
+def test_image_reference_uses_registry_tag_and_digest(release: Release, values: tuple[str, ...], image: str) -> None:
     assert containers(release.manifests(*values))["webhook"]["image"] == image
 
 
-def test_strict_admission_denies_also_while_no_webhook_answers(release: Release) -> None:
+def test_strict_admission_sets_failure_policy_fail(release: Release) -> None:
     manifests = release.manifests("strictAdmission=true")
     [configuration] = of_kind(manifests, "ValidatingWebhookConfiguration")
     assert [webhook["failurePolicy"] for webhook in configuration["webhooks"]] == ["Fail"]
     assert "--strict" in containers(manifests)["webhook"]["args"]
 
 
-def test_the_api_server_waits_for_a_decision_longer_than_one_takes_and_asks_about_dry_runs(release: Release) -> None:
+def test_webhook_timeout_exceeds_admission_deadline_and_dry_runs_are_reviewed(release: Release) -> None:
     [configuration] = of_kind(release.manifests(), "ValidatingWebhookConfiguration")
     for webhook in configuration["webhooks"]:
-        # Beside the decision: giving claims back, the way there and back.
+        # The timeout must also cover the rollback of claims and the network round trip.
         assert webhook["timeoutSeconds"] > DECISION_TIMEOUT_SECONDS + ROLLBACK_TIMEOUT_SECONDS
         assert webhook["sideEffects"] == "NoneOnDryRun"
 
 
-def test_what_is_told_of_owners_is_the_same_at_admission_and_in_conditions(release: Release) -> None:
+def test_conflict_detail_reaches_every_process(release: Release) -> None:
     for container in containers(release.manifests("conflictDetail=none")).values():
         assert "--conflict-detail=none" in container["args"]
 
 
-def test_a_release_of_some_namespaces_is_asked_about_those_alone(release: Release) -> None:
+def test_watch_namespaces_limit_webhook_and_controllers(release: Release) -> None:
     manifests = release.manifests("watchNamespaces={team-a,team-b}")
     [configuration] = of_kind(manifests, "ValidatingWebhookConfiguration")
     named = {"key": "kubernetes.io/metadata.name", "operator": "In", "values": ["team-a", "team-b"]}
@@ -208,7 +208,7 @@ def test_a_release_of_some_namespaces_is_asked_about_those_alone(release: Releas
         assert "--watch-namespaces=team-a,team-b" in containers(manifests)[component]["args"]
 
 
-def test_monitoring_scrapes_every_pod_and_brings_alerts(release: Release) -> None:
+def test_monitoring_scrapes_every_pod_and_includes_alerts(release: Release) -> None:
     labels = ("monitoring.serviceMonitor.labels.release=p", "monitoring.prometheusRule.labels.release=p")
     manifests = release.manifests(
         "monitoring.serviceMonitor.enabled=true",
@@ -228,7 +228,7 @@ def test_monitoring_scrapes_every_pod_and_brings_alerts(release: Release) -> Non
     assert rule["spec"] == yaml.safe_load((CHART / "files/alerts.yaml").read_text())
 
 
-def test_further_environment_reaches_every_process(release: Release) -> None:
+def test_extra_env_reaches_every_process(release: Release) -> None:
     values = ("extraEnv[0].name=OTEL_EXPORTER_OTLP_ENDPOINT", "extraEnv[0].value=http://collector:4318")
     found = containers(release.manifests(*values))
     assert found.keys() == {"webhook", "account", "schema"}
@@ -236,20 +236,20 @@ def test_further_environment_reaches_every_process(release: Release) -> None:
         assert container["env"][-1] == {"name": "OTEL_EXPORTER_OTLP_ENDPOINT", "value": "http://collector:4318"}
 
 
-def test_the_hosts_of_the_installation_reach_every_process(release: Release) -> None:
+def test_allowed_hosts_reach_every_process(release: Release) -> None:
     manifests = release.manifests("allowedHosts={.example.com,10.1.2.3:8443}")
     for container in containers(manifests).values():
         assert "--allowed-hosts=.example.com,10.1.2.3:8443" in container["args"]
 
 
-def test_the_privileged_roles_that_are_allowed_reach_every_process_and_are_none_by_default(release: Release) -> None:
+def test_allowed_privileged_roles_reach_every_process_and_default_to_none(release: Release) -> None:
     for values, expected in ((), []), (("allowedPrivilegedRoles={ORGADMIN,ACCOUNTADMIN}",), ["ORGADMIN,ACCOUNTADMIN"]):
         for container in containers(release.manifests(*values)).values():
             given = [each for each in container["args"] if each.startswith("--allowed-privileged-roles=")]
             assert [each.partition("=")[2] for each in given] == expected
 
 
-def test_the_namespaces_of_the_workload_identity_reach_every_process_and_are_the_releases_own_by_default(
+def test_workload_identity_namespaces_reach_every_process_and_default_to_release_namespace(
     release: Release,
 ) -> None:
     for values, expected in ((), NAMESPACE), (("workloadIdentity.namespaces={one,two}",), "one,two"):
@@ -257,7 +257,7 @@ def test_the_namespaces_of_the_workload_identity_reach_every_process_and_are_the
             assert f"--workload-identity-namespaces={expected}" in container["args"]
 
 
-def test_a_token_for_snowflake_is_projected_into_the_controllers_alone_and_only_if_asked_for(release: Release) -> None:
+def test_snowflake_token_is_projected_into_controllers_only_when_enabled(release: Release) -> None:
     def tokens(*values: str) -> dict[str, Any]:
         found = {}
         for deployment in of_kind(release.manifests(*values), "Deployment"):
@@ -278,7 +278,7 @@ def test_a_token_for_snowflake_is_projected_into_the_controllers_alone_and_only_
     assert {(each["path"], each["audience"]) for each in given.values()} == {("token", "https://snowflake.example")}
 
 
-def test_pods_meet_the_restricted_security_standard(release: Release) -> None:
+def test_pods_meet_restricted_security_standard(release: Release) -> None:
     manifests = release.manifests("workloadIdentity.enabled=true", "postgres.enabled=true", "metrics.tls.enabled=true")
     for deployment in of_kind(manifests, "Deployment"):
         spec = deployment["spec"]["template"]["spec"] | {"serviceAccountName": "freehold-account"}
@@ -289,7 +289,7 @@ def test_pods_meet_the_restricted_security_standard(release: Release) -> None:
         assert 'violates PodSecurity "restricted' in refusal(create)
 
 
-def test_the_packaged_chart_has_the_definitions(release: Release, tmp_path: Path) -> None:
+def test_packaged_chart_includes_crds(release: Release, tmp_path: Path) -> None:
     release.control_plane.helm("package", str(CHART), "--destination", str(tmp_path))
     [archive] = tmp_path.glob("freehold-*.tgz")
     assert release.render(chart=archive).stdout == release.render().stdout

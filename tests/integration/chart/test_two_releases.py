@@ -1,5 +1,8 @@
-"""Two releases in one cluster, with the rights that the chart gives them: each has namespaces of its own, an object has
-one owner over both, and where their namespaces overlap one of them doesn't begin."""
+"""Tests of two releases in one cluster, running with the chart's permissions.
+
+Each release watches its own namespaces, and an object has one owner across both. If the namespaces overlap, the second
+release does not start reconciling.
+"""
 
 from __future__ import annotations
 
@@ -27,17 +30,12 @@ SEED = {
     ]
 }
 FULLNAME = "second-freehold"
-"""What the names of the second release's objects begin with."""
+"""Name prefix of the second release's objects."""
 
 
 @dataclass(frozen=True)
 class Part:
-    """What belongs to one of the releases.
-
-    Attributes:
-        team: whose namespace it works in.
-        controller: its account controller.
-    """
+    """The watched namespace and the account controller of one release."""
 
     team: Tenant
     controller: Controller
@@ -52,9 +50,9 @@ def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
 
 @pytest.fixture(scope="module")
 def releases(release: Release) -> Iterator[Release]:
-    """The release `freehold`, which works in team-1 alone, and the release `second`, which works in team-2."""
+    """Install the release `freehold` for team-1 and the release `second` for team-2."""
     second = replace(release, name="second", namespace="second")
-    # The release with the CRDs also has the ClusterRoles that both use.
+    # The release that installs the CRDs also owns the shared ClusterRoles.
     release.install(WITH_CRDS, "watchNamespaces={team-1}", f"otherReleases={{second/{FULLNAME}}}")
     second.install("watchNamespaces={team-2}", f"otherReleases={{{NAMESPACE}/freehold}}")
     yield release
@@ -66,7 +64,7 @@ def releases(release: Release) -> Iterator[Release]:
 def parts(
     releases: Release, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[tuple[Part, Part]]:
-    """Both, at work in one account."""
+    """Run the account controllers of both releases against one Snowflake account."""
     folder = tmp_path_factory.mktemp("controllers")
     control_plane = releases.control_plane
     options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", "--lease-duration=6", "--resync-interval=2")
@@ -98,18 +96,18 @@ def parts(
 
 
 def creators(endpoint: Endpoint, database: str) -> set[str]:
-    """The installations that have sent CREATE for a database."""
+    """Return the IDs of the installations that sent CREATE for a database."""
     sent = (entry for entry in endpoint.since() if entry.text.startswith(f'CREATE DATABASE "{database}"'))
     return {json.loads(entry.query_tag)["freehold"] for entry in sent}
 
 
 def told(reason: str, team: Tenant) -> set[str]:
-    """The notes of Events in the second release's namespace."""
+    """Return the messages of the Events with `reason` in the second release's namespace."""
     found = team.control_plane.api.items("/api/v1/namespaces/second/events")
     return {each["message"] for each in found if each["reason"] == reason}
 
 
-def test_each_release_works_in_its_own_namespaces_alone(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
+def test_each_release_reconciles_only_its_namespaces(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
     first, second = parts
     first.team.apply("Database", "one", spec={"name": "ONE"})
     second.team.apply("Database", "two", spec={"name": "TWO"})
@@ -118,7 +116,7 @@ def test_each_release_works_in_its_own_namespaces_alone(parts: tuple[Part, Part]
     assert (creators(endpoint, "ONE"), creators(endpoint, "TWO")) == ({NAMESPACE}, {"second"})
 
 
-def test_an_object_has_one_owner_over_both(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
+def test_object_has_one_owner_across_releases(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
     first, second = parts
     first.team.apply("Database", "shared", spec={"name": "SHARED"})
     first.team.ready("Database", "shared")
@@ -127,9 +125,7 @@ def test_an_object_has_one_owner_over_both(parts: tuple[Part, Part], endpoint: E
     assert creators(endpoint, "SHARED") == {NAMESPACE}
 
 
-def test_where_namespaces_overlap_the_second_begins_only_when_the_first_has_ended(
-    parts: tuple[Part, Part], endpoint: Endpoint
-) -> None:
+def test_overlapping_release_starts_only_after_first_stops(parts: tuple[Part, Part], endpoint: Endpoint) -> None:
     first, second = parts
     second.controller.stop()
     binding = ("create", "rolebinding", "of-the-second", "--clusterrole=freehold-secrets")

@@ -1,4 +1,4 @@
-"""Uninstalling leaves what users have declared, and installing again takes it back."""
+"""Tests that user resources survive an uninstall and a reinstall."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def database(name: str) -> dict[str, object]:
     return {"apiVersion": API, "kind": "Database", "metadata": metadata, "spec": {"name": name.upper()}}
 
 
-def test_definitions_and_resources_outlive_the_release(release: Release) -> None:
+def test_crds_and_resources_survive_uninstall(release: Release) -> None:
     api, path = release.api(), f"/apis/{API}/namespaces/default/databases/kept"
     release.install(WITH_CRDS)
     before = api.create(database("kept"))["metadata"]
@@ -31,7 +31,7 @@ def test_definitions_and_resources_outlive_the_release(release: Release) -> None
     api.delete(path)
 
 
-def test_nothing_of_strict_admission_stays(release: Release) -> None:
+def test_uninstall_removes_strict_admission(release: Release) -> None:
     release.install("strictAdmission=true")
     release.uninstall()
     try:
@@ -44,7 +44,7 @@ def test_nothing_of_strict_admission_stays(release: Release) -> None:
         release.install()
 
 
-def test_a_release_of_another_name_takes_over_the_definitions_when_told_to(release: Release) -> None:
+def test_other_release_adopts_crds_with_take_ownership(release: Release) -> None:
     values = f"--set={REGISTRY},certificates.mode=selfManaged"
     other = ("install", "other", str(CHART), values, "--dry-run=server", "--disable-openapi-validation")
     release.uninstall()

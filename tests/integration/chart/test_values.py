@@ -1,4 +1,4 @@
-"""Every value is rendered, taken by the API server, and ends up where it belongs."""
+"""Tests that every chart value is rendered into the right field and accepted by the API server."""
 
 from __future__ import annotations
 
@@ -37,25 +37,25 @@ OTHERS = {
 }
 
 Objects = Mapping[tuple[str, str], Any]
-"""By kind and name."""
+"""Manifests by kind and name."""
 
 components = pytest.mark.parametrize("component", COMPONENTS)
 
 
 @pytest.fixture(scope="module")
 def every() -> Objects:
-    """The objects that are rendered from every_value.yaml."""
+    """Render the chart with every_value.yaml."""
     template = ("template", "freehold", CHART, "--namespace", NAMESPACE, "--skip-tests", "--values", EVERY_FILE)
     rendered = subprocess.check_output((prebuilt().path("helm"), *template), text=True)
     return {(each["kind"], each["metadata"]["name"]): each for each in parsed(rendered)}
 
 
-def test_the_api_server_takes_the_built_in_kinds_with_every_value(release: Release, every: Objects) -> None:
+def test_api_server_accepts_builtin_kinds_with_every_value(release: Release, every: Objects) -> None:
     release.dry_run(built_in(list(every.values())))
 
 
 @pytest.mark.go
-def test_an_api_server_with_cert_manager_and_the_prometheus_operator_takes_every_value(
+def test_api_server_with_cert_manager_and_prometheus_operator_accepts_every_value(
     default_release: Release, every: Objects
 ) -> None:
     folder = OPERATOR.source() / "example/prometheus-operator-crd"
@@ -68,7 +68,7 @@ def test_an_api_server_with_cert_manager_and_the_prometheus_operator_takes_every
     default_release.dry_run(default_release.manifests(*OTHERS["postgres"]))
 
 
-def test_no_value_is_left_at_its_default_by_these_tests() -> None:
+def test_every_value_is_tested_with_non_default() -> None:
     def changed(path: tuple[str, ...], default: object) -> bool:
         return bool(reduce(lambda group, key: group[key], path[:-1], EVERY).get(path[-1], default) != default)
 
@@ -76,12 +76,12 @@ def test_no_value_is_left_at_its_default_by_these_tests() -> None:
     assert left <= {each.partition("=")[0] for values in OTHERS.values() for each in values}
 
 
-def test_every_value_says_what_it_means() -> None:
+def test_every_value_has_description() -> None:
     assert [each.path for each in walk(Values()) if not each.description] == []
 
 
 @components
-def test_a_components_values_shape_its_pods(every: Objects, component: str) -> None:
+def test_component_values_apply_to_its_pods(every: Objects, component: str) -> None:
     given, deployment = EVERY[component], every["Deployment", f"freehold-{component}"]
     template = deployment["spec"]["template"]
     pod, [container] = template["spec"], template["spec"]["containers"]
@@ -107,13 +107,13 @@ def test_a_components_values_shape_its_pods(every: Objects, component: str) -> N
 
 
 @pytest.mark.parametrize("component", ["account", "schema"])
-def test_budget_and_workers_reach_snowflakes_controllers(every: Objects, component: str) -> None:
+def test_rate_limit_and_workers_reach_snowflake_controllers(every: Objects, component: str) -> None:
     budget = {"--controller-rate=1", "--controller-burst=2", "--account-rate=3", "--account-burst=10000"}
     assert budget | {"--workers=7"} <= set(containers(list(every.values()))[component]["args"])
 
 
 @components
-def test_an_autoscaler_alone_decides_the_replicas(every: Objects, component: str) -> None:
+def test_autoscaler_controls_replicas(every: Objects, component: str) -> None:
     spec = every["HorizontalPodAutoscaler", f"freehold-{component}"]["spec"]
     assert spec["scaleTargetRef"]["name"] == f"freehold-{component}"
     assert "replicas" not in every["Deployment", f"freehold-{component}"]["spec"]
@@ -126,7 +126,7 @@ def test_an_autoscaler_alone_decides_the_replicas(every: Objects, component: str
         assert metric["pods"]["target"]["averageValue"] == "10"
 
 
-def test_there_is_no_autoscaler_or_network_policy_by_default(release: Release) -> None:
+def test_no_autoscaler_or_network_policy_by_default(release: Release) -> None:
     assert not release.get("hpa,networkpolicies.networking.k8s.io", "--namespace", NAMESPACE)["items"]
 
 
@@ -134,7 +134,7 @@ def test_there_is_no_autoscaler_or_network_policy_by_default(release: Release) -
     ("component", "reached"),
     [("webhook", set()), ("account", {443, 80, 8443}), ("schema", {443, 80, 8443}), ("postgres", {5432})],
 )
-def test_a_network_policy_opens_exactly_what_its_pods_need(every: Objects, component: str, reached: set[int]) -> None:
+def test_network_policy_opens_only_required_ports(every: Objects, component: str, reached: set[int]) -> None:
     policy, deployment = (every[kind, f"freehold-{component}"]["spec"] for kind in ("NetworkPolicy", "Deployment"))
     assert policy["podSelector"] == deployment["selector"]
     [container] = deployment["template"]["spec"]["containers"]
@@ -144,7 +144,7 @@ def test_a_network_policy_opens_exactly_what_its_pods_need(every: Objects, compo
     assert {port["port"] for rule in policy["egress"] for port in rule["ports"]} == {53, 4318, 16443, 3128} | reached
 
 
-def test_prometheus_is_told_to_verify_and_to_send_its_token(every: Objects) -> None:
+def test_service_monitor_verifies_tls_and_sends_token(every: Objects) -> None:
     [endpoint] = every["ServiceMonitor", "freehold"]["spec"]["endpoints"]
     assert (endpoint["scheme"], endpoint["interval"]) == ("https", "1m")
     assert endpoint["tlsConfig"] == {
@@ -154,13 +154,13 @@ def test_prometheus_is_told_to_verify_and_to_send_its_token(every: Objects) -> N
     assert endpoint["bearerTokenFile"].endswith("serviceaccount/token")
 
 
-def test_the_dashboards_are_where_grafana_looks(every: Objects) -> None:
+def test_dashboards_config_map_is_discoverable_by_grafana(every: Objects) -> None:
     found = every["ConfigMap", "freehold-dashboards"]
     assert (found["metadata"]["namespace"], found["metadata"]["labels"]["grafana_dashboard"]) == ("default", "1")
     assert {json.loads(each)["uid"] for each in found["data"].values()} == {"freehold-resources", "freehold-processes"}
 
 
-def test_alerts_are_about_the_releases_own_namespace_and_components(release: Release) -> None:
+def test_alerts_are_scoped_to_release_namespace_and_components(release: Release) -> None:
     other = Release(release.control_plane, "other", "platform")
     [found] = of_kind(other.manifests("monitoring.prometheusRule.enabled=true"), "PrometheusRule")
     rules = [rule for group in found["spec"]["groups"] for rule in group["rules"]]
@@ -169,13 +169,13 @@ def test_alerts_are_about_the_releases_own_namespace_and_components(release: Rel
     assert {rule["labels"].get("container") for rule in rules} == {None, "webhook", "account", "schema"}
 
 
-def test_a_bundle_that_is_given_is_not_overwritten_by_cert_manager(every: Objects) -> None:
+def test_cert_manager_does_not_overwrite_provided_ca_bundle(every: Objects) -> None:
     configuration = every["ValidatingWebhookConfiguration", "freehold"]
     assert "annotations" not in configuration["metadata"]
     assert configuration["webhooks"][0]["clientConfig"]["caBundle"]
 
 
-def test_of_a_component_that_is_off_there_is_nothing(release: Release) -> None:
+def test_disabled_components_render_nothing(release: Release) -> None:
     manifests = release.manifests(*OTHERS["postgres"])
     release.dry_run(built_in(manifests))
     named = [part for each in manifests for part in (each["metadata"], *each.get("subjects", ()))]
@@ -185,13 +185,13 @@ def test_of_a_component_that_is_off_there_is_nothing(release: Release) -> None:
     assert lifetimes == {"freehold-root": "9000h", "freehold-metrics": "2160h"}
 
 
-def test_a_release_does_without_disruption_budgets_and_cert_manager(release: Release) -> None:
+def test_release_works_without_disruption_budgets_and_cert_manager(release: Release) -> None:
     manifests = release.manifests(*OTHERS["planning"])
     release.dry_run(manifests)
     assert not {each["kind"] for each in manifests} & {"Certificate", "PodDisruptionBudget"}
 
 
-def test_the_platform_may_assign_user_and_group(release: Release) -> None:
+def test_run_as_user_and_group_can_be_unset(release: Release) -> None:
     unset = (f"account.podSecurityContext.{each}=null" for each in ("runAsUser", "runAsGroup"))
     found = {each["metadata"]["name"]: each for each in of_kind(release.manifests(*unset), "Deployment")}
     pod = found["freehold-account"]["spec"]["template"]["spec"]
@@ -206,7 +206,7 @@ def test_the_platform_may_assign_user_and_group(release: Release) -> None:
         (("schema.enabled=false", "watchNamespaces={a}"), ["{name: default, namespace: a}"], [":freehold-schema"]),
     ],
 )
-def test_the_notes_speak_of_what_runs(
+def test_notes_describe_only_enabled_components(
     release: Release, values: tuple[str, ...], told: list[str], untold: list[str]
 ) -> None:
     install = ("install", "freehold", str(CHART), "--dry-run=client", "--output=json")
@@ -233,7 +233,7 @@ def test_the_notes_speak_of_what_runs(
         ("metrics.port=8080", "metrics.port=8080 is taken"),
     ],
 )
-def test_values_that_cannot_work_are_refused(release: Release, values: str, complaint: str) -> None:
+def test_invalid_values_are_rejected(release: Release, values: str, complaint: str) -> None:
     refused = release.render(WITHOUT_CRDS, values, check=False)
     assert refused.returncode != 0
     assert complaint in refused.stderr

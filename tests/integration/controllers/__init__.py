@@ -1,1 +1,1 @@
-"""The controllers of Snowflake's kinds, as processes."""
+"""Tests of the Snowflake controllers as processes."""

@@ -1,4 +1,4 @@
-"""Both controllers on a control plane of their own: they work on every resource that they find."""
+"""Both Snowflake controllers, on a dedicated control plane because they reconcile every resource in the cluster."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from tests.integration.controllers.tenant import Tenant
 PASSWORD = "correct horse battery staple"
 
 WORKLOADS = "workloads"
-"""The namespace whose ProviderConfigs may log in as the controllers themselves."""
+"""Namespace whose ProviderConfigs may use the controllers' workload identity."""
 VAULT = "VAULT"
-"""An account whose databases can fail over to the one of the tests."""
+"""Account whose databases can fail over to the test account."""
 SILENT = "SILENT"
-"""An account that may cease to answer."""
+"""Account that tests may make unresponsive."""
 PLATFORM = Issuer("https://kubernetes.test")
-"""Who makes the controllers' tokens for Snowflake."""
+"""Issuer of the controllers' workload identity tokens."""
 WORKLOAD = {"issuer": PLATFORM.url, "subject": "system:serviceaccount:freehold:freehold-account"}
 
 SEED = {
@@ -47,7 +47,7 @@ SEED = {
                     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.RESOLVE_ALL)
                 ),
                 "GRANT CREATE DATABASE, CREATE WAREHOUSE ON ACCOUNT TO ROLE SHORTSIGHTED",
-                # Of the samples.
+                # Required by the samples.
                 "CREATE WAREHOUSE READING",
                 "GRANT USAGE ON WAREHOUSE READING TO ROLE FREEHOLD",
                 *(f"ALTER USER {user} SET DEFAULT_WAREHOUSE = READING" for user in ("ANNA", "CARL", "PAULA")),
@@ -84,10 +84,14 @@ SEED = {
         },
     ],
 }
-"""ANNA's role has what the script of the role grants, and sees everything; she may also work as the one that alone
-makes some kinds. BERT's role sees only what it has a privilege on; CARL is there to be locked out, PAULA to plan;
-WALTER is the controllers themselves. ACME offers what the samples of SharedDatabase and SecondaryDatabase are made
-from."""
+"""Emulator seed.
+
+- ANNA's role has the grants of the role script and sees all objects. ANNA also has ACCOUNTADMIN, which some kinds
+  require.
+- BERT's role only sees objects on which it has a privilege.
+- CARL is for lockout tests, PAULA for `freehold plan`, and WALTER is the controllers' workload identity.
+- The ACME accounts provide the sources for the SharedDatabase and SecondaryDatabase samples.
+"""
 
 
 @pytest.fixture(scope="package")
@@ -108,7 +112,7 @@ def endpoint(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Endpoint]:
 def controllers(
     control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[dict[str, Controller]]:
-    """The controllers by domain."""
+    """Run the controllers and return them by domain."""
     folder = tmp_path_factory.mktemp("controllers")
     hosts = f"{endpoint.host}:{endpoint.port},127.0.0.2"
     token = folder / "token"
@@ -124,7 +128,7 @@ def controllers(
     )
     started = {domain: Controller(control_plane, domain, folder, *options) for domain in ("account", "schema")}
     with pytest.MonkeyPatch.context() as environment:
-        # Otherwise the driver gives the token to hosts of Snowflake's own domains alone. Tests start controllers anew.
+        # By default the driver only sends the token to Snowflake domains. Stays set, as tests restart controllers.
         environment.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", endpoint.host)
         with running(*started.values()):
             yield started
@@ -132,7 +136,7 @@ def controllers(
 
 @pytest.fixture
 def newcomer(control_plane: ControlPlane, endpoint: Endpoint) -> Iterator[Tenant]:
-    """A team that has nothing yet."""
+    """Create an empty namespace."""
     team = Tenant(control_plane, endpoint, f"test-{secrets.token_hex(4)}").create_namespace()
     yield team
     try:
@@ -143,7 +147,7 @@ def newcomer(control_plane: ControlPlane, endpoint: Endpoint) -> Iterator[Tenant
 
 @pytest.fixture
 def neighbour(newcomer: Tenant) -> Iterator[Tenant]:
-    """Another team that has nothing yet."""
+    """Create a second empty namespace."""
     team = replace(newcomer, namespace=f"{newcomer.namespace}-other").create_namespace()
     yield team
     team.clear()
@@ -151,17 +155,17 @@ def neighbour(newcomer: Tenant) -> Iterator[Tenant]:
 
 @pytest.fixture
 def tenant(newcomer: Tenant) -> Tenant:
-    """A team whose ProviderConfig `default` sees everything."""
+    """Create a namespace with a ProviderConfig `default` whose role sees all objects."""
     newcomer.provide("ANNA", PASSWORD, allowedRoles=["*"])
     return newcomer
 
 
 @pytest.fixture
 def name() -> str:
-    """A name in Snowflake that no other test uses."""
+    """Return a unique Snowflake object name."""
     return f"T{secrets.token_hex(4)}".upper()
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Run the test that counts all writes of the API server first: claims that others leave are removed later."""
+    """Run the test that counts API server writes first, because claims left by other tests are deleted later."""
     items.sort(key=lambda item: not item.nodeid.startswith("tests/integration/controllers/test_idle.py"))

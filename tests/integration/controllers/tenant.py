@@ -1,4 +1,4 @@
-"""A namespace of a team: its ProviderConfig and Secret, and its API requests."""
+"""A tenant namespace, with helpers to apply resources and wait for their conditions."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.harness.endpoint import Endpoint
 
 DEADLINE = 30.0
 AMPLE = {each: {"rate": 10_000, "burst": 10_000} for each in ("perController", "perAccount")}
-"""A budget that holds no test up."""
+"""A rate limit that is too high to delay any test."""
 API = "snowflake.freehold.dev/v1alpha1"
 RBAC = "rbac.authorization.k8s.io"
 
@@ -32,41 +32,35 @@ _TYPES = {
     )
     for word in (kind, kind.lower())
 }
-"""API version and kind, by the kind as it is or in lower case."""
+"""API version and kind, by kind name or its lowercase form."""
 
 
 @dataclass(frozen=True)
 class Tenant:
-    """One namespace.
-
-    Attributes:
-        control_plane: where it is.
-        endpoint: Snowflake.
-        namespace: its name.
-    """
+    """A namespace whose resources are reconciled against the emulator."""
 
     control_plane: ControlPlane
     endpoint: Endpoint
     namespace: str
 
     def create_namespace(self) -> Self:
-        """Create its namespace, and return the tenant."""
+        """Create the namespace and return the tenant."""
         self.control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}})
         return self
 
     def delete_namespace(self) -> None:
-        """Request the deletion of its namespace, without waiting."""
+        """Request deletion of the namespace without waiting."""
         self.control_plane.api.delete(self.path("Namespace", self.namespace))
 
     def clear(self) -> None:
-        """Remove its resources regardless of finalizers, so that controllers spend no more time on them.
+        """Delete all resources and remove their finalizers, so that the controllers stop reconciling them.
 
-        Deleting the namespace costs ten times as much, and leaves every resource whose deletion is blocked.
+        Deleting the namespace takes ten times as long and leaves resources whose deletion is blocked.
         """
         api = self.control_plane.api
         for resource in reversed(RESOURCES):  # ProviderConfigs last
             path = build_url(resource.path, self.namespace)
-            # Version 0 is served from the API server's cache.
+            # resourceVersion 0 is served from the API server's cache.
             listed = api.get(path, resourceVersion="0") if resource.path.namespaced else None
             for each in listed["items"] if listed else ():
                 try:
@@ -77,7 +71,7 @@ class Tenant:
                         raise
 
     def provide(self, user: str, password: str, name: str = "default", **spec: Any) -> None:
-        """Apply a ProviderConfig and its Secret, and let Freehold read the latter."""
+        """Apply a ProviderConfig, its Secret, and the RoleBinding that lets Freehold read the Secret."""
         self.let_secrets_be_read()
         self.secret(name, password)
         self.provider(user, name, **spec)
@@ -89,7 +83,7 @@ class Tenant:
         self._bind("freehold-exports", "schema")
 
     def _bind(self, role: str, *domains: str) -> None:
-        """Bind a ClusterRole of the chart to controllers."""
+        """Bind one of the chart's ClusterRoles to the controllers of `domains`."""
         subjects = [
             {"kind": "ServiceAccount", "name": f"freehold-{domain}", "namespace": "freehold"} for domain in domains
         ]
@@ -100,7 +94,7 @@ class Tenant:
         self.apply("Secret", name, api="v1", data={"password": base64.b64encode(password.encode()).decode()})
 
     def provider(self, user: str | None, name: str = "default", **spec: Any) -> None:
-        """Apply a ProviderConfig: by password, unless the spec says otherwise, in which None takes a field out."""
+        """Apply a ProviderConfig that uses a password by default. A None value in `spec` removes the field."""
         facts = {
             "account": "FREEHOLD-DEVSTACK",
             "host": self.endpoint.host,
@@ -122,7 +116,7 @@ class Tenant:
         self.control_plane.api.apply({"apiVersion": api, "kind": kind, "metadata": metadata, **parts})
 
     def patch(self, kind: str, name: str, **changes: Any) -> dict[str, Any]:
-        """Change a resource by a JSON merge patch, and return it as stored."""
+        """Apply a JSON merge patch and return the updated resource."""
         return self.control_plane.api.patch(self.path(kind, name), changes)
 
     def annotate(self, kind: str, name: str, **annotations: str) -> None:
@@ -131,12 +125,12 @@ class Tenant:
         self.patch(kind, name, metadata={"annotations": ours})
 
     def delete(self, kind: str, *names: str) -> None:
-        """Ask for deletion, without waiting."""
+        """Request deletion without waiting."""
         for name in names:
             self.control_plane.api.delete(self.path(kind, name))
 
     def gone(self, kind: str, *names: str) -> None:
-        """Wait until resources are gone."""
+        """Wait until the resources no longer exist."""
         for name in names:
             until(lambda name=name: self.get(kind, name) is None, DEADLINE, f"{kind} {name} to be gone", self.describe)  # type: ignore[misc]
 
@@ -148,11 +142,11 @@ class Tenant:
         return self.control_plane.api.items(self.path(kind))
 
     def path(self, kind: str, name: str = "") -> str:
-        """Return the URL path of a resource, or without `name` of its list."""
+        """Return the URL path of a resource, or of the collection if `name` is empty."""
         return self.control_plane.api.path(*_TYPES[kind], self.namespace, name)
 
     def conditions(self, kind: str, name: str) -> dict[str, dict[str, Any]]:
-        """Conditions that speak of the present generation, by type."""
+        """Return the conditions of the current generation by type."""
         found = self.get(kind, name) or {}
         generation = found.get("metadata", {}).get("generation")
         told = found.get("status", {}).get("conditions", ())
@@ -161,10 +155,10 @@ class Tenant:
     def reaches(
         self, kind: str, names: str | Iterable[str], reason: str, type_: str = "Ready", *, saying: str = ""
     ) -> list[str]:
-        """Wait until a condition has a reason, and its message holds a text: a reason may have one cause after another.
+        """Wait until a condition of each resource has `reason`, and return the messages.
 
-        Returns:
-            Its messages.
+        Args:
+            containing: Required substring of the message. One reason can have several causes in a row.
         """
         messages: dict[str, str] = {}
         for name in [names] if isinstance(names, str) else names:
@@ -178,25 +172,25 @@ class Tenant:
         return list(messages.values())
 
     def ready(self, kind: str, *names: str) -> None:
-        """Wait until resources are Ready."""
+        """Wait until the resources are Ready."""
         self.reaches(kind, names, "Available")
 
     def claims(self, name: str) -> list[dict[str, Any]]:
-        """Specs of the claims to all objects of a name, whoever holds them."""
+        """Return the specs of all claims on objects with this name, regardless of holder."""
         return [each["spec"] for each in self.items("Claim") if each["spec"]["identity"]["fqn"] == f'"{name}"']
 
     def events(self, name: str) -> list[tuple[str, str]]:
-        """(reason, note) of the Events about a resource."""
+        """Return the (reason, note) pairs of a resource's Events."""
         return [(each["reason"], each["note"]) for each in self.items("Event") if each["regarding"]["name"] == name]
 
     def describe(self) -> str:
-        """What there is, for the message of a failure."""
+        """Return all Freehold resources as YAML, for failure messages."""
         return self.kubectl("get", "freehold", "--output=yaml", "--ignore-not-found", check=False).stdout
 
     def kubectl(
         self,
         *arguments: str,
-        input: str | None = None,  # noqa: A002  # the word of subprocess
+        input: str | None = None,  # noqa: A002  # same name as in subprocess
         check: bool = True,
     ) -> subprocess.CompletedProcess[str]:
         return self.control_plane.kubectl("--namespace", self.namespace, *arguments, input=input, check=check)

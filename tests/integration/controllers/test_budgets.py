@@ -1,4 +1,4 @@
-"""Budgets: what a ProviderConfig allows is kept to by all processes together, and another one holds at once."""
+"""Tests that a ProviderConfig's rate limit applies across all processes and that changes apply immediately."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ NAMES = [f"w{number}" for number in range(12)]
 
 
 def times(tenant: Tenant, since: int) -> list[float]:
-    """When statements were sent to the account, in seconds; what sets up sessions apart."""
+    """Return the times, in seconds, of the account's Warehouse statements. Session setup is excluded."""
     sent = tenant.endpoint.since(since)
     return [each.time / 1000 for each in sent if each.account == SILENT and each.query_tag.find("Warehouse") > 0]
 
 
-def test_no_more_is_sent_than_the_budget_allows_until_it_allows_more(newcomer: Tenant, name: str) -> None:
+def test_rate_limit_is_enforced_until_it_is_raised(newcomer: Tenant, name: str) -> None:
     little = {"perAccount": {"rate": 2, "burst": 1}}
     account = f"FREEHOLD-{SILENT}"
     newcomer.provide("SAM", PASSWORD, account=account, budget=little)
@@ -31,14 +31,14 @@ def test_no_more_is_sent_than_the_budget_allows_until_it_allows_more(newcomer: T
         newcomer.apply("Warehouse", each, spec={"name": f"{name}{number}"})
     until(lambda: len(times(newcomer, before)) >= 8, DEADLINE, "some statements to be sent", newcomer.describe)
     sent = times(newcomer, before)
-    # One may have been saved up, and the journal's time is that of arrival.
+    # The burst allows one extra statement, and the journal records arrival times.
     assert len(sent) <= 2 * (sent[-1] - sent[0]) + 2.5
 
     newcomer.provider("SAM", account=account, budget=AMPLE)
     newcomer.ready("warehouse", *NAMES)
 
 
-def test_every_process_tells_the_others_by_its_lease_what_it_may_use(tenant: Tenant) -> None:
+def test_each_process_publishes_its_rate_share_in_its_lease(tenant: Tenant) -> None:
     def told() -> list[int]:
         leases = [Object(each) for each in tenant.control_plane.api.items(build_url(LEASES, NAMESPACE))]
         members = [

@@ -1,5 +1,7 @@
-"""Admission and controllers together: whose an object is while resources move, come back, race each other or only
-watch, and while nobody is asked."""
+"""Tests of ownership with both the webhook and the controllers running.
+
+Covers transfers, restores, races, observe-only resources and webhook outages.
+"""
 
 from __future__ import annotations
 
@@ -24,17 +26,17 @@ from tests.integration.controllers.tenant import API, DEADLINE, Tenant
 from tests.integration.webhook.harness import Site
 
 RUNS = 10
-"""Of each race."""
+"""Repetitions of each race."""
 
 CONTROLLER = f"system:serviceaccount:{NAMESPACE}:freehold-account"
-"""A user whom the policies allow to write claims."""
+"""A user that the admission policies allow to write claims."""
 
 Teams = tuple[Tenant, Tenant]
 
 
 @pytest.fixture(scope="module")
 def site(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A webhook for the namespaces of two teams."""
+    """Run a webhook for two tenant namespaces."""
     started = Site(control_plane, "freehold", Authority(), tmp_path_factory.mktemp("certificates"))
     started.prepare()
     try:
@@ -48,7 +50,7 @@ def site(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyte
 
 @pytest.fixture(scope="module")
 def teams(control_plane: ControlPlane, endpoint: Endpoint, site: Site) -> Iterator[Teams]:
-    """Two teams with the same account."""
+    """Set up two tenants that use the same account."""
     first, second = (Tenant(control_plane, endpoint, each) for each in site.namespaces)
     for each in (first, second):
         each.provide("ANNA", PASSWORD)
@@ -59,7 +61,7 @@ def teams(control_plane: ControlPlane, endpoint: Endpoint, site: Site) -> Iterat
 
 
 @pytest.mark.parametrize("first", ["create", "prune"])
-def test_a_manifest_moves_to_another_namespace_without_a_statement(teams: Teams, name: str, first: str) -> None:
+def test_transfer_to_other_namespace_sends_no_ddl(teams: Teams, name: str, first: str) -> None:
     old, new = teams
     resource = name.lower()
     old.apply("Database", resource, spec={"name": name, "comment": "ours"})
@@ -88,7 +90,7 @@ def test_a_manifest_moves_to_another_namespace_without_a_statement(teams: Teams,
     assert not new.endpoint.exists("DATABASE", name)
 
 
-def test_who_only_watches_leaves_the_object_to_another_owner(teams: Teams, name: str) -> None:
+def test_observe_only_resource_releases_object_to_other_owner(teams: Teams, name: str) -> None:
     watcher, owner = teams
     resource = name.lower()
     watcher.apply("Warehouse", resource, spec={"name": name})
@@ -107,7 +109,7 @@ def test_who_only_watches_leaves_the_object_to_another_owner(teams: Teams, name:
     assert not watcher.endpoint.statements(f'DROP .*"{name}"', since=since)
 
 
-def test_of_many_that_were_admitted_before_the_account_was_proven_one_owns_the_object(teams: Teams, name: str) -> None:
+def test_one_of_many_resources_admitted_before_account_verification_owns_object(teams: Teams, name: str) -> None:
     team, _ = teams
     names = [f"{name.lower()}-{number}" for number in range(5)]
     provider = {"name": f"late-{name.lower()}"}
@@ -122,9 +124,7 @@ def test_of_many_that_were_admitted_before_the_account_was_proven_one_owns_the_o
     assert reasons[claim["holder"]["name"]] == "Available"
 
 
-def test_while_nobody_is_asked_the_controllers_decide_and_afterwards_admission_again(
-    site: Site, teams: Teams, name: str
-) -> None:
+def test_controllers_resolve_conflicts_while_webhook_is_unregistered(site: Site, teams: Teams, name: str) -> None:
     team, _ = teams
     names = [f"{name.lower()}-{number}" for number in range(4)]
     owned, probe = f"{name}_OWNED", f"{name.lower()}-probe"
@@ -139,7 +139,7 @@ def test_while_nobody_is_asked_the_controllers_decide_and_afterwards_admission_a
     site.register(site.replicas[0].url)
     until(lambda: "is owned by" in create(team, names[3], name, dryRun="All"), DEADLINE, "admission to refuse again")
     assert "is owned by" in create(team, names[3], name)
-    # Who lost before may still change what isn't the name, and goes without a trace.
+    # A conflicting resource can still change fields other than its name, and can be deleted.
     winner, loser, other = sorted(reasons, key=lambda each: reasons[each])
     team.patch("warehouse", loser, spec={"comment": "mine"})
     team.delete("warehouse", loser)
@@ -149,7 +149,7 @@ def test_while_nobody_is_asked_the_controllers_decide_and_afterwards_admission_a
     team.ready("warehouse", other)
 
 
-def test_two_that_create_one_resource_at_once_make_one_object(teams: Teams, name: str) -> None:
+def test_concurrent_creates_of_one_resource_create_one_object(teams: Teams, name: str) -> None:
     team, _ = teams
     for run in range(RUNS):
         resource, wanted = f"{name.lower()}-{run}", [f"{name}_{run}_{letter}" for letter in "AB"]
@@ -163,7 +163,7 @@ def test_two_that_create_one_resource_at_once_make_one_object(teams: Teams, name
         assert not team.endpoint.statements(f'CREATE .*"{wanted[refused]}"')
 
 
-def test_a_claim_whose_resource_was_refused_in_the_end_hinders_nobody_for_long(teams: Teams, name: str) -> None:
+def test_claim_of_resource_denied_by_quota_is_garbage_collected(teams: Teams, name: str) -> None:
     team, other = teams
     resource, kinds = name.lower(), "count/warehouses.snowflake.freehold.dev"
     team.kubectl("create", "quota", "none", f"--hard={kinds}=0")
@@ -172,7 +172,7 @@ def test_a_claim_whose_resource_was_refused_in_the_end_hinders_nobody_for_long(t
         assert "quota: none" in create(team, resource, name)
     finally:
         team.delete("resourcequota", "none")
-    # Claimed at admission; the quota is looked at afterwards.
+    # The webhook created the claim before the quota was checked.
     (claim,) = team.claims(name)
     assert "evidence" not in claim
     assert "is owned by" in create(other, resource, name)
@@ -182,7 +182,7 @@ def test_a_claim_whose_resource_was_refused_in_the_end_hinders_nobody_for_long(t
     other.ready("warehouse", resource)
 
 
-def test_what_is_deleted_and_created_in_one_go_is_made_anew_each_time(teams: Teams, name: str) -> None:
+def test_force_replace_alternates_drop_and_create(teams: Teams, name: str) -> None:
     team, _ = teams
     resource = name.lower()
     manifest = json.dumps(warehouse(team, resource, name))
@@ -198,7 +198,7 @@ def test_what_is_deleted_and_created_in_one_go_is_made_anew_each_time(teams: Tea
 
 
 @pytest.mark.parametrize("with_claims", [True, False], ids=["with claims", "without claims"])
-def test_a_restored_resource_owns_its_object_if_its_claim_was_restored(
+def test_restored_resource_owns_object_if_claim_was_restored(
     teams: Teams, controllers: dict[str, Controller], name: str, with_claims: bool
 ) -> None:
     team, _ = teams
@@ -215,7 +215,7 @@ def test_a_restored_resource_owns_its_object_if_its_claim_was_restored(
     controllers["account"].start()
     since = team.endpoint.sequence
     if with_claims:
-        # As a backup tool that the installation lets restore claims.
+        # Act as a backup tool that is allowed to restore claims.
         team.control_plane.api.impersonating(CONTROLLER).create(portable(claim))
     team.control_plane.api.create(portable(backup))
     if not with_claims:
@@ -236,25 +236,25 @@ def warehouse(team: Tenant, resource: str, name: str) -> dict[str, Any]:
 
 
 def create(team: Tenant, resource: str, name: str, **query: str) -> str:
-    """Create a Warehouse, and return the API server's refusal, or an empty string."""
+    """Create a Warehouse and return the denial message, or an empty string on success."""
     return refusal(lambda: team.control_plane.api.create(warehouse(team, resource, name), **query))
 
 
 def claim_of(team: Tenant, name: str) -> dict[str, Any]:
-    """The claim to an object, whole."""
+    """Return the full Claim resource for an object."""
     (claim,) = [each for each in team.items("claim") if each["spec"]["identity"]["fqn"] == f'"{name}"']
     return claim
 
 
 def portable(found: dict[str, Any]) -> dict[str, Any]:
-    """What a backup tool creates anew: without status and what the API server gives."""
+    """Strip the status and server-generated metadata, as a backup tool does on restore."""
     kept = ("name", "namespace", "labels", "annotations", "finalizers")
     metadata = {key: value for key, value in found["metadata"].items() if key in kept}
     return {**{key: found[key] for key in ("apiVersion", "kind", "spec")}, "metadata": metadata}
 
 
 def settled(team: Tenant, kind: str, names: list[str]) -> dict[str, str]:
-    """Reasons of resources that stand for one object, once one owns it and all others know."""
+    """Wait until one resource owns the object and all others report a conflict. Return their Ready reasons."""
     reasons: dict[str, str] = {}
 
     def decided() -> bool:
@@ -266,7 +266,7 @@ def settled(team: Tenant, kind: str, names: list[str]) -> dict[str, str]:
 
 
 def outlive_grace(team: Tenant, name: str) -> None:
-    """Let the holder of the claim to an object have it for long."""
+    """Backdate an object's claim so that its grace period has expired."""
     claim = claim_of(team, name)
     claim["spec"]["holder"]["since"] = "2026-01-01T00:00:00Z"
     team.control_plane.api.impersonating(CONTROLLER).request(

@@ -1,4 +1,4 @@
-"""Deletion: what keeps an object from being dropped says so, and what the ProviderConfig allows is held to."""
+"""Tests of blocked deletions and of the ProviderConfig's deletion settings."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 SOON = 5.0
-"""Seconds: far less than any resync or back-off of what has waited for a while."""
+"""Much shorter than a resync interval or the backoff after repeated failures."""
 
 
 def drops(tenant: Tenant, name: str) -> int:
@@ -24,7 +24,7 @@ def ready_databases(tenant: Tenant, name: str, count: int) -> list[str]:
     return names
 
 
-def test_beyond_the_cap_databases_wait_until_their_deletion_is_confirmed(tenant: Tenant, name: str) -> None:
+def test_drops_beyond_hourly_limit_wait_for_confirmation(tenant: Tenant, name: str) -> None:
     tenant.provider("ANNA", deletion={"maxPerHour": 2})
     names = ready_databases(tenant, name, 4)
     tenant.apply("Warehouse", "wh", spec={"name": name})
@@ -39,7 +39,7 @@ def test_beyond_the_cap_databases_wait_until_their_deletion_is_confirmed(tenant:
     left = waiting()
     for message in tenant.reaches("database", left, "DeleteBlocked", "DeleteBlocked"):
         assert "lets no more than 2 of the objects that hold data be dropped in an hour" in message
-    # What holds no data doesn't count.
+    # Objects without data do not count toward the limit.
     tenant.delete("warehouse", "wh")
     tenant.gone("warehouse", "wh")
     tenant.annotate("providerconfig", "default", confirm_deletions_until="soon")
@@ -56,7 +56,7 @@ def test_beyond_the_cap_databases_wait_until_their_deletion_is_confirmed(tenant:
     tenant.gone("database", *names)
 
 
-def test_a_cap_counts_the_drops_of_both_controllers(tenant: Tenant, name: str) -> None:
+def test_hourly_limit_counts_drops_of_both_controllers(tenant: Tenant, name: str) -> None:
     tenant.provider("ANNA", deletion={"maxPerHour": 1})
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
@@ -71,7 +71,7 @@ def test_a_cap_counts_the_drops_of_both_controllers(tenant: Tenant, name: str) -
     assert tenant.endpoint.exists("DATABASE", name)
 
 
-def test_objects_stay_by_default_where_the_provider_config_says_so(tenant: Tenant, name: str) -> None:
+def test_provider_default_orphan_policy_keeps_objects(tenant: Tenant, name: str) -> None:
     tenant.provider("ANNA", deletion={"default": "Orphan"})
     tenant.apply("Database", "silent", spec={"name": f"{name}1"})
     tenant.apply("Database", "explicit", spec={"name": f"{name}2", "deletionPolicy": "Delete"})
@@ -82,7 +82,7 @@ def test_objects_stay_by_default_where_the_provider_config_says_so(tenant: Tenan
     assert not tenant.endpoint.exists("DATABASE", f"{name}2")
 
 
-def test_all_dependents_are_freed_at_once_although_nobody_can_log_in(tenant: Tenant, name: str) -> None:
+def test_abandon_dependents_releases_all_resources_while_login_fails(tenant: Tenant, name: str) -> None:
     names = ready_databases(tenant, name, 3)
     before = tenant.endpoint.sequence
     tenant.secret("default", "wrong")
@@ -97,9 +97,7 @@ def test_all_dependents_are_freed_at_once_although_nobody_can_log_in(tenant: Ten
     tenant.ready("providerconfig", "default")
 
 
-def test_a_resource_that_may_not_be_created_any_more_is_abandoned_before_everything_else(
-    tenant: Tenant, name: str
-) -> None:
+def test_orphan_and_abandon_skip_provider_restrictions_and_login(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "deletionPolicy": "Orphan"})
     tenant.ready("schema", "s")
@@ -116,14 +114,14 @@ def test_a_resource_that_may_not_be_created_any_more_is_abandoned_before_everyth
     tenant.ready("providerconfig", "default")
 
 
-def test_what_was_dropped_behind_our_back_is_known_to_be_gone_by_its_history(tenant: Tenant, name: str) -> None:
+def test_external_drop_is_confirmed_from_history(tenant: Tenant, name: str) -> None:
     tenant.provide("BERT", PASSWORD, name="shortsighted")
     provider = {"providerRef": {"name": "shortsighted"}}
     tenant.apply("Database", "db", spec={"name": name, **provider})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, **provider})
     tenant.ready("schema", "s")
     tenant.endpoint.sql(f'DROP DATABASE "{name}"')
-    # BERT's role doesn't see everything: that SHOW lacks them proves nothing.
+    # BERT's role cannot see all objects, so absence from SHOW is no proof.
     tenant.reaches("database", "db", "Vanished")
     before = tenant.endpoint.sequence
     tenant.delete("database", "db")
@@ -133,7 +131,7 @@ def test_what_was_dropped_behind_our_back_is_known_to_be_gone_by_its_history(ten
     assert not tenant.endpoint.statements(f'DROP .*"{name}"', since=before)
 
 
-def test_a_role_that_is_to_own_what_others_make_is_not_dropped(tenant: Tenant, name: str) -> None:
+def test_drop_of_role_with_future_ownership_is_blocked(tenant: Tenant, name: str) -> None:
     tenant.apply("AccountRole", "role", spec={"name": name})
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("accountrole", "role")
@@ -148,7 +146,7 @@ def test_a_role_that_is_to_own_what_others_make_is_not_dropped(tenant: Tenant, n
     tenant.gone("accountrole", "role")
 
 
-def test_policies_tags_and_database_roles_keep_a_database(tenant: Tenant, name: str) -> None:
+def test_policies_tags_and_database_roles_block_database_drop(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("database", "db")
     made = {
@@ -171,14 +169,14 @@ def test_policies_tags_and_database_roles_keep_a_database(tenant: Tenant, name: 
 
 
 def told(tenant: Tenant) -> str:
-    """What keeps the database from being dropped."""
+    """Return the database's DeleteBlocked message."""
     return str(tenant.conditions("database", "db").get("DeleteBlocked", {}).get("message", ""))
 
 
-def test_a_tag_is_cleared_of_its_own_masking_policies_and_of_no_other(tenant: Tenant, name: str) -> None:
+def test_tag_drop_unsets_only_its_own_masking_policies(tenant: Tenant, name: str) -> None:
     sql = tenant.endpoint.sql
     sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
-    # The policies of a tag are told by a function, which needs a warehouse.
+    # A tag's policies are listed by a table function, which needs a warehouse.
     sql(f'CREATE WAREHOUSE "{name}"', role="FREEHOLD")
     sql("GRANT APPLY MASKING POLICY ON ACCOUNT TO ROLE FREEHOLD")
     for policy, type_ in (("OURS", "VARCHAR"), ("THEIRS", "NUMBER")):

@@ -1,4 +1,4 @@
-"""A controller with a disabled kind asks the API server nothing about it, and loses none of its objects."""
+"""Tests that a disabled kind causes no API requests and that its objects are not lost."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from tests.harness.controllers import Controller
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
-def test_a_disabled_kind_is_not_watched_and_its_objects_keep_their_database(
+def test_disabled_kind_is_not_watched_and_its_objects_block_database_drop(
     tenant: Tenant, name: str, controllers: dict[str, Controller]
 ) -> None:
     tenant.apply("Database", "db", spec={"name": name})

@@ -1,4 +1,4 @@
-"""What disturbs a resource's life: strangers in between, lost status, broken input, a provider on its way out."""
+"""Tests of concurrent external changes, lost status, invalid input and terminating ProviderConfigs."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
 def replace_by_stranger(tenant: Tenant, kind: str, name: str, more: str = "") -> None:
-    """A stranger who acts in the same role, such as a Terraform run."""
+    """Drop and recreate an object with Freehold's own role, as a Terraform run might."""
     tenant.endpoint.sql(f'DROP {kind} "{name}"')
     tenant.endpoint.sql(f"CREATE {kind} \"{name}\" COMMENT = 'theirs' {more}", role="FREEHOLD")
 
 
-def test_an_object_replaced_during_a_deep_look_is_not_altered(tenant: Tenant, name: str) -> None:
+def test_object_replaced_during_deep_observation_is_not_altered(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     tenant.ready("database", "db")
     before = tenant.endpoint.sequence
@@ -27,7 +27,7 @@ def test_an_object_replaced_during_a_deep_look_is_not_altered(tenant: Tenant, na
     assert not tenant.endpoint.statements(f'^ALTER DATABASE "{name}"', since=before)
 
 
-def test_a_warehouse_replaced_while_it_is_suspended_is_not_altered(tenant: Tenant, name: str) -> None:
+def test_warehouse_replaced_during_suspend_is_not_altered(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name, "warehouseSize": "MEDIUM"})
     tenant.ready("warehouse", "wh")
     before = tenant.endpoint.sequence
@@ -42,7 +42,7 @@ def test_a_warehouse_replaced_while_it_is_suspended_is_not_altered(tenant: Tenan
     assert not tenant.endpoint.statements(f'^ALTER WAREHOUSE "{name}" SET', since=before)
 
 
-def test_a_mended_secret_is_taken_up_while_the_provider_config_is_being_deleted(
+def test_corrected_secret_is_used_while_provider_config_is_terminating(
     tenant: Tenant, controllers: dict[str, Controller], name: str
 ) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name})
@@ -58,12 +58,12 @@ def test_a_mended_secret_is_taken_up_while_the_provider_config_is_being_deleted(
     tenant.gone("warehouse", "wh")
 
 
-def test_the_longest_comment_gets_a_status(tenant: Tenant, name: str) -> None:
+def test_very_long_comment_does_not_break_status(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "x" * 1_000_000})
     tenant.ready("database", "db")
 
 
-def test_a_password_that_is_no_text_is_told(newcomer: Tenant, controllers: dict[str, Controller]) -> None:
+def test_non_utf8_password_is_reported(newcomer: Tenant, controllers: dict[str, Controller]) -> None:
     newcomer.let_secrets_be_read()
     newcomer.apply("Secret", "default", api="v1", data={"password": "//4Aeg=="})
     newcomer.provider("ANNA")
@@ -71,7 +71,7 @@ def test_a_password_that_is_no_text_is_told(newcomer: Tenant, controllers: dict[
     assert "UnicodeDecodeError" not in controllers["account"].log.read_text()
 
 
-def test_a_table_name_that_is_none_is_told_and_no_attempt_is_marked(
+def test_invalid_table_name_is_reported_without_create_attempt(
     tenant: Tenant, controllers: dict[str, Controller], name: str
 ) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name, "warehouseType": "INTERACTIVE", "tables": ["a..b"]})
@@ -85,7 +85,7 @@ def test_a_table_name_that_is_none_is_told_and_no_attempt_is_marked(
     assert not [line for line in told if tenant.namespace in line and "the reconcile failed" in line]
 
 
-def test_an_object_that_is_brought_back_is_seen_soon(tenant: Tenant, name: str) -> None:
+def test_missing_object_that_reappears_becomes_ready(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'ALTER DATABASE "{name}" RENAME TO "{name}_AWAY"')
@@ -94,7 +94,7 @@ def test_an_object_that_is_brought_back_is_seen_soon(tenant: Tenant, name: str) 
     tenant.ready("database", "db")
 
 
-def test_a_provider_config_that_is_being_deleted_takes_no_new_work(tenant: Tenant, name: str) -> None:
+def test_terminating_provider_config_accepts_no_new_resources(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "one", spec={"name": f"{name}1"})
     tenant.ready("warehouse", "one")
     tenant.delete("providerconfig", "default")
@@ -104,7 +104,7 @@ def test_a_provider_config_that_is_being_deleted_takes_no_new_work(tenant: Tenan
     assert tenant.conditions("warehouse", "two")["Synced"]["reason"] == "DependencyNotReady"
 
 
-def test_detect_only_holds_without_a_status(tenant: Tenant, name: str) -> None:
+def test_detect_only_is_honored_after_status_is_lost(tenant: Tenant, name: str) -> None:
     policies = {"driftPolicy": "detect-only"}
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours", "managementPolicies": policies})
     tenant.ready("database", "db")
@@ -117,7 +117,7 @@ def test_detect_only_holds_without_a_status(tenant: Tenant, name: str) -> None:
     assert not tenant.endpoint.statements(f'^ALTER DATABASE "{name}"', since=before)
 
 
-def test_a_resource_applied_anew_is_not_told_what_was_done_for_the_one_before(tenant: Tenant, name: str) -> None:
+def test_recreated_resource_does_not_inherit_status_of_predecessor(tenant: Tenant, name: str) -> None:
     before = tenant.endpoint.sequence
     create = f'^CREATE WAREHOUSE "{name}"'
     tenant.endpoint.fault(create, "delay", seconds=4)

@@ -1,4 +1,4 @@
-"""FieldExports on a real API server, whose managed fields say whose each key is."""
+"""Tests of FieldExports against a real API server, whose managed fields record the owner of each key."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ API = "freehold.dev/v1alpha1"
 
 @pytest.fixture
 def home(tenant: Tenant, name: str) -> Tenant:
-    """A team that has a Warehouse `wh`, and lets exports be written."""
+    """Set up a tenant with a Warehouse `wh` and the RoleBinding for exports."""
     tenant.let_exports_be_written()
     tenant.apply("Warehouse", "wh", spec={"name": name, "comment": "one"})
     tenant.ready("Warehouse", "wh")
@@ -40,7 +40,7 @@ def holds(tenant: Tenant, wanted: dict[str, str], kind: str = "ConfigMap") -> No
     until(lambda: data(tenant, kind) == wanted, DEADLINE, f"the {kind} to hold {wanted}", tenant.describe)
 
 
-def test_a_value_is_written_follows_its_source_and_goes_with_its_export(home: Tenant) -> None:
+def test_value_is_exported_updated_and_removed_with_export(home: Tenant) -> None:
     export(home, "comment", ".status.showOutput.comment")
     export(home, "all", ".status.showOutput", key="show.json")
     export(home, "secret", ".status.account", to="Secret")
@@ -62,8 +62,8 @@ def test_a_value_is_written_follows_its_source_and_goes_with_its_export(home: Te
     assert home.get("Secret", "t") is None
 
 
-def test_any_text_arrives_as_it_is(home: Tenant) -> None:
-    rng = random.Random(0)  # noqa: S311  # to be repeated, not a secret
+def test_arbitrary_strings_are_exported_unchanged(home: Tenant) -> None:
+    rng = random.Random(0)  # noqa: S311  # seeded for reproducibility
     export(home, "plain", ".status.showOutput.comment", key="-a.b_")
     export(home, "secret", ".status.showOutput.comment", to="Secret")
     for _ in range(3):
@@ -73,7 +73,7 @@ def test_any_text_arrives_as_it_is(home: Tenant) -> None:
         holds(home, {"k": base64.b64encode(text.encode()).decode()}, "Secret")
 
 
-def test_what_others_have_set_is_neither_overwritten_nor_removed(home: Tenant) -> None:
+def test_foreign_keys_are_not_overwritten_or_removed(home: Tenant) -> None:
     home.kubectl("create", "configmap", "t", "--from-literal=k=theirs", "--from-literal=other=stays")
     export(home, "x", ".status.showOutput.comment")
     (message,) = home.reaches("FieldExport", "x", "ConflictDetected")
@@ -82,7 +82,7 @@ def test_what_others_have_set_is_neither_overwritten_nor_removed(home: Tenant) -
     home.delete("FieldExport", "x")
     home.gone("FieldExport", "x")
     assert data(home) == {"k": "theirs", "other": "stays"}
-    # Once it is gone, the key is exported into their object, and taken out again.
+    # Once the conflicting key is removed, the export adds it to the foreign ConfigMap and later removes it.
     home.patch("configmap", "t", data={"k": None})
     export(home, "x", ".status.showOutput.comment")
     home.ready("FieldExport", "x")
@@ -92,7 +92,7 @@ def test_what_others_have_set_is_neither_overwritten_nor_removed(home: Tenant) -
     assert data(home) == {"other": "stays"}
 
 
-def test_the_last_value_stays_while_there_is_none_and_a_lost_one_comes_back(home: Tenant) -> None:
+def test_deleted_target_is_restored_and_last_value_outlives_source(home: Tenant) -> None:
     export(home, "x", ".status.showOutput.comment")
     export(home, "later", ".status.showOutput.nothing", key="later")
     home.ready("FieldExport", "x")
@@ -105,12 +105,12 @@ def test_the_last_value_stays_while_there_is_none_and_a_lost_one_comes_back(home
     holds(home, {"k": "one"})
 
 
-def test_without_the_role_binding_it_says_which_one_is_missing(tenant: Tenant, name: str) -> None:
+def test_missing_role_binding_is_reported(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.ready("Warehouse", "wh")
     export(tenant, "x", ".status.fullyQualifiedName")
     (message,) = tenant.reaches("FieldExport", "x", "TerminalError")
     assert "by a RoleBinding freehold-exports" in message
-    # Nor does one that has written nothing need any to go.
+    # An export that has written nothing can be deleted without the RoleBinding.
     tenant.delete("FieldExport", "x")
     tenant.gone("FieldExport", "x")

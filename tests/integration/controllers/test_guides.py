@@ -1,4 +1,4 @@
-"""The recipes of the documentation, run as they are printed."""
+"""Tests that run the code blocks of the documentation."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
 
 
 def shell(tenant: Tenant, folder: Path, script: str) -> str:
-    """Run a script with kubectl and freehold at hand, and answer with its output."""
+    """Run a script with kubectl and freehold on PATH and return its output."""
     environment = tenant.control_plane.process_environment
-    environment["PATH"] += f":{conda.POSTGRESQL.ensure()}/bin"  # has openssl, for machines without
+    environment["PATH"] += f":{conda.POSTGRESQL.ensure()}/bin"  # provides openssl if the host has none
     done = subprocess.run(
         ["/bin/sh", "-ec", script], cwd=folder, env=environment, check=False, capture_output=True, text=True
     )
@@ -28,7 +28,7 @@ def shell(tenant: Tenant, folder: Path, script: str) -> str:
     return done.stdout
 
 
-def test_install_and_quick_start_work_from_the_key_pair_on(newcomer: Tenant, name: str, tmp_path: Path) -> None:
+def test_install_and_quick_start_work_from_key_pair_step(newcomer: Tenant, name: str, tmp_path: Path) -> None:
     endpoint, since, printed = newcomer.endpoint, newcomer.endpoint.sequence, ""
     local = {"host": endpoint.host, "port": endpoint.port, "caBundle": endpoint.ca, "budget": AMPLE}
     here = {
@@ -41,9 +41,9 @@ def test_install_and_quick_start_work_from_the_key_pair_on(newcomer: Tenant, nam
     _images, _chart, *steps = fenced(DOCS / "install.md")
     for language, block in (*steps, *fenced(DOCS / "quickstart.md")):
         text = re.sub("|".join(here), lambda found: here[found[0]], block)
-        if text.startswith("devstack sql"):  # in a real account, the reader runs the statement in a worksheet
+        if text.startswith("devstack sql"):  # with a real account, the reader runs this in a worksheet
             endpoint.sql(shlex.split(text)[-1])
-        elif "name: second" in text:  # no webhook runs here; the test of the demo covers the denial
+        elif "name: second" in text:  # no webhook runs here; the demo test covers the denial
             continue
         elif language == "sh":
             printed = shell(newcomer, tmp_path, text)
@@ -55,7 +55,7 @@ def test_install_and_quick_start_work_from_the_key_pair_on(newcomer: Tenant, nam
     assert not endpoint.exists("DATABASE", "QUICKSTART")
 
 
-def test_a_terraform_state_is_adopted_and_given_back_without_a_change(tenant: Tenant, tmp_path: Path) -> None:
+def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant, tmp_path: Path) -> None:
     endpoint = tenant.endpoint
     for each in RESOURCES.values():
         endpoint.sql(each["sql"], "FREEHOLD")
@@ -70,7 +70,7 @@ def test_a_terraform_state_is_adopted_and_given_back_without_a_change(tenant: Te
     assert not [each.text for each in endpoint.statements(f'{WRITES}.*"tf', since=since, outcome="ok")]
 
 
-def test_a_manifest_of_snowplane_adopts_its_object(tenant: Tenant, name: str, tmp_path: Path) -> None:
+def test_snowplane_manifest_adopts_its_object(tenant: Tenant, name: str, tmp_path: Path) -> None:
     tenant.endpoint.sql(f"CREATE WAREHOUSE {name} AUTO_SUSPEND = 60", "FREEHOLD")
     since = tenant.endpoint.sequence
     theirs = {

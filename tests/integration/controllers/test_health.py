@@ -1,4 +1,4 @@
-"""What kstatus and Argo CD make of the statuses that are really written, from the first moment to the last."""
+"""Tests of how kstatus and Argo CD assess real statuses over a resource's whole lifecycle."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def judged(resource: dict[str, Any], expected: str, health: str) -> None:
 
 
 def patch(tenant: Tenant, **spec: Any) -> dict[str, Any]:
-    """Return the resource as the API server answers a change, before any controller can have seen it."""
+    """Patch the spec and return the API server's response, which no controller has reconciled yet."""
     return tenant.patch("database", "db", spec=spec)
 
 
@@ -22,7 +22,7 @@ def now(tenant: Tenant) -> dict[str, Any]:
     return tenant.get("database", "db") or {}
 
 
-def test_each_state_of_a_resource_is_taken_for_what_it_is(tenant: Tenant, name: str) -> None:
+def test_each_lifecycle_state_has_expected_health(tenant: Tenant, name: str) -> None:
     tenant.ready("providerconfig", "default")
     tenant.endpoint.sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
     metadata = {"name": "db", "namespace": tenant.namespace}

@@ -1,4 +1,4 @@
-"""Nothing to do: resources are looked at again and again, and nobody writes anything because of it."""
+"""Tests that resyncs of unchanged resources cause no writes."""
 
 from __future__ import annotations
 
@@ -12,21 +12,20 @@ from freehold_devstack.processes import until
 from tests.integration.controllers.tenant import Tenant
 
 EACH = 6
-"""Resources of each kind."""
 
 LOOKS = 3
-"""Times that each object is looked at meanwhile."""
+"""Number of times that each object is observed during a measurement."""
 
 DEADLINE = 120.0
 
 WRITING = {"APPLY", "DELETE", "DELETECOLLECTION", "PATCH", "POST", "PUT"}
 
 GROUPS = {"snowflake.freehold.dev", "freehold.dev", "events.k8s.io", "rbac.authorization.k8s.io"}
-"""API groups of all that our controllers write."""
+"""API groups that the controllers write to."""
 
 
 def declared(name: str) -> list[tuple[str, str, dict[str, Any]]]:
-    """(kind, resource, spec) of all resources."""
+    """Return (kind, resource name, spec) for all test resources."""
     resources: list[tuple[str, str, dict[str, Any]]] = []
     for number in range(EACH):
         own = {"name": f"{name}_{number}", "comment": "ours"}
@@ -43,7 +42,7 @@ def declared(name: str) -> list[tuple[str, str, dict[str, Any]]]:
 
 
 def writes(tenant: Tenant) -> dict[tuple[str, ...], float]:
-    """The API server's count of requests that write what a controller might write, Leases apart."""
+    """Return the API server's counters of write requests in `GROUPS`, which excludes Leases."""
     lines = tenant.control_plane.api.request("GET", "/metrics").data.decode().splitlines()
     # Parsing all metrics takes seconds.
     families = text_string_to_metric_families("\n".join(each for each in lines if "apiserver_request_total" in each))
@@ -59,7 +58,7 @@ def ready(tenant: Tenant, kind: str, resource: str) -> Callable[[], bool]:
     return lambda: tenant.conditions(kind, resource).get("Ready", {}).get("status") == "True"
 
 
-def test_resources_that_are_as_declared_cost_reads_and_nothing_else(tenant: Tenant, name: str) -> None:
+def test_synced_resources_cause_only_reads(tenant: Tenant, name: str) -> None:
     resources = declared(name)
     for kind, resource, spec in resources:
         tenant.apply(kind, resource, spec=spec)
@@ -68,7 +67,7 @@ def test_resources_that_are_as_declared_cost_reads_and_nothing_else(tenant: Tena
     mark = tenant.endpoint.sequence
 
     def looked_at(times: int) -> bool:
-        """By itself, or together with what lies beside it: databases, warehouses and roles are in one place."""
+        """Count both single-object SHOWs and shared SHOWs of the parent scope."""
         texts = [each.text for each in tenant.endpoint.since(mark)]
         return all(
             sum(bool(re.match(rf"SHOW {shown}( LIMIT .*| LIKE '{name}_{number}'.*)?$", text)) for text in texts)
@@ -77,7 +76,7 @@ def test_resources_that_are_as_declared_cost_reads_and_nothing_else(tenant: Tena
             for number in range(EACH)
         )
 
-    # The last of what became ready writes what it has to say; who shares a look may take it last.
+    # Wait for the last status writes. With a shared SHOW, a resource may be reconciled after the statement.
     until(lambda: looked_at(LOOKS), DEADLINE, "each object to be looked at")
     before, mark = writes(tenant), tenant.endpoint.sequence
     until(lambda: looked_at(LOOKS), DEADLINE, "each object to be looked at again")

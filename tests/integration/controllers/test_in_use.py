@@ -1,4 +1,4 @@
-"""What a log-in needs stays until nothing needs the log-in, so that a whole namespace can be deleted in any order."""
+"""Tests of the in-use finalizer, which keeps credentials so that a namespace can be deleted in any order."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ HELD = (("secret", "default"), ("rolebinding", "freehold-secrets"))
 
 
 def finalizers(tenant: Tenant, kind: str, name: str) -> list[str] | None:
-    """Those of an object; None when it is gone."""
+    """Return an object's finalizers, or None if it does not exist."""
     found = tenant.get(kind, name)
     return None if found is None else found["metadata"].get("finalizers", [])
 
@@ -22,7 +22,7 @@ def deleting(tenant: Tenant, kind: str, name: str) -> bool:
     return found is not None and "deletionTimestamp" in found["metadata"]
 
 
-def test_what_a_log_in_needs_is_held_before_it_is_tried(newcomer: Tenant) -> None:
+def test_credentials_are_protected_before_first_login(newcomer: Tenant) -> None:
     newcomer.let_secrets_be_read()
     newcomer.secret("default", "wrong")
     newcomer.provider("BERT")
@@ -30,7 +30,7 @@ def test_what_a_log_in_needs_is_held_before_it_is_tried(newcomer: Tenant) -> Non
     assert [finalizers(newcomer, *each) for each in HELD] == [[IN_USE], [IN_USE]]
 
 
-def test_a_namespace_goes_in_any_order_also_when_the_controllers_start_anew_meanwhile(
+def test_namespace_deletion_completes_across_controller_restart(
     tenant: Tenant, name: str, controllers: dict[str, Controller]
 ) -> None:
     tenant.ready("providerconfig", "default")
@@ -42,7 +42,7 @@ def test_a_namespace_goes_in_any_order_also_when_the_controllers_start_anew_mean
     for controller in controllers.values():
         controller.kill()
     tenant.delete_namespace()
-    # Nothing is left in memory of what to log in with, and everything is on its way out.
+    # The controllers restart without cached credentials while every object is terminating.
     for each in (*HELD, ("providerconfig", "default"), ("schema", "s"), ("database", "db")):
         until(lambda each=each: deleting(tenant, *each), DEADLINE, f"{each} to be on its way out", tenant.describe)  # type: ignore[misc]
     for controller in controllers.values():
@@ -52,14 +52,14 @@ def test_a_namespace_goes_in_any_order_also_when_the_controllers_start_anew_mean
     assert not tenant.endpoint.exists("WAREHOUSE", name)
 
 
-def test_what_is_held_is_released_when_the_provider_config_goes(tenant: Tenant) -> None:
+def test_protection_is_removed_when_provider_config_is_deleted(tenant: Tenant) -> None:
     tenant.ready("providerconfig", "default")
     tenant.delete("providerconfig", "default")
     tenant.gone("providerconfig", "default")
     assert [finalizers(tenant, *each) for each in HELD] == [[], []]
 
 
-def test_another_provider_config_of_the_namespace_keeps_what_it_needs(tenant: Tenant) -> None:
+def test_protection_stays_while_other_provider_config_needs_it(tenant: Tenant) -> None:
     tenant.provider("ANNA", "second", credentials={"secretRef": {"name": "default", "key": "password"}})
     tenant.secret("third", PASSWORD)
     tenant.provider("ANNA", "third")
@@ -76,7 +76,7 @@ def test_another_provider_config_of_the_namespace_keeps_what_it_needs(tenant: Te
     assert finalizers(tenant, "rolebinding", "freehold-secrets") == []
 
 
-def test_of_provider_configs_that_go_together_the_last_one_releases(tenant: Tenant) -> None:
+def test_protection_is_removed_after_concurrent_provider_config_deletions(tenant: Tenant) -> None:
     names = [f"p{number}" for number in range(5)]
     for each in names:
         tenant.provider("ANNA", each, credentials={"secretRef": {"name": "default", "key": "password"}})
@@ -87,7 +87,7 @@ def test_of_provider_configs_that_go_together_the_last_one_releases(tenant: Tena
     assert [finalizers(tenant, *each) for each in HELD] == [[], []]
 
 
-def test_a_provider_config_that_turns_to_another_secret_releases_the_former_one(tenant: Tenant) -> None:
+def test_switching_secret_removes_protection_from_old_secret(tenant: Tenant) -> None:
     tenant.ready("providerconfig", "default")
     tenant.secret("second", PASSWORD)
     tenant.provider("ANNA", credentials={"secretRef": {"name": "second", "key": "password"}})
@@ -95,7 +95,7 @@ def test_a_provider_config_that_turns_to_another_secret_releases_the_former_one(
     assert finalizers(tenant, "secret", "default") == []
 
 
-def test_a_secret_that_cannot_be_held_is_used_and_said_to_be_loose(tenant: Tenant, name: str) -> None:
+def test_unprotectable_secret_is_used_and_reported(tenant: Tenant, name: str) -> None:
     tenant.ready("providerconfig", "default")
     binding = tenant.get("rolebinding", "freehold-secrets") or {}
     tenant.apply(
@@ -117,7 +117,7 @@ def test_a_secret_that_cannot_be_held_is_used_and_said_to_be_loose(tenant: Tenan
     assert finalizers(tenant, "rolebinding", "freehold-secrets") == [IN_USE]
 
 
-def test_the_binding_of_the_installation_goes_with_the_chart(tenant: Tenant) -> None:
+def test_role_binding_of_chart_gets_no_finalizer(tenant: Tenant) -> None:
     home = Tenant(tenant.control_plane, tenant.endpoint, "freehold")
     home.secret("home", PASSWORD)
     home.provider("ANNA", "home")

@@ -1,4 +1,4 @@
-"""The life of objects: made, changed, mended, dropped, on a real API server and over the real protocol."""
+"""Tests of create, update, drift correction and drop, with a real API server and the Snowflake protocol."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from freehold_devstack.processes import until
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
-def test_declared_objects_appear_in_snowflake_and_are_ready(tenant: Tenant, name: str) -> None:
+def test_declared_objects_are_created_and_ready(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name, "warehouseSize": "XSMALL", "autoSuspend": 60})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "comment": "ours"})
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours", "dataRetentionTimeInDays": 1})
@@ -22,7 +22,7 @@ def test_declared_objects_appear_in_snowflake_and_are_ready(tenant: Tenant, name
     until(lambda: ("Created", f'database "{name}" was created') in tenant.events("db"), DEADLINE, "its Event")
 
 
-def test_a_change_of_the_manifest_is_altered_and_a_removed_field_reset(tenant: Tenant, name: str) -> None:
+def test_changed_field_is_altered_and_removed_field_is_reset(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name, "autoSuspend": 60, "comment": "old"})
     tenant.ready("warehouse", "wh")
     tenant.apply("Warehouse", "wh", spec={"name": name, "comment": "new"})
@@ -31,7 +31,7 @@ def test_a_change_of_the_manifest_is_altered_and_a_removed_field_reset(tenant: T
     assert (row["comment"], str(row["auto_suspend"])) == ("new", "600")
 
 
-def test_drift_is_repaired(tenant: Tenant, name: str) -> None:
+def test_drift_is_corrected(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f"ALTER DATABASE \"{name}\" SET COMMENT = 'theirs'")
@@ -39,7 +39,7 @@ def test_drift_is_repaired(tenant: Tenant, name: str) -> None:
     until(lambda: any(each[0] == "DriftCorrected" for each in tenant.events("db")), DEADLINE, "an Event to tell of it")
 
 
-def test_drift_is_only_told_when_asked_to(tenant: Tenant, name: str) -> None:
+def test_detect_only_reports_drift_without_correcting_it(tenant: Tenant, name: str) -> None:
     policies = {"driftPolicy": "detect-only"}
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours", "managementPolicies": policies})
     tenant.ready("database", "db")
@@ -50,7 +50,7 @@ def test_drift_is_only_told_when_asked_to(tenant: Tenant, name: str) -> None:
     assert comment_of(tenant, name) == "theirs"
 
 
-def test_deletion_drops_exactly_what_is_owned(tenant: Tenant, name: str) -> None:
+def test_deletion_drops_only_owned_objects(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.ready("schema", "s")
@@ -66,7 +66,7 @@ def test_deletion_drops_exactly_what_is_owned(tenant: Tenant, name: str) -> None
     assert not tenant.endpoint.exists("DATABASE", name)
 
 
-def test_a_drop_whose_answer_is_lost_is_waited_for_and_not_repeated(tenant: Tenant, name: str) -> None:
+def test_drop_with_lost_response_is_awaited_and_not_repeated(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.ready("warehouse", "wh")
     tenant.endpoint.fault(f'^DROP WAREHOUSE "{name}"', "drop-after")
@@ -79,7 +79,7 @@ def test_a_drop_whose_answer_is_lost_is_waited_for_and_not_repeated(tenant: Tena
     assert [each.outcome for each in tenant.endpoint.statements(f'DROP WAREHOUSE "{name}"')] == ["ok"]
 
 
-def test_an_observed_object_is_only_looked_at(tenant: Tenant, name: str) -> None:
+def test_observe_only_sends_only_show(tenant: Tenant, name: str) -> None:
     tenant.endpoint.sql(f"CREATE DATABASE \"{name}\" COMMENT = 'theirs'", role="SYSADMIN")
     before = tenant.endpoint.sequence
     policies = {"observeOnly": True}
@@ -91,14 +91,14 @@ def test_an_observed_object_is_only_looked_at(tenant: Tenant, name: str) -> None
     assert {text.split()[0] for text in sent} == {"SHOW"}
 
 
-def test_the_public_schema_is_dropped_at_birth_when_asked_for(tenant: Tenant, name: str) -> None:
+def test_public_schema_is_dropped_on_creation_when_requested(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "dropPublicSchemaOnCreation": True})
     tenant.ready("database", "db")
     schemas = tenant.endpoint.sql(f'SHOW SCHEMAS IN DATABASE "{name}"')
     assert {row["name"] for row in schemas} == {"INFORMATION_SCHEMA"}
 
 
-def test_undeclared_content_keeps_a_database_until_it_is_forced(tenant: Tenant, name: str) -> None:
+def test_unmanaged_schema_blocks_database_drop_until_forced(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'CREATE SCHEMA "{name}".THEIRS')
@@ -111,7 +111,7 @@ def test_undeclared_content_keeps_a_database_until_it_is_forced(tenant: Tenant, 
     assert not tenant.endpoint.exists("DATABASE", name)
 
 
-def test_a_paused_resource_is_not_dropped(tenant: Tenant, name: str) -> None:
+def test_paused_resource_is_not_dropped(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.ready("warehouse", "wh")
     tenant.apply("Warehouse", "wh", spec={"name": name, "paused": True})
@@ -124,7 +124,7 @@ def test_a_paused_resource_is_not_dropped(tenant: Tenant, name: str) -> None:
     assert not tenant.endpoint.exists("WAREHOUSE", name)
 
 
-def test_an_abandoned_resource_leaves_its_object(tenant: Tenant, name: str) -> None:
+def test_abandoned_resource_keeps_its_object(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name}, annotations={"freehold.dev/abandon-on-delete": "true"})
     tenant.ready("database", "db")
     tenant.delete("database", "db")
@@ -132,7 +132,7 @@ def test_an_abandoned_resource_leaves_its_object(tenant: Tenant, name: str) -> N
     assert tenant.endpoint.exists("DATABASE", name)
 
 
-def test_a_provider_config_stays_while_it_is_in_use(tenant: Tenant, name: str) -> None:
+def test_provider_config_deletion_is_blocked_while_in_use(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.ready("warehouse", "wh")
     tenant.delete("providerconfig", "default")
@@ -144,7 +144,7 @@ def test_a_provider_config_stays_while_it_is_in_use(tenant: Tenant, name: str) -
     assert not tenant.endpoint.exists("WAREHOUSE", name)
 
 
-def test_a_deleted_namespace_goes_with_all_that_is_in_it(tenant: Tenant, name: str) -> None:
+def test_namespace_deletion_drops_all_its_objects(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.ready("schema", "s")

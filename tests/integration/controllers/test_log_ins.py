@@ -1,4 +1,4 @@
-"""Log-ins over all processes: nobody tries again what one was refused with."""
+"""Tests that credentials rejected for one process are not retried by any other process."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 REFUSED = "390100"
 LATER = "Later1 than that"
-"""The password that follows; the account's policy asks for digits and capitals."""
+"""The rotated password. The account's password policy requires digits and uppercase letters."""
 
 
 @pytest.fixture
 def user(endpoint: Endpoint) -> Iterator[str]:
-    """A user of its own, which may be locked out."""
+    """Create a dedicated user that the test may lock out."""
     name = f"U{secrets.token_hex(4)}".upper()
     endpoint.sql(f"CREATE USER {name} PASSWORD = '{PASSWORD}' DEFAULT_ROLE = FREEHOLD")
     endpoint.sql(f"GRANT ROLE FREEHOLD TO USER {name}")
@@ -45,7 +45,7 @@ def refused(endpoint: Endpoint, user: str) -> int:
     return endpoint.logins(user).count(REFUSED)
 
 
-def test_a_password_that_one_controller_was_refused_with_is_tried_by_no_other_until_it_changes(
+def test_rejected_password_is_not_retried_by_any_controller_until_changed(
     newcomer: Tenant, user: str, name: str
 ) -> None:
     newcomer.provide(user, PASSWORD)
@@ -57,7 +57,7 @@ def test_a_password_that_one_controller_was_refused_with_is_tried_by_no_other_un
     assert set(endpoint.logins(user)) == {"ok"}
 
     endpoint.sql(f"ALTER USER {user} SET PASSWORD = '{LATER}'")
-    # The account controller's own session lives on.
+    # Only the schema controller loses its session.
     endpoint.fault("SCHEMAS", "lose-session", user=user, times=None)
     (message,) = newcomer.reaches("providerconfig", "default", "CredentialsError")
     newcomer.reaches("database", "db", "DependencyNotReady", "Synced")
@@ -81,7 +81,7 @@ def test_a_password_that_one_controller_was_refused_with_is_tried_by_no_other_un
 
 
 def look(tenant: Tenant) -> None:
-    """Have everything looked at again, and wait until a later resource has been."""
+    """Request a reconcile of all resources, and wait until a newer resource has been reconciled."""
     for kind, name in (("ProviderConfig", "default"), ("Database", "db"), ("Schema", "schema")):
         tenant.annotate(kind, name, reconcile_now="again")
     tenant.apply("Warehouse", "later", spec={"name": "LATER"})
@@ -91,7 +91,7 @@ def look(tenant: Tenant) -> None:
 
 @pytest.fixture
 async def processes(control_plane: ControlPlane) -> AsyncIterator[list[SnowflakeClient]]:
-    """What five processes of an installation log in by."""
+    """Create the Snowflake clients of five processes of one installation."""
     async with AsyncExitStack() as stack:
         clients = []
         for number in range(5):
@@ -102,7 +102,7 @@ async def processes(control_plane: ControlPlane) -> AsyncIterator[list[Snowflake
         yield clients
 
 
-async def test_five_processes_with_a_wrong_password_make_one_attempt_and_one_more_when_it_changes(
+async def test_five_processes_try_wrong_password_once_per_revision(
     processes: list[SnowflakeClient], endpoint: Endpoint, user: str
 ) -> None:
     wrong = ConnectionSettings(

@@ -1,4 +1,4 @@
-"""Names are exactly those that manifests give, whatever the account makes of quoted ones and SHOW of patterns."""
+"""Tests that object names match the manifest exactly, despite case-folding parameters and LIKE wildcards."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
-def test_an_account_that_folds_quoted_names_does_not_fold_ours(tenant: Tenant, name: str) -> None:
+def test_names_stay_case_sensitive_when_account_ignores_case(tenant: Tenant, name: str) -> None:
     before = tenant.endpoint.sequence
     tenant.endpoint.sql("ALTER ACCOUNT SET QUOTED_IDENTIFIERS_IGNORE_CASE = TRUE")
     try:
-        # A session of its own, begun under the parameter.
+        # Force a new session, which starts while the parameter is set.
         tenant.provide("ANNA", PASSWORD, name="fresh", warehouse="FRESH")
         tenant.apply("AccountRole", "role", spec={"name": name.lower(), "providerRef": {"name": "fresh"}})
         tenant.ready("accountrole", "role")
@@ -22,7 +22,7 @@ def test_an_account_that_folds_quoted_names_does_not_fold_ours(tenant: Tenant, n
     assert not tenant.endpoint.statements("RENAME|^ALTER ROLE", since=before)
 
 
-def test_neighbours_that_a_pattern_would_match_are_not_mixed_up(tenant: Tenant, name: str) -> None:
+def test_names_that_match_same_like_pattern_are_not_confused(tenant: Tenant, name: str) -> None:
     names = {"exact": f"{name}_DOC", "other": f"{name}IDOC", "lower": f"{name}_doc"}
     for resource in ("other", "lower", "exact"):
         tenant.apply("Warehouse", resource, spec={"name": names[resource], "comment": resource})
@@ -42,9 +42,7 @@ def test_neighbours_that_a_pattern_would_match_are_not_mixed_up(tenant: Tenant, 
     assert not tenant.endpoint.statements("^(CREATE|ALTER|DROP) WAREHOUSE", since=before)
 
 
-def test_an_object_whose_ownership_is_given_away_is_not_made_again_and_heals_when_it_comes_back(
-    tenant: Tenant, name: str
-) -> None:
+def test_object_with_transferred_ownership_is_not_recreated_and_recovers(tenant: Tenant, name: str) -> None:
     tenant.provide("BERT", PASSWORD, name="shortsighted")
     tenant.apply("Database", "db", spec={"name": name, "providerRef": {"name": "shortsighted"}})
     tenant.ready("database", "db")

@@ -1,4 +1,4 @@
-"""Accounts that don't answer: nobody else waits for them, and they are left alone for a while."""
+"""Tests that unresponsive accounts do not delay other accounts and that they open the circuit breaker."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ WATCH = {"managementPolicies": {"observeOnly": True}}
 
 
 def waiting(controller: Controller) -> float:
-    """How many keys wait for a worker."""
+    """Return the number of keys waiting for a worker."""
     families = text_string_to_metric_families(controller.metrics())
     return sum(sample.value for each in families if each.name == "freehold_queue_ready" for sample in each.samples)
 
 
-def test_nineteen_providers_that_hang_hold_up_no_other(
+def test_nineteen_hanging_providers_do_not_block_others(
     tenant: Tenant, controllers: dict[str, Controller], name: str
 ) -> None:
     hanging = [f"silent{number}" for number in range(19)]
@@ -39,7 +39,7 @@ def test_nineteen_providers_that_hang_hold_up_no_other(
         tenant.ready("warehouse", f"well{number}")
 
 
-def test_an_account_that_cannot_be_reached_is_left_alone_until_something_is_changed(newcomer: Tenant) -> None:
+def test_unreachable_account_opens_circuit_until_provider_changes(newcomer: Tenant) -> None:
     newcomer.endpoint.fault("^LOGIN SUE$", "http", times=None)
     silent = f"FREEHOLD-{SILENT}"
     newcomer.provide("SUE", PASSWORD, account=silent)
@@ -48,7 +48,7 @@ def test_an_account_that_cannot_be_reached_is_left_alone_until_something_is_chan
     tries = count()
 
     def is_open() -> bool:
-        """Ask for another try, which forgets about delays."""
+        """Request a reconcile, which bypasses the backoff, and return whether the circuit is open."""
         newcomer.annotate("providerconfig", "default", reconcile_now=str(next(tries)))
         return "CircuitOpen" in newcomer.conditions("providerconfig", "default")
 

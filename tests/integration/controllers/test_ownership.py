@@ -1,4 +1,4 @@
-"""Whose an object is: nothing of a stranger's is touched, and nothing of ours is lost, whatever fails when."""
+"""Tests that foreign objects are never modified and that ownership survives failures."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
-def test_a_controller_killed_between_create_and_evidence_recovers_its_object(
+def test_controller_killed_before_recording_ownership_recovers_object(
     tenant: Tenant, controllers: dict[str, Controller], name: str
 ) -> None:
-    # The CREATE is executed and its answer never comes, while the process dies waiting for it.
+    # The CREATE succeeds, its response is lost, and the process is killed while waiting for it.
     tenant.endpoint.fault(f'^CREATE DATABASE "{name}"', "drop-after", times=100)
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     created = f'^CREATE DATABASE "{name}"'
@@ -28,14 +28,14 @@ def test_a_controller_killed_between_create_and_evidence_recovers_its_object(
     assert evidence(tenant, name)["how"] == "created"
 
 
-def test_an_answer_that_is_lost_needs_no_restart(tenant: Tenant, name: str) -> None:
+def test_lost_create_response_is_recovered_without_restart(tenant: Tenant, name: str) -> None:
     tenant.endpoint.fault(f'^CREATE WAREHOUSE "{name}"', "drop-after", times=1)
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.ready("warehouse", "wh")
     assert evidence(tenant, name)["how"] == "created"
 
 
-def test_a_strangers_object_is_neither_altered_nor_dropped(tenant: Tenant, name: str) -> None:
+def test_foreign_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> None:
     tenant.endpoint.sql(f"CREATE DATABASE \"{name}\" COMMENT = 'theirs'", role="SYSADMIN")
     before = tenant.endpoint.sequence
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
@@ -50,7 +50,7 @@ def test_a_strangers_object_is_neither_altered_nor_dropped(tenant: Tenant, name:
     assert tenant.endpoint.exists("DATABASE", name)
 
 
-def test_a_strangers_object_that_the_role_cannot_see_is_left_alone(tenant: Tenant, name: str) -> None:
+def test_invisible_foreign_object_is_reported_as_existing(tenant: Tenant, name: str) -> None:
     tenant.provide("BERT", PASSWORD, name="shortsighted")
     tenant.endpoint.sql(f'CREATE DATABASE "{name}"', role="ACCOUNTADMIN")
     tenant.apply("Database", "db", spec={"name": name, "providerRef": {"name": "shortsighted"}})
@@ -58,7 +58,7 @@ def test_a_strangers_object_that_the_role_cannot_see_is_left_alone(tenant: Tenan
     assert "role SHORTSIGHTED can't see" in message
 
 
-def test_an_object_is_adopted_when_the_manifest_says_so(tenant: Tenant, name: str) -> None:
+def test_adoption_policy_adopts_existing_object(tenant: Tenant, name: str) -> None:
     tenant.endpoint.sql(f'CREATE WAREHOUSE "{name}"', role="FREEHOLD")
     policies = {"adoptionPolicy": "adopt"}
     tenant.apply("Warehouse", "wh", spec={"name": name, "comment": "ours", "managementPolicies": policies})
@@ -68,7 +68,7 @@ def test_an_object_is_adopted_when_the_manifest_says_so(tenant: Tenant, name: st
     assert row["comment"] == "ours"
 
 
-def test_a_replaced_object_is_left_alone(tenant: Tenant, name: str) -> None:
+def test_replaced_object_is_not_altered_or_dropped(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'DROP DATABASE "{name}"')
@@ -81,7 +81,7 @@ def test_a_replaced_object_is_left_alone(tenant: Tenant, name: str) -> None:
     assert tenant.endpoint.exists("DATABASE", name)
 
 
-def test_data_that_vanished_is_not_made_anew_unless_asked_for(tenant: Tenant, name: str) -> None:
+def test_missing_database_is_recreated_only_with_recreate_policy(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'DROP DATABASE "{name}"')
@@ -92,7 +92,7 @@ def test_data_that_vanished_is_not_made_anew_unless_asked_for(tenant: Tenant, na
     assert tenant.endpoint.exists("DATABASE", name)
 
 
-def test_what_the_role_no_longer_sees_is_not_taken_for_gone(tenant: Tenant, name: str) -> None:
+def test_invisible_object_is_not_treated_as_dropped(tenant: Tenant, name: str) -> None:
     tenant.provide("BERT", PASSWORD, name="shortsighted")
     tenant.apply("Warehouse", "wh", spec={"name": name, "providerRef": {"name": "shortsighted"}})
     tenant.ready("warehouse", "wh")
@@ -106,7 +106,7 @@ def test_what_the_role_no_longer_sees_is_not_taken_for_gone(tenant: Tenant, name
     tenant.gone("warehouse", "wh")
 
 
-def test_without_admission_one_of_ten_gets_the_database(tenant: Tenant, name: str) -> None:
+def test_one_of_ten_resources_owns_database_without_webhook(tenant: Tenant, name: str) -> None:
     names = [f"db{number}" for number in range(10)]
     tenant.ready("providerconfig", "default")
     with ThreadPoolExecutor(len(names)) as pool:
@@ -126,15 +126,13 @@ def test_without_admission_one_of_ten_gets_the_database(tenant: Tenant, name: st
     tenant.delete("database", *losers[1:])
     tenant.gone("database", *losers[1:])
     assert not tenant.endpoint.statements(f'DROP .*"{name}"', since=before)
-    # The one that is left is woken when the owner goes, and makes the object anew.
+    # Deleting the owner enqueues the remaining resource, which recreates the object.
     tenant.delete("database", *winners)
     tenant.ready("database", losers[0])
     assert tenant.endpoint.exists("DATABASE", name)
 
 
-def test_a_conflict_over_namespaces_does_not_tell_who_owns_the_object(
-    tenant: Tenant, neighbour: Tenant, name: str
-) -> None:
+def test_conflict_across_namespaces_does_not_reveal_owner(tenant: Tenant, neighbour: Tenant, name: str) -> None:
     neighbour.provide("ANNA", PASSWORD)
     tenant.apply("Warehouse", "secretive", spec={"name": name})
     tenant.ready("warehouse", "secretive")
@@ -145,7 +143,7 @@ def test_a_conflict_over_namespaces_does_not_tell_who_owns_the_object(
     assert tenant.namespace not in message.replace(neighbour.namespace, "")
 
 
-def test_an_identity_that_changes_stops_everything(tenant: Tenant, name: str) -> None:
+def test_identity_change_stops_reconciliation(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "one", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.apply("Database", "db", spec={"name": f"{name}_A"})
@@ -162,7 +160,7 @@ def test_an_identity_that_changes_stops_everything(tenant: Tenant, name: str) ->
 
 
 def evidence(tenant: Tenant, name: str) -> dict[str, str]:
-    """What the claim to an object says of how it came to be ours."""
+    """Return the proof of ownership in an object's claim."""
     (claim,) = tenant.claims(name)
     found: dict[str, str] = claim["evidence"]
     return found

@@ -1,4 +1,4 @@
-"""`freehold plan` against a cluster and an account: what it tells is what is done later, and it writes to neither."""
+"""Tests of `freehold plan` against a cluster and an account."""
 
 from __future__ import annotations
 
@@ -40,9 +40,7 @@ def manifest(tenant: Tenant, kind: str, resource: str, **spec: Any) -> dict[str,
     }
 
 
-def test_what_is_planned_is_what_is_done_later_and_nothing_is_written(
-    tenant: Tenant, name: str, tmp_path: Path
-) -> None:
+def test_plan_matches_later_statements_and_writes_nothing(tenant: Tenant, name: str, tmp_path: Path) -> None:
     tenant.apply("Warehouse", "w", spec={"name": f"{name}_W", "comment": "old", "autoSuspend": 120})
     tenant.ready("warehouse", "w")
     wanted = [

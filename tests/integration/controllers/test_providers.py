@@ -1,4 +1,4 @@
-"""ProviderConfigs: what is wrong with one is said clearly, in it and in those who use it."""
+"""Tests that ProviderConfig problems are reported on the ProviderConfig and on the resources that use it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.integration.controllers.tenant import DEADLINE, Tenant
 LOOK = {"freehold.dev/reconcile-now": "now"}
 
 
-def test_a_wrong_password_is_tried_once_and_mended_by_the_secret(newcomer: Tenant, name: str) -> None:
+def test_wrong_password_is_tried_once_and_recovers_when_secret_is_fixed(newcomer: Tenant, name: str) -> None:
     newcomer.let_secrets_be_read()
     newcomer.secret("default", "wrong")
     newcomer.provider("CARL")
@@ -35,7 +35,7 @@ def test_a_wrong_password_is_tried_once_and_mended_by_the_secret(newcomer: Tenan
     newcomer.ready("warehouse", "wh0", "wh1", "wh2")
 
 
-def test_a_missing_secret_is_named_and_waited_for(newcomer: Tenant) -> None:
+def test_missing_secret_is_reported_until_created(newcomer: Tenant) -> None:
     newcomer.let_secrets_be_read()
     newcomer.provider("ANNA")
     newcomer.reaches(
@@ -45,7 +45,7 @@ def test_a_missing_secret_is_named_and_waited_for(newcomer: Tenant) -> None:
     newcomer.ready("providerconfig", "default")
 
 
-def test_a_missing_key_and_an_empty_value_are_named_and_mended_by_the_secret(newcomer: Tenant) -> None:
+def test_missing_key_and_empty_value_are_reported_until_fixed(newcomer: Tenant) -> None:
     newcomer.let_secrets_be_read()
     put(newcomer, pass_word=PASSWORD.encode())
     newcomer.provider("ANNA")
@@ -59,7 +59,7 @@ def test_a_missing_key_and_an_empty_value_are_named_and_mended_by_the_secret(new
     newcomer.ready("providerconfig", "default")
 
 
-def test_a_new_key_is_taken_up_under_load_without_a_moment_of_failure(newcomer: Tenant, name: str) -> None:
+def test_key_rotation_under_load_causes_no_failure(newcomer: Tenant, name: str) -> None:
     old, new = ec.generate_private_key(ec.SECP256R1()), ec.generate_private_key(ec.SECP256R1())
     newcomer.endpoint.sql(f"ALTER USER ANNA SET RSA_PUBLIC_KEY = '{public(old)}', RSA_PUBLIC_KEY_2 = '{public(new)}'")
     newcomer.let_secrets_be_read()
@@ -105,7 +105,7 @@ def proxied(port: int) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(("pointing", "field"), [(client, "oauth.tokenRequestURL"), (proxied, "proxy.host")])
-def test_a_foreign_token_url_or_proxy_is_told_and_gets_no_packet(
+def test_disallowed_token_url_or_proxy_is_reported_and_never_contacted(
     newcomer: Tenant, pointing: Callable[[int], dict[str, Any]], field: str
 ) -> None:
     newcomer.let_secrets_be_read()
@@ -119,13 +119,13 @@ def test_a_foreign_token_url_or_proxy_is_told_and_gets_no_packet(
             pytest.fail(f"a connection from {trap.accept()[1]}")
 
 
-def test_a_namespace_that_is_not_listed_can_not_log_in_as_the_workload(newcomer: Tenant) -> None:
+def test_unlisted_namespace_cannot_use_workload_identity(newcomer: Tenant) -> None:
     newcomer.provider(None, authenticationType="WorkloadIdentity", credentials=None)
     (message,) = newcomer.reaches("providerconfig", "default", "WorkloadIdentityNotAllowed")
     assert f"namespace {newcomer.namespace}" in message
 
 
-def test_a_listed_namespace_logs_in_as_the_workload_without_a_secret(newcomer: Tenant, name: str) -> None:
+def test_listed_namespace_uses_workload_identity_without_secret(newcomer: Tenant, name: str) -> None:
     listed = Tenant(newcomer.control_plane, newcomer.endpoint, WORKLOADS).create_namespace()
     listed.provider(None, authenticationType="WorkloadIdentity", credentials=None)
     (message,) = listed.reaches("providerconfig", "default", "Available")
@@ -138,7 +138,7 @@ def test_a_listed_namespace_logs_in_as_the_workload_without_a_secret(newcomer: T
     assert not listed.endpoint.exists("WAREHOUSE", name)
 
 
-def test_a_secret_that_may_not_be_read_names_the_role_binding(newcomer: Tenant) -> None:
+def test_forbidden_secret_error_names_role_binding(newcomer: Tenant) -> None:
     newcomer.secret("default", PASSWORD)
     newcomer.provider("ANNA")
     (message,) = newcomer.reaches("providerconfig", "default", "SecretNotFound")
@@ -147,7 +147,7 @@ def test_a_secret_that_may_not_be_read_names_the_role_binding(newcomer: Tenant) 
     newcomer.ready("providerconfig", "default")
 
 
-def test_no_secret_is_asked_for_but_the_one_that_is_named(newcomer: Tenant) -> None:
+def test_only_referenced_secret_is_read(newcomer: Tenant) -> None:
     rights = ("--verb=get,list,watch", "--resource=secrets", "--resource-name=default")
     newcomer.kubectl("create", "role", "one", *rights)
     newcomer.kubectl("create", "rolebinding", "one", "--role=one", "--serviceaccount=freehold:freehold-account")
@@ -156,7 +156,7 @@ def test_no_secret_is_asked_for_but_the_one_that_is_named(newcomer: Tenant) -> N
     newcomer.ready("providerconfig", "default")
 
 
-def test_a_host_that_cannot_be_reached_is_said_to_be(newcomer: Tenant) -> None:
+def test_disallowed_and_unreachable_hosts_are_reported(newcomer: Tenant) -> None:
     newcomer.let_secrets_be_read()
     newcomer.secret("default", PASSWORD)
     newcomer.provider("ANNA", host="localhost")
@@ -167,7 +167,7 @@ def test_a_host_that_cannot_be_reached_is_said_to_be(newcomer: Tenant) -> None:
     assert "127.0.0.2" in message
 
 
-def test_a_namespace_that_is_not_allowed_is_told_so(tenant: Tenant, neighbour: Tenant, name: str) -> None:
+def test_disallowed_namespace_is_reported_until_allowed(tenant: Tenant, neighbour: Tenant, name: str) -> None:
     provider = {"name": "default", "namespace": tenant.namespace}
     neighbour.apply("Warehouse", "wh", spec={"name": name, "providerRef": provider})
     neighbour.reaches("warehouse", "wh", "NamespaceNotAllowed")
@@ -177,7 +177,7 @@ def test_a_namespace_that_is_not_allowed_is_told_so(tenant: Tenant, neighbour: T
     neighbour.gone("warehouse", "wh")
 
 
-def test_a_provider_that_is_down_keeps_the_finalizer_and_says_why(tenant: Tenant, name: str) -> None:
+def test_unavailable_provider_blocks_deletion_with_message(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "wh", spec={"name": name})
     tenant.ready("warehouse", "wh")
     tenant.secret("default", "wrong")
@@ -190,7 +190,7 @@ def test_a_provider_that_is_down_keeps_the_finalizer_and_says_why(tenant: Tenant
 
 
 def put(tenant: Tenant, **values: bytes) -> None:
-    """Write the Secret `default`, with these keys alone."""
+    """Apply the Secret `default` with exactly these keys."""
     data = {key: base64.b64encode(value).decode() for key, value in values.items()}
     tenant.apply("Secret", "default", api="v1", data=data)
 

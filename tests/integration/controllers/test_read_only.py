@@ -1,4 +1,4 @@
-"""Mode ReadOnly: a controller plans what one of mode ReadWrite then does, and writes nothing but statuses meanwhile."""
+"""Tests that ReadOnly mode writes only statuses and plans the statements that ReadWrite mode later sends."""
 
 from __future__ import annotations
 
@@ -16,8 +16,10 @@ WRITES = "^(CREATE|ALTER|DROP|GRANT|REVOKE) "
 
 @contextmanager
 def planner(acting: Controller, tenant: Tenant) -> Iterator[Controller]:
-    """A controller of mode ReadOnly, in place of the one that acts. It works for one tenant alone, so that its metrics
-    count nothing of what other tests have left."""
+    """Temporarily replace a controller with one in ReadOnly mode.
+
+    It watches a single tenant, so that its metrics exclude resources left by other tests.
+    """
     acting.stop()
     planning = acting.again("--mode=ReadOnly", f"--watch-namespaces={tenant.namespace}")
     planning.start()
@@ -34,13 +36,13 @@ def plan(tenant: Tenant, name: str, kind: str = "warehouse") -> list[str]:
 
 
 def planned(controller: Controller) -> dict[str, float]:
-    """Warehouses' planned statements by verb, as the metric has them."""
+    """Return the planned Warehouse statements by verb, from the metrics."""
     families = text_string_to_metric_families(controller.metrics())
     (found,) = [each for each in families if each.name == "freehold_planned_statements"]
     return {each.labels["verb"]: each.value for each in found.samples if each.labels["kind"] == "Warehouse"}
 
 
-def test_what_is_planned_is_what_is_done_later(tenant: Tenant, name: str, controllers: dict[str, Controller]) -> None:
+def test_read_only_plan_matches_later_statements(tenant: Tenant, name: str, controllers: dict[str, Controller]) -> None:
     for resource in ("drifted", "going"):
         tenant.apply("Warehouse", resource, spec={"name": f"{name}_{resource}", "comment": "ours"})
     tenant.ready("warehouse", "drifted", "going")
@@ -74,7 +76,7 @@ def test_what_is_planned_is_what_is_done_later(tenant: Tenant, name: str, contro
     assert sent() == sorted(expected.values())
 
 
-def test_what_is_taken_off_an_object_before_its_drop_is_planned_with_that(
+def test_plan_includes_detach_statements_before_drop(
     tenant: Tenant, name: str, controllers: dict[str, Controller]
 ) -> None:
     place = {"databaseName": name, "schemaName": "PUBLIC"}

@@ -1,4 +1,4 @@
-"""What Snowflake refuses for good is left alone until something changes."""
+"""Tests of terminal Snowflake errors."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from freehold_devstack.processes import until
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 
-def test_what_only_a_change_helps_is_not_sent_again_before_the_provider_changes(tenant: Tenant, name: str) -> None:
+def test_terminal_error_is_not_retried_until_provider_changes(tenant: Tenant, name: str) -> None:
     created, seen = f'^CREATE WAREHOUSE "{name}"', f"^SHOW WAREHOUSES LIKE '{name}BESIDE'"
     tenant.ready("providerconfig", "default")
     refusal = {"number": 1008, "sqlstate": "22023", "message": "invalid value [x] for parameter 'Y'", "times": None}

@@ -1,4 +1,4 @@
-"""Databases that are replicated: what was promoted holds data of its own, and is nobody's to drop any more."""
+"""Tests of secondary databases. A promoted replica holds its own data and must not be dropped."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from tests.integration.controllers.conftest import VAULT
 from tests.integration.controllers.tenant import Tenant
 
 
-def test_a_replica_that_was_promoted_is_not_dropped_until_it_is_one_again(tenant: Tenant, name: str) -> None:
+def test_promoted_replica_is_not_dropped_until_demoted(tenant: Tenant, name: str) -> None:
     for statement in (
         f"CREATE DATABASE {name}",
         f"ALTER DATABASE {name} ENABLE REPLICATION TO ACCOUNTS FREEHOLD.DEVSTACK IGNORE EDITION CHECK",

@@ -1,4 +1,4 @@
-"""Every kind by its sample, as a newcomer would use it: applied, ready, seen in Snowflake, deleted, dropped."""
+"""Tests that apply and delete the documented sample of every kind."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def _sample(kind: str) -> dict[str, Any]:
     return manifest
 
 
-def test_the_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
+def test_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None:
     tenant.let_exports_be_written()
     tenant.ready("providerconfig", "default")
     samples = {kind: _sample(kind) for kind in KINDS}
@@ -35,7 +35,7 @@ def test_the_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None
         kind: (tenant.get(kind, sample["metadata"]["name"]) or {})["status"]["fullyQualifiedName"]
         for kind, sample in samples.items()
     }
-    # What is set on objects before these: it goes with them, without a statement of its own.
+    # Delete bindings first. Dropping an object would remove its bindings without a separate statement.
     for slots in (True, False):
         going = {kind: sample for kind, sample in samples.items() if bool(KINDS[kind].slots) is slots}
         for kind, sample in going.items():
@@ -53,7 +53,7 @@ def test_the_sample_of_every_kind_is_created_and_dropped(tenant: Tenant) -> None
 
 
 def _utilities_do_their_work(tenant: Tenant) -> None:
-    """They work on what the other samples declare, and go before it."""
+    """Apply and delete the custom kinds' samples, which depend on the other samples."""
     samples = {kind: _sample(kind) for kind, each in CUSTOM_KINDS.items() if each.domain is not Domain.POSTGRES}
     since = tenant.endpoint.sequence
     for kind, sample in samples.items():
@@ -73,10 +73,10 @@ def _utilities_do_their_work(tenant: Tenant) -> None:
 
 
 def _lives(kind: str, name: str) -> list[tuple[str, str | None]]:
-    """How the statements begin by which what a sample stands for comes and goes; None for what stays."""
+    """Return the prefixes of a sample's create and delete statements. None means that deletion sends nothing."""
     declared = KINDS[kind]
     if declared.filling is None:
-        # CREATE names what a function is called, and its arguments apart from that.
+        # CREATE has a space between a function's name and its arguments.
         bare = f"{name.partition('(')[0]} (" if declared.arguments else name
         return [(f"CREATE {declared.object_type} {bare}", f"DROP {declared.object_type} {name}")]
     lives: list[tuple[str, str | None]] = []
@@ -89,7 +89,7 @@ def _lives(kind: str, name: str) -> list[tuple[str, str | None]]:
 
 
 def _beginning(end: str) -> str:
-    """How the statement begins that fills what another one empties."""
+    """Return the prefix of the bind statement that corresponds to an unbind statement."""
     if end.startswith("REVOKE "):
         return end.replace("REVOKE ", "GRANT ", 1).replace(" FROM ", " TO ")
     return end.replace(" UNSET ", " SET ").replace(" DROP ", " ADD ").removesuffix(" RESTRICT")

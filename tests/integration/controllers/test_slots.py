@@ -1,4 +1,4 @@
-"""What is set rather than created: filled, watched, emptied by exactly its owner, over the real protocol."""
+"""Tests that grants and role assignments are bound, corrected and unbound only by their owner."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ ADOPT = {"adoptionPolicy": "adopt"}
 
 @pytest.fixture
 def role(tenant: Tenant, name: str) -> str:
-    """A role that somebody else has made, whose grants are ours to give."""
+    """Create an unmanaged role that Freehold's role can grant."""
     tenant.endpoint.sql(f'CREATE ROLE "{name}"')
     tenant.endpoint.sql(f'GRANT OWNERSHIP ON ROLE "{name}" TO ROLE FREEHOLD')
     tenant.endpoint.sql(f'CREATE ROLE "{name}_LEAD"')
@@ -23,7 +23,7 @@ def holders(tenant: Tenant, role: str) -> set[str]:
     return {str(row["grantee_name"]).strip('"') for row in tenant.endpoint.sql(f'SHOW GRANTS OF ROLE "{role}"')}
 
 
-def test_an_assignment_is_granted_and_revoked(tenant: Tenant, role: str) -> None:
+def test_assignment_is_granted_and_revoked(tenant: Tenant, role: str) -> None:
     before = holders(tenant, role)
     tenant.apply("AccountRoleAssignment", "a", spec={"roleName": role, "toRole": f"{role}_LEAD"})
     tenant.ready("accountroleassignment", "a")
@@ -36,14 +36,14 @@ def test_an_assignment_is_granted_and_revoked(tenant: Tenant, role: str) -> None
     assert holders(tenant, role) == before
 
 
-def test_an_assignment_that_a_stranger_has_taken_back_is_granted_again(tenant: Tenant, role: str) -> None:
+def test_externally_revoked_assignment_is_granted_again(tenant: Tenant, role: str) -> None:
     tenant.apply("AccountRoleAssignment", "a", spec={"roleName": role, "toRole": f"{role}_LEAD"})
     tenant.ready("accountroleassignment", "a")
     tenant.endpoint.sql(f'REVOKE ROLE "{role}" FROM ROLE "{role}_LEAD"')
     until(lambda: f"{role}_LEAD" in holders(tenant, role), DEADLINE, "the grant to come back", tenant.describe)
 
 
-def test_a_grant_that_was_there_before_is_left_alone(tenant: Tenant, role: str) -> None:
+def test_preexisting_grant_is_not_modified(tenant: Tenant, role: str) -> None:
     tenant.endpoint.sql(f'GRANT ROLE "{role}" TO ROLE "{role}_LEAD"')
     before = tenant.endpoint.sequence
     tenant.apply("AccountRoleAssignment", "a", spec={"roleName": role, "toRole": f"{role}_LEAD"})
@@ -55,7 +55,7 @@ def test_a_grant_that_was_there_before_is_left_alone(tenant: Tenant, role: str) 
     assert f"{role}_LEAD" in holders(tenant, role)
 
 
-def test_a_grant_that_is_adopted_is_revoked_with_its_resource(tenant: Tenant, role: str) -> None:
+def test_adopted_grant_is_revoked_on_deletion(tenant: Tenant, role: str) -> None:
     tenant.endpoint.sql(f'GRANT ROLE "{role}" TO ROLE "{role}_LEAD"')
     spec = {"roleName": role, "toRole": f"{role}_LEAD", "managementPolicies": ADOPT}
     tenant.apply("AccountRoleAssignment", "a", spec=spec)
@@ -67,7 +67,7 @@ def test_a_grant_that_is_adopted_is_revoked_with_its_resource(tenant: Tenant, ro
 
 @pytest.fixture
 def schema(tenant: Tenant, name: str) -> str:
-    """A schema of ours. Of one with managed access, its owner grants ahead, too."""
+    """Create a schema with managed access, so that its owner can also issue future grants."""
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "managedAccess": True})
     tenant.ready("schema", "s")
@@ -75,12 +75,12 @@ def schema(tenant: Tenant, name: str) -> str:
 
 
 def granted(tenant: Tenant, schema: str, role: str) -> set[str]:
-    """Privileges on a schema that a role has."""
+    """Return a role's privileges on a schema."""
     rows = tenant.endpoint.sql(f"SHOW GRANTS ON SCHEMA {schema}")
     return {str(row["privilege"]) for row in rows if str(row["grantee_name"]).strip('"') == role}
 
 
-def test_each_privilege_is_granted_and_taken_back_by_itself(tenant: Tenant, schema: str, role: str) -> None:
+def test_each_privilege_is_granted_and_revoked_separately(tenant: Tenant, schema: str, role: str) -> None:
     spec = {"accountRole": role, "onSchema": {"schemaRef": {"name": "s"}}}
     tenant.endpoint.sql(f'GRANT MODIFY ON SCHEMA {schema} TO ROLE "{role}"')
     kind = "GrantPrivilegesToAccountRole"
@@ -103,7 +103,7 @@ def test_each_privilege_is_granted_and_taken_back_by_itself(tenant: Tenant, sche
     assert granted(tenant, schema, role) == {"MODIFY"}
 
 
-def test_one_privilege_that_cannot_be_granted_keeps_none_of_the_others(tenant: Tenant, schema: str, role: str) -> None:
+def test_conflicting_privilege_does_not_block_others(tenant: Tenant, schema: str, role: str) -> None:
     tenant.endpoint.sql(f'GRANT MONITOR ON SCHEMA {schema} TO ROLE "{role}"')
     kind = "GrantPrivilegesToAccountRole"
     spec = {"accountRole": role, "onSchema": {"schemaRef": {"name": "s"}}, "privileges": ["MONITOR", "USAGE", "MODIFY"]}
@@ -113,7 +113,7 @@ def test_one_privilege_that_cannot_be_granted_keeps_none_of_the_others(tenant: T
     assert granted(tenant, schema, role) == {"MONITOR", "USAGE", "MODIFY"}
 
 
-def test_what_is_yet_to_come_is_granted_ahead(tenant: Tenant, schema: str, role: str) -> None:
+def test_future_grant_is_granted_and_revoked(tenant: Tenant, schema: str, role: str) -> None:
     kind = "GrantPrivilegesToAccountRole"
     future = {"objectTypePlural": "TABLES", "inSchemaRef": {"name": "s"}}
     tenant.endpoint.sql(f'GRANT SELECT ON FUTURE VIEWS IN SCHEMA {schema} TO ROLE "{role}"')
@@ -131,7 +131,7 @@ def test_what_is_yet_to_come_is_granted_ahead(tenant: Tenant, schema: str, role:
     assert types() == {"VIEW"}
 
 
-def test_all_privileges_are_watched_and_taken_back_one_by_one(tenant: Tenant, schema: str, role: str) -> None:
+def test_all_privileges_are_corrected_and_revoked_individually(tenant: Tenant, schema: str, role: str) -> None:
     kind, database = "GrantPrivilegesToAccountRole", schema.partition(".")[0].strip('"')
     on = {"onAccountObject": {"objectType": "DATABASE", "objectName": database}}
 

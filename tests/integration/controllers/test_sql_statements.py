@@ -1,4 +1,4 @@
-"""SQLStatements on a real API server and the endpoint: run once, observed, undone."""
+"""Tests of SQLStatement execution, observation and revert against a real API server and the emulator."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ def sent(tenant: Tenant, name: str) -> list[str]:
     return [each.text for each in found]
 
 
-def test_statements_run_once_and_are_undone(tenant: Tenant, name: str) -> None:
+def test_statements_run_once_and_are_reverted(tenant: Tenant, name: str) -> None:
     spec = {
         "execute": f"CREATE ROLE {name}_A; -- one; two\nCREATE ROLE {name}_B;",
         "revert": f"DROP ROLE {name}_B; DROP ROLE {name}_A",
@@ -22,7 +22,7 @@ def test_statements_run_once_and_are_undone(tenant: Tenant, name: str) -> None:
     status = (tenant.get("SQLStatement", "x") or {})["status"]
     assert status["statementsRun"] == "2 of 2"
     assert status["observeResult"] == {"rowCount": 1, "matched": True}
-    # Another look, at all of it.
+    # A spec change triggers another full reconcile.
     tenant.apply("SQLStatement", "x", spec={**spec, "idempotent": True})
     tenant.ready("SQLStatement", "x")
     tenant.delete("SQLStatement", "x")
@@ -32,7 +32,7 @@ def test_statements_run_once_and_are_undone(tenant: Tenant, name: str) -> None:
     assert tenant.claims(name) == []
 
 
-def test_names_lie_in_the_context(tenant: Tenant, name: str) -> None:
+def test_unqualified_names_resolve_in_context(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("Database", "db")
     context = {"database": name, "schema": "PUBLIC"}

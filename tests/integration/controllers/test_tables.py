@@ -1,4 +1,4 @@
-"""Tables with data in them: what a change of the manifest makes of their columns, and what it doesn't."""
+"""Tests of how manifest changes alter a table's columns, and of the changes that are blocked."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ NOTE = {"name": "NOTE", "type": "VARCHAR(10)", "comment": "theirs"}
 
 
 class Orders:
-    """A table in a schema and a database of its own."""
+    """A table in a dedicated database and schema."""
 
     def __init__(self, tenant: Tenant, name: str) -> None:
         self.tenant, self.parents = tenant, {"databaseName": name, "schemaName": "S"}
@@ -38,7 +38,7 @@ class Orders:
         return [(row["name"], row["type"]) for row in self.tenant.endpoint.sql(f"DESCRIBE TABLE {self.name}")]
 
     def changes(self, since: int) -> list[str]:
-        """What was sent that writes."""
+        """Return the successful DDL statements for the table."""
         sent = self.tenant.endpoint.statements("^(CREATE|ALTER|DROP) ", since=since, outcome="ok")
         return [each.text for each in sent if self.name in each.text]
 
@@ -48,7 +48,7 @@ def orders(tenant: Tenant, name: str) -> Orders:
     return Orders(tenant, name)
 
 
-def test_columns_are_added_widened_renamed_and_given_up_as_the_manifest_says(orders: Orders) -> None:
+def test_columns_are_added_widened_renamed_and_dropped(orders: Orders) -> None:
     orders.ready(ID, NOTE, {"name": "OLD", "type": "DATE"}, clusterBy=["ID"])
     since = orders.tenant.endpoint.sequence
     orders.ready(ID, {"name": "TEXT", "type": "VARCHAR(20)", "previousName": "NOTE"}, {"name": "OLD", "type": "DATE"})
@@ -66,7 +66,7 @@ def test_columns_are_added_widened_renamed_and_given_up_as_the_manifest_says(ord
     ]
 
 
-def test_a_column_renamed_without_saying_so_keeps_its_data_and_stops(orders: Orders) -> None:
+def test_rename_without_previous_name_is_blocked(orders: Orders) -> None:
     orders.ready(ID, NOTE)
     since = orders.tenant.endpoint.sequence
     orders.apply(ID, {"name": "TEXT", "type": "VARCHAR(10)"}, comment="new")
@@ -78,14 +78,14 @@ def test_a_column_renamed_without_saying_so_keeps_its_data_and_stops(orders: Ord
     assert [name for name, _ in orders.columns] == ["ID", "TEXT"]
 
 
-def test_a_narrower_type_is_refused_and_the_wider_one_stays(orders: Orders) -> None:
+def test_narrowing_column_type_is_blocked(orders: Orders) -> None:
     orders.ready(ID, NOTE)
     orders.apply(ID, {**NOTE, "type": "VARCHAR(5)"})
     orders.tenant.reaches("table", "t", "DestructiveChange")
     assert orders.columns[1] == ("NOTE", "VARCHAR(10)")
 
 
-def test_a_strangers_column_is_told_and_holds_up_no_change(orders: Orders) -> None:
+def test_unmanaged_column_is_reported_and_blocks_no_change(orders: Orders) -> None:
     orders.ready(ID)
     orders.tenant.endpoint.sql(f"ALTER TABLE {orders.name} ADD COLUMN theirs DATE", role="FREEHOLD")
     orders.apply(ID, comment="new")
@@ -95,7 +95,7 @@ def test_a_strangers_column_is_told_and_holds_up_no_change(orders: Orders) -> No
     assert [name for name, _ in orders.columns] == ["ID", "THEIRS"]
 
 
-def test_a_table_is_adopted_with_the_columns_that_the_manifest_knows(orders: Orders) -> None:
+def test_adoption_alters_only_declared_columns(orders: Orders) -> None:
     orders.tenant.endpoint.sql(
         f"CREATE TABLE {orders.name} (id INT NOT NULL, note VARCHAR(5), theirs DATE COMMENT 'kept')", role="FREEHOLD"
     )
@@ -104,7 +104,7 @@ def test_a_table_is_adopted_with_the_columns_that_the_manifest_knows(orders: Ord
     assert orders.changes(since) == [f'ALTER TABLE {orders.name} ALTER COLUMN "NOTE" SET DATA TYPE VARCHAR(10)']
 
 
-def test_a_table_that_is_as_declared_is_only_read(orders: Orders) -> None:
+def test_synced_table_is_only_read(orders: Orders) -> None:
     keys = [{"name": "PK", "type": "PrimaryKey", "columns": ["ID"]}, {"name": "C", "type": "Check", "check": "ID > 0"}]
     text = {"name": "TEXT", "type": "STRING", "default": "'x'", "comment": "c"}
     orders.ready(
@@ -129,13 +129,13 @@ def test_a_table_that_is_as_declared_is_only_read(orders: Orders) -> None:
     assert not orders.changes(since)
 
 
-def test_policies_are_put_on_kept_on_and_taken_off_as_the_manifest_says(orders: Orders) -> None:
+def test_policies_are_attached_corrected_and_detached(orders: Orders) -> None:
     schema, sql, warehouse = (
         orders.name.removesuffix('."T"'),
         orders.tenant.endpoint.sql,
         orders.parents["databaseName"],
     )
-    # The policies of a table are told by a function, which needs a warehouse.
+    # A table's policies are listed by a table function, which needs a warehouse.
     sql(f'CREATE WAREHOUSE "{warehouse}"', role="FREEHOLD")
     orders.tenant.provider("ANNA", warehouse=warehouse)
     sql(f"CREATE MASKING POLICY {schema}.\"MASK\" AS (val VARCHAR) RETURNS VARCHAR -> '***'", role="FREEHOLD")
@@ -179,7 +179,7 @@ def test_policies_are_put_on_kept_on_and_taken_off_as_the_manifest_says(orders: 
         ),
     ],
 )
-def test_the_api_server_refuses_what_no_table_can_be(newcomer: Tenant, change: dict[str, Any], message: str) -> None:
+def test_api_server_rejects_invalid_table_spec(newcomer: Tenant, change: dict[str, Any], message: str) -> None:
     spec = {"databaseName": "D", "schemaName": "S", "name": "T", "columns": [ID], **change}
     manifest = {
         "apiVersion": API,
@@ -191,7 +191,7 @@ def test_the_api_server_refuses_what_no_table_can_be(newcomer: Tenant, change: d
         newcomer.control_plane.api.create(manifest, dryRun="All")
 
 
-def test_a_table_that_others_refer_to_is_not_dropped_unless_forced(orders: Orders) -> None:
+def test_referenced_table_is_not_dropped_unless_forced(orders: Orders) -> None:
     orders.ready(ID, constraints=[KEY])
     lines = orders.name.removesuffix('"T"') + "LINES"
     foreign_key = f"FOREIGN KEY (id) REFERENCES {orders.name} (ID)"
@@ -206,7 +206,7 @@ def test_a_table_that_others_refer_to_is_not_dropped_unless_forced(orders: Order
     assert orders.changes(since) == [f"DROP TABLE {orders.name}"]
 
 
-def test_a_table_is_dropped_in_a_way_that_spares_what_refers_to_it(orders: Orders) -> None:
+def test_table_is_dropped_with_restrict(orders: Orders) -> None:
     orders.ready(ID)
     since = orders.tenant.endpoint.sequence
     orders.tenant.delete("table", "t")

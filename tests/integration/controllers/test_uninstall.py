@@ -1,4 +1,4 @@
-"""What goes when everything is to go: objects with their resources, but not with a kind that is removed."""
+"""Tests that deleting resources drops their objects, while deleting a CRD does not."""
 
 from __future__ import annotations
 
@@ -12,20 +12,20 @@ def remove_and_restore_schemas(tenant: Tenant) -> None:
     tenant.control_plane.await_definitions()
 
 
-def test_while_a_kind_is_being_removed_nothing_of_it_is_dropped(tenant: Tenant, name: str) -> None:
+def test_crd_deletion_drops_nothing(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.ready("schema", "s")
     before = tenant.endpoint.sequence
     remove_and_restore_schemas(tenant)
     assert not tenant.endpoint.statements(f'DROP .*"{name}"', since=before)
-    # The claim has stayed: what comes back is the owner still.
+    # The claim still exists, so the recreated resource owns the object.
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.ready("schema", "s")
     assert not tenant.endpoint.statements(f'CREATE .*"{name}"', since=before)
 
 
-def test_a_deletion_that_is_blocked_does_not_hold_up_the_removal_of_its_kind(tenant: Tenant, name: str) -> None:
+def test_blocked_deletion_does_not_block_crd_deletion(tenant: Tenant, name: str) -> None:
     tenant.endpoint.sql(f'CREATE DATABASE "{name}"', role="FREEHOLD")
     tenant.apply("Schema", "s", spec={"name": "S", "databaseName": name})
     tenant.ready("schema", "s")
@@ -37,7 +37,7 @@ def test_a_deletion_that_is_blocked_does_not_hold_up_the_removal_of_its_kind(ten
     assert not tenant.endpoint.statements(f'DROP .*"{name}"')
 
 
-def test_all_that_a_team_has_is_deleted_by_one_command(tenant: Tenant, name: str) -> None:
+def test_deleting_snowflake_category_drops_all_objects(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.ready("schema", "s")

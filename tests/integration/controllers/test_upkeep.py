@@ -1,4 +1,4 @@
-"""How objects are kept as declared: by one statement where that is wanted, by another object where that is ordered."""
+"""Tests of updates with CREATE OR ALTER and of recreation with the force-new annotation."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.integration.controllers.tenant import DEADLINE, Tenant
 WHOLE = {"managementPolicies": {"createOrAlter": True}}
 
 
-def test_an_object_is_recreated_when_its_manifest_orders_that(tenant: Tenant, name: str) -> None:
+def test_force_new_recreates_object(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     tenant.ready("database", "db")
     before = tenant.endpoint.sequence
@@ -28,7 +28,7 @@ def test_an_object_is_recreated_when_its_manifest_orders_that(tenant: Tenant, na
     assert "intent" not in claim
 
 
-def test_a_recreation_waits_for_what_is_declared_inside(tenant: Tenant, name: str) -> None:
+def test_recreation_is_blocked_by_declared_children(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}})
     tenant.ready("schema", "s")
@@ -43,7 +43,7 @@ def test_a_recreation_waits_for_what_is_declared_inside(tenant: Tenant, name: st
     tenant.ready("database", "db")
 
 
-def test_objects_are_updated_by_create_or_alter_where_that_is_wanted(tenant: Tenant, name: str) -> None:
+def test_create_or_alter_is_used_when_enabled(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "old", **WHOLE})
     tenant.apply("Schema", "s", spec={"name": "S", "databaseRef": {"name": "db"}, "comment": "old", **WHOLE})
     tenant.apply("AccountRole", "r", spec={"name": name, "comment": "old", **WHOLE})
@@ -63,7 +63,7 @@ def test_objects_are_updated_by_create_or_alter_where_that_is_wanted(tenant: Ten
     }
 
 
-def test_what_a_stranger_has_set_survives_an_update(tenant: Tenant, name: str) -> None:
+def test_unmanaged_parameter_survives_create_or_alter(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "old", **WHOLE})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'ALTER DATABASE "{name}" SET DATA_RETENTION_TIME_IN_DAYS = 3')
@@ -83,7 +83,7 @@ def test_what_a_stranger_has_set_survives_an_update(tenant: Tenant, name: str) -
     assert str(row["value"]) == "3"
 
 
-def test_the_last_field_that_leaves_a_manifest_is_reset_once(tenant: Tenant, name: str) -> None:
+def test_removing_last_field_resets_it_once(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "comment": "ours"})
     tenant.ready("database", "db")
     before = tenant.endpoint.sequence

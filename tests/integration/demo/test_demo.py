@@ -1,4 +1,4 @@
-"""`KEEP=1 make demo`, the shell that it offers, and the quick start in that shell, run as a user would run them."""
+"""Tests of `KEEP=1 make demo`, its shell and the quick start, run as a user would run them."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ from tests.harness.pages import DOCS, fenced
 DEADLINE = 600
 
 HOSTILE = {"KUBECONFIG": "/absent", "HELM_KUBEAPISERVER": "https://127.0.0.1:1", "HTTPS_PROXY": "http://127.0.0.1:1"}
-"""Settings of a user who works with another cluster, behind a proxy."""
+"""Environment of a user with a different cluster and a proxy. The demo must ignore it."""
 
 
 def run(command: str, variables: Mapping[str, str], script: str = "") -> subprocess.CompletedProcess[str]:
-    """Run a command line in the repository, without the test run's own programs on PATH."""
+    """Run a command in the repository, without the test environment's programs on PATH."""
     environment = {"PATH": os.defpath, "HOME": os.environ.get("HOME", "/"), **HOSTILE, **variables}
     return subprocess.run(
         ("/bin/sh", "-c", command),
@@ -50,7 +50,7 @@ def run(command: str, variables: Mapping[str, str], script: str = "") -> subproc
 
 
 def make(target: str, **variables: str) -> subprocess.CompletedProcess[str]:
-    # The virtual environment in which this test runs must not be rebuilt.
+    # Do not rebuild the virtual environment that runs this test.
     return run(
         f"{shutil.which('make')} --old-file=.venv/.ready {target}", {"FREEHOLD_CACHE": str(cache.folder())} | variables
     )
@@ -58,13 +58,13 @@ def make(target: str, **variables: str) -> subprocess.CompletedProcess[str]:
 
 @dataclass(frozen=True)
 class Demo:
-    """A demo that was left running, with the last line that it printed."""
+    """A running demo and its last output line, which is the command that opens its shell."""
 
     stage: Stage[ControlPlane]
     last_line: str
 
     def attempt(self, script: str) -> subprocess.CompletedProcess[str]:
-        """Type a script into the demo's shell."""
+        """Run a script in the demo's shell."""
         return run(self.last_line, {}, f"set -e\n{script}")
 
     def shell(self, script: str) -> str:
@@ -80,7 +80,7 @@ class Demo:
 
 @pytest.fixture(scope="module")
 def own_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    """A cache with the downloaded programs, so that a demo that the user has left running is not touched."""
+    """Use a separate cache with the downloaded programs, to avoid touching a demo that the user is running."""
     folder = tmp_path_factory.mktemp("cache")
     (folder / "conda").symlink_to(conda.KUBERNETES.ensure().parent)
     with pytest.MonkeyPatch.context() as patch:
@@ -102,7 +102,7 @@ def demo(own_cache: Path) -> Iterator[Demo]:
         control_plane.stop()
 
 
-def test_the_quick_start_runs_exactly_as_written(demo: Demo) -> None:
+def test_quick_start_runs_as_written(demo: Demo) -> None:
     blocks = fenced(DOCS / "quickstart.md")
     assert {language for language, _ in blocks} == {"sh", "text"}
     since = len(demo.stage.account.statements())
@@ -118,7 +118,7 @@ def test_the_quick_start_runs_exactly_as_written(demo: Demo) -> None:
     until(lambda: "DriftCorrected" in demo.shell("kubectl -n data events"), 30, "the event of the drift")
 
 
-def test_helm_and_freehold_work_in_the_shell(demo: Demo) -> None:
+def test_helm_and_freehold_work_in_demo_shell(demo: Demo) -> None:
     assert demo.shell("helm list --all-namespaces --short") == "freehold\n"
     assert "the webhook answered a dry run" in demo.shell("COLUMNS=200 freehold doctor")
     assert 'CREATE DATABASE "LEGACY" -- refused: 002002\n' in demo.shell("devstack statements")
@@ -126,14 +126,14 @@ def test_helm_and_freehold_work_in_the_shell(demo: Demo) -> None:
     assert "nothing to do" in demo.shell(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
 
 
-def test_logs_are_served_and_exec_names_the_demo_that_has_it(demo: Demo) -> None:
+def test_logs_work_and_exec_points_to_cluster_demo(demo: Demo) -> None:
     account = "--namespace freehold-system deployment/freehold-account"
     assert "holds 64 of 64 partitions" in demo.shell(f"kubectl logs {account}")
     assert len(demo.shell(f"kubectl logs {account} --tail=1").splitlines()) == 1
     assert "make demo-cluster" in demo.attempt(f"kubectl exec {account} -- true").stdout
 
 
-def test_every_kubeconfig_and_every_listening_port_is_on_loopback(demo: Demo) -> None:
+def test_kubeconfigs_and_listening_ports_use_loopback(demo: Demo) -> None:
     kubeconfigs = [yaml.safe_load(each.read_text()) for each in demo.stage.folder.parent.rglob("*.kubeconfig")]
     assert {urlsplit(each["clusters"][0]["cluster"]["server"]).hostname for each in kubeconfigs} == {"127.0.0.1"}
     sockets = [each for process in demo.processes() for each in process.net_connections("tcp")]
@@ -148,7 +148,7 @@ def test_each_process_runs_under_its_own_service_account(demo: Demo) -> None:
         assert user == f"system:serviceaccount:freehold-system:{name}"
 
 
-def test_a_process_that_dies_is_restarted(demo: Demo) -> None:
+def test_killed_process_is_restarted(demo: Demo) -> None:
     next(each for each in demo.processes() if each.cmdline()[1].endswith("freehold-webhook")).kill()
 
     def restarted() -> bool:
@@ -160,7 +160,7 @@ def test_a_process_that_dies_is_restarted(demo: Demo) -> None:
     until(restarted, 120, "the webhook to be restarted and ready")
 
 
-def test_a_pod_that_cannot_start_says_why_and_ends_no_other(demo: Demo) -> None:
+def test_pod_that_cannot_start_reports_reason_and_affects_no_other(demo: Demo) -> None:
     api, before = demo.stage.cluster.api, set(demo.processes())
     container = {"name": "only", "image": "any", "command": ["freehold-webhook"], "args": ["a\0b"]}
     metadata = {"name": "odd", "namespace": "freehold-system"}
@@ -172,14 +172,14 @@ def test_a_pod_that_cannot_start_says_why_and_ends_no_other(demo: Demo) -> None:
     assert before <= set(demo.processes())
 
 
-def test_a_second_kept_demo_is_refused_and_leaves_the_first_running(demo: Demo) -> None:
+def test_second_kept_demo_is_rejected_and_first_keeps_running(demo: Demo) -> None:
     done = make("demo", KEEP="1")
     assert done.returncode != 0
     assert "is running already\nstop it with" in done.stdout
     assert demo.stage.cluster.ready
 
 
-def test_the_remaining_steps_succeed_and_demo_down_leaves_nothing(demo: Demo, own_cache: Path) -> None:
+def test_remaining_steps_succeed_and_demo_down_cleans_up(demo: Demo, own_cache: Path) -> None:
     for step in ENDING:
         demo.stage.play(step)
     processes = demo.processes()
@@ -195,7 +195,7 @@ def test_the_remaining_steps_succeed_and_demo_down_leaves_nothing(demo: Demo, ow
         ({"DEVSTACK_PORTS": "20000-20001"}, "DEVSTACK_PORTS=20000-20001 has too few ports\nchoose a range"),
     ],
 )
-def test_a_failed_start_prints_one_message_and_leaves_nothing(
+def test_failed_start_prints_one_message_and_cleans_up(
     own_cache: Path, variables: dict[str, str], message: str
 ) -> None:
     before = set(own_cache.glob("instances/*"))

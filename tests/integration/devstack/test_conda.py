@@ -1,4 +1,4 @@
-"""Programs are installed exactly as the lock file pins them, or not at all."""
+"""Tests that programs are installed exactly as pinned in the lock file, or not at all."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def package(program: str) -> bytes:
 
 @pytest.fixture
 def served(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Path]:
-    """The file of a package that a mirror serves and the lock file pins."""
+    """Serve a package from a local mirror, pin it in the lock file, and return its path."""
     file = tmp_path / "mirror" / PACKAGE
     file.parent.mkdir(parents=True)
     file.write_bytes(package("genuine"))
@@ -60,7 +60,7 @@ def served(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Path]:
         server.shutdown()
 
 
-def test_a_package_is_downloaded_once(served: Path, tmp_path: Path) -> None:
+def test_package_is_downloaded_once(served: Path, tmp_path: Path) -> None:
     assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
     served.unlink()
     assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
@@ -68,7 +68,7 @@ def test_a_package_is_downloaded_once(served: Path, tmp_path: Path) -> None:
     assert (tmp_path / "copy/bin/tool").read_text() == "genuine"
 
 
-def test_a_package_with_another_checksum_is_refused_and_not_kept(served: Path, tmp_path: Path) -> None:
+def test_checksum_mismatch_is_rejected_and_not_cached(served: Path, tmp_path: Path) -> None:
     genuine = served.read_bytes()
     served.write_bytes(package("forged"))
     with pytest.raises(DownloadError, match=r"(?i)the tool could not be installed: .*tool-1\.0-0.*(hash|sha256)"):
@@ -78,7 +78,7 @@ def test_a_package_with_another_checksum_is_refused_and_not_kept(served: Path, t
     assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
 
 
-def test_a_failed_download_names_the_package_and_the_remedy(served: Path, tmp_path: Path) -> None:
+def test_failed_download_names_package_and_remedy(served: Path, tmp_path: Path) -> None:
     served.unlink()
     with pytest.raises(DownloadError, match=r"tool-1\.0-0.*404.*\ncheck the connection .* FREEHOLD_CONDA_CHANNEL"):
         TOOL.ensure()
@@ -86,7 +86,7 @@ def test_a_failed_download_names_the_package_and_the_remedy(served: Path, tmp_pa
 
 
 @pytest.mark.usefixtures("served")
-def test_a_stalled_download_fails(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_stalled_download_fails(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(conda, "STALL_SECONDS", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         monkeypatch.setenv(conda.CHANNEL_VARIABLE, f"http://127.0.0.1:{silent.getsockname()[1]}/mirror")
@@ -95,13 +95,13 @@ def test_a_stalled_download_fails(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("served")
-def test_a_program_that_was_deleted_is_installed_again() -> None:
+def test_deleted_program_is_reinstalled() -> None:
     (TOOL.ensure() / "bin/tool").unlink()
     assert (TOOL.ensure() / "bin/tool").read_text() == "genuine"
 
 
 @pytest.mark.usefixtures("served")
-def test_a_mirrors_credentials_are_not_printed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_mirror_credentials_are_not_printed(monkeypatch: pytest.MonkeyPatch) -> None:
     url = os.environ[conda.CHANNEL_VARIABLE].replace("//", "//user:canary@").replace("/mirror", "/t/canary/mirror")
     monkeypatch.setenv(conda.CHANNEL_VARIABLE, url)
     with pytest.raises(DownloadError, match="404") as failed:
@@ -113,20 +113,20 @@ def test_a_mirrors_credentials_are_not_printed(monkeypatch: pytest.MonkeyPatch) 
 @pytest.mark.parametrize(
     ("variable", "value"), [(conda.CHANNEL_VARIABLE, "http://[bad"), ("FREEHOLD_CACHE", "/dev/null/a")]
 )
-def test_an_unusable_setting_is_named(monkeypatch: pytest.MonkeyPatch, variable: str, value: str) -> None:
+def test_invalid_environment_variable_is_named(monkeypatch: pytest.MonkeyPatch, variable: str, value: str) -> None:
     monkeypatch.setenv(variable, value)
     with pytest.raises(DevstackError, match=variable):
         TOOL.ensure()
 
 
-def test_an_unsupported_platform_is_named_with_the_supported_ones(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unsupported_platform_error_lists_supported_platforms(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(conda, "_platform", lambda: "linux-s390x")
     with pytest.raises(MissingPrerequisiteError, match=r"platform linux-s390x\nrun this on .*linux-64.*lock-programs"):
         conda.KUBERNETES.ensure()
 
 
 @pytest.mark.parametrize(("library", "found"), [(("glibc", "2.17"), "glibc 2.17"), (("", ""), "another C library")])
-def test_an_old_or_other_c_library_is_refused(
+def test_old_glibc_or_other_libc_is_rejected(
     monkeypatch: pytest.MonkeyPatch, library: tuple[str, str], found: str
 ) -> None:
     monkeypatch.setattr(conda, "_platform", lambda: "linux-64")
@@ -136,7 +136,7 @@ def test_an_old_or_other_c_library_is_refused(
 
 
 @pytest.mark.parametrize("environment", conda.ENVIRONMENTS, ids=lambda each: each.name)
-def test_the_lock_file_pins_every_specification_and_names_no_host(environment: conda.Environment) -> None:
+def test_lock_file_pins_every_spec_and_contains_no_host(environment: conda.Environment) -> None:
     assert "://" not in conda.LOCK_FILE.read_text()
     for spec in environment.specs:
         name, version = spec.removesuffix(".*").split()

@@ -1,4 +1,4 @@
-"""The control-plane tier is real, and leaves nothing behind."""
+"""Tests that the control-plane tier behaves like real Kubernetes and cleans up after itself."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def certificates(kind: str, name: str, spec: dict[str, object]) -> dict[str, obj
 
 
 def processes(name: str) -> dict[str, ProcessId]:
-    """What runs for an instance."""
+    """Return an instance's processes by component."""
     state = State(name)
     record = state.record()
     assert record is not None
@@ -44,7 +44,7 @@ def wait_until_gone(ids: dict[str, ProcessId]) -> None:
 
 @pytest.fixture
 def owned() -> Iterator[tuple[str, subprocess.Popen[str]]]:
-    """A control plane of another process: its name and that process."""
+    """Start a control plane from a subprocess. Return its name and the subprocess."""
     program = (
         "import sys; from freehold_devstack.controlplane import ControlPlane\n"
         "with ControlPlane() as own: print(own.name, flush=True); sys.stdin.read()"
@@ -65,7 +65,7 @@ def owned() -> Iterator[tuple[str, subprocess.Popen[str]]]:
 
 @pytest.fixture(scope="module")
 def from_source() -> Iterator[ControlPlane]:
-    """A control plane with the newest Kubernetes and cert-manager."""
+    """Start a control plane with the newest Kubernetes and cert-manager."""
     with ControlPlane(from_source=True) as started:
         yield started
 
@@ -74,19 +74,17 @@ def server_version(control_plane: ControlPlane) -> str:
     return str(json.loads(control_plane.kubectl("version", "--output=json").stdout)["serverVersion"]["gitVersion"])
 
 
-def test_the_prebuilt_api_server_is_the_release_in_the_lock_file(control_plane: ControlPlane) -> None:
+def test_prebuilt_api_server_version_matches_lock_file(control_plane: ControlPlane) -> None:
     assert f"/kubernetes-server-{server_version(control_plane).removeprefix('v')}-" in conda.LOCK_FILE.read_text()
 
 
 @pytest.mark.go
-def test_the_api_server_is_the_release_that_go_mod_names(from_source: ControlPlane) -> None:
+def test_built_api_server_version_matches_go_mod(from_source: ControlPlane) -> None:
     go_mod = Path(__file__).parents[3] / "devstack/kubernetes/go.mod"
     assert f"k8s.io/kubernetes {server_version(from_source)}\n" in go_mod.read_text()
 
 
-def test_a_service_account_may_do_what_it_was_granted_and_nothing_else(
-    control_plane: ControlPlane, namespace: str
-) -> None:
+def test_rbac_is_enforced_for_service_accounts(control_plane: ControlPlane, namespace: str) -> None:
     control_plane.kubectl("create", "serviceaccount", "reader", "--namespace", namespace)
     control_plane.kubectl(
         *("create", "rolebinding", "reader", "--namespace", namespace),
@@ -97,20 +95,20 @@ def test_a_service_account_may_do_what_it_was_granted_and_nothing_else(
     def may_list(resource: str) -> bool:
         return control_plane.kubectl(kubeconfig, "get", resource, check=False).returncode == 0
 
-    until(lambda: may_list("configmaps"), 20, "the grant to take effect")  # the authoriser sees it by a watch
+    until(lambda: may_list("configmaps"), 20, "the grant to take effect")  # the authorizer's cache may lag
     refused = control_plane.kubectl(kubeconfig, "get", "secrets", check=False)
     assert refused.returncode == 1
     assert f'User "system:serviceaccount:{namespace}:reader" cannot list resource "secrets"' in refused.stderr
 
 
-def test_a_failed_command_says_what_kubectl_said(control_plane: ControlPlane) -> None:
+def test_failed_command_includes_kubectl_stderr(control_plane: ControlPlane) -> None:
     with pytest.raises(subprocess.CalledProcessError) as caught:
         control_plane.kubectl("get", "namespace", "absent")
     assert caught.value.__notes__ == ['Error from server (NotFound): namespaces "absent" not found']
 
 
 @pytest.mark.go
-def test_cert_manager_signs_a_certificate_by_a_self_signed_authority(from_source: ControlPlane, tmp_path: Path) -> None:
+def test_cert_manager_issues_certificate_from_self_signed_ca(from_source: ControlPlane, tmp_path: Path) -> None:
     control_plane, namespace = from_source, "default"
     apply(
         control_plane,
@@ -138,20 +136,20 @@ def test_cert_manager_signs_a_certificate_by_a_self_signed_authority(from_source
 
 
 @pytest.mark.go
-def test_cert_managers_webhook_refuses_what_it_should(from_source: ControlPlane) -> None:
+def test_cert_manager_webhook_rejects_invalid_issuer(from_source: ControlPlane) -> None:
     bad = certificates("Issuer", "both", {"selfSigned": {}, "ca": {"secretName": "x"}})
     refused = from_source.kubectl("create", "-f", "-", input=json.dumps(bad), check=False)
     assert refused.returncode == 1
     assert 'admission webhook "webhook.cert-manager.io" denied the request' in refused.stderr
 
 
-def test_a_deleted_namespace_goes_with_all_that_is_in_it(control_plane: ControlPlane) -> None:
+def test_namespace_with_contents_can_be_deleted(control_plane: ControlPlane) -> None:
     control_plane.kubectl("create", "namespace", "short-lived")
     control_plane.kubectl("create", "configmap", "content", "--namespace", "short-lived")
     control_plane.kubectl("delete", "namespace", "short-lived", "--timeout=30s")
 
 
-def test_a_second_instance_runs_beside_and_loses_nothing_when_its_api_server_stops(
+def test_second_instance_is_isolated_and_survives_api_server_restart(
     control_plane: ControlPlane,
 ) -> None:
     with ControlPlane() as second:
@@ -166,13 +164,13 @@ def test_a_second_instance_runs_beside_and_loses_nothing_when_its_api_server_sto
     assert not second.state.directory.exists()
 
 
-def test_an_instance_is_not_started_twice(control_plane: ControlPlane) -> None:
+def test_instance_is_not_started_twice(control_plane: ControlPlane) -> None:
     assert not ControlPlane(control_plane.name).ensure_started()
     with pytest.raises(AlreadyRunningError, match=control_plane.name):
         ControlPlane(control_plane.name).start()
 
 
-def test_an_instance_that_is_starting_blocks_only_callers_that_wait_for_it() -> None:
+def test_starting_instance_blocks_only_its_own_callers() -> None:
     first = ControlPlane()
     with ThreadPoolExecutor(1) as pool, ExitStack() as cleanup:
         cleanup.callback(first.stop)
@@ -188,7 +186,7 @@ def test_an_instance_that_is_starting_blocks_only_callers_that_wait_for_it() -> 
         assert started.result()
 
 
-def test_nothing_is_left_when_the_owner_is_killed(owned: tuple[str, subprocess.Popen[str]]) -> None:
+def test_killing_owner_removes_processes_and_state(owned: tuple[str, subprocess.Popen[str]]) -> None:
     name, owner = owned
     ids = processes(name)
     assert set(ids) == {"supervisor", "etcd", "kube-apiserver", "kube-controller-manager"}
@@ -197,7 +195,7 @@ def test_nothing_is_left_when_the_owner_is_killed(owned: tuple[str, subprocess.P
     until(lambda: not State(name).directory.exists(), 20, "its state to be gone")
 
 
-def test_no_process_outlives_a_killed_supervisor(owned: tuple[str, subprocess.Popen[str]]) -> None:
+def test_killing_supervisor_stops_all_processes(owned: tuple[str, subprocess.Popen[str]]) -> None:
     name, _ = owned
     ids = processes(name)
     ids["supervisor"].signal(signal.SIGKILL)

@@ -1,4 +1,4 @@
-"""Ending instances ends those that are meant, cleans up what is dead, and leaves all others alone."""
+"""Tests that `devstack down` stops the selected instances, removes dead ones and leaves the rest running."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from freehold_devstack.state import Record, State
 
 @pytest.fixture
 def start(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Callable[..., ProcessId]]:
-    """Starts what passes for an instance: a process of which its record says that it is the supervisor."""
+    """Return a function that fakes an instance by recording a sleeping process as its supervisor."""
     monkeypatch.setenv("FREEHOLD_CACHE", str(tmp_path))
     with ExitStack() as started:
 
@@ -37,7 +37,7 @@ def start(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Callable[
         yield start
 
 
-def test_one_is_ended_by_name_and_what_is_dead_is_cleaned_up(
+def test_down_stops_named_instance_and_removes_dead_ones(
     start: Callable[..., ProcessId], capsys: pytest.CaptureFixture[str]
 ) -> None:
     demo, mine, dead = start("demo"), start("mine"), start("dead")
@@ -48,14 +48,14 @@ def test_one_is_ended_by_name_and_what_is_dead_is_cleaned_up(
     assert [left.name for left in instance.instances()] == ["mine"]
 
 
-def test_without_a_name_all_are_ended_but_those_of_runs_in_progress(start: Callable[..., ProcessId]) -> None:
+def test_down_without_name_skips_instances_with_live_owner(start: Callable[..., ProcessId]) -> None:
     start("mine")
     owned = start("tests", owner=os.getpid())
     assert instance.end() == [Ended("mine", killed=False)]
     assert owned.alive
 
 
-def test_no_environment_is_printed_that_would_not_reach_the_instance(
+def test_env_fails_for_cluster_tier_instance(
     start: Callable[..., ProcessId], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     start("nodes", tier=Tier.CLUSTER)
@@ -67,7 +67,7 @@ def test_no_environment_is_printed_that_would_not_reach_the_instance(
     assert "devstack kubectl`" in printed.err
 
 
-def test_an_instance_in_the_way_is_ended_by_the_command_that_the_error_names() -> None:
+def test_already_running_error_names_down_command() -> None:
     command = str(AlreadyRunningError("demo")).split("`")[1].split()
     assert Path(command[0]).exists()
     assert command[1:] == ["down", "--name", "demo"]

@@ -1,4 +1,4 @@
-"""The devstack's certificates satisfy the strictest of its clients."""
+"""Tests that the devstack's certificates pass strict X.509 verification."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from freehold_devstack.pki import Authority, Pair, kubeconfig
 
 
 def handshake(folder: Path, server: Pair, client: Pair, trust: bytes, name: str) -> str:
-    """The common name that a server sees of its client, both of them checking strictly."""
+    """Perform a mutual TLS handshake with strict verification and return the client's common name."""
     for pair, file in ((server, "server"), (client, "client")):
         pair.write(folder, file)
     serving = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cadata=trust.decode())
@@ -45,7 +45,7 @@ def handshake(folder: Path, server: Pair, client: Pair, trust: bytes, name: str)
 
 
 @pytest.mark.parametrize("name", ["localhost", "127.0.0.1"])
-def test_servers_and_clients_trust_each_other_strictly(tmp_path: Path, name: str) -> None:
+def test_mutual_tls_passes_strict_verification(tmp_path: Path, name: str) -> None:
     authority = Authority()
     server = authority.issue("server", names=("localhost", "127.0.0.1"))
     client = authority.issue("alice", organization="group")
@@ -53,7 +53,7 @@ def test_servers_and_clients_trust_each_other_strictly(tmp_path: Path, name: str
 
 
 @pytest.mark.parametrize("credentials", [Pair(b"certificate", b"key"), "token"])
-def test_a_kubeconfig_is_complete_in_itself(credentials: Pair | str) -> None:
+def test_kubeconfig_is_self_contained(credentials: Pair | str) -> None:
     config = yaml.safe_load(kubeconfig("https://server:1", b"ca", credentials, "team"))
     assert config["clusters"][0]["cluster"] == {"server": "https://server:1", "certificate-authority-data": "Y2E="}
     assert config["contexts"][0]["context"]["namespace"] == "team"

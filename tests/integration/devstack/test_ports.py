@@ -1,4 +1,4 @@
-"""A port is given to one process at a time."""
+"""Tests that a port is allocated to one process at a time."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from freehold_devstack.ports import free_ports
 from freehold_devstack.supervisor import exit_error
 
 
-def test_a_port_that_was_given_out_can_be_listened_on_while_others_find_it_taken() -> None:
+def test_allocated_port_is_reserved_but_can_be_listened_on() -> None:
     (port,) = free_ports(1)
     with socket.socket() as other, pytest.raises(OSError, match="in use"):
         other.bind(("", port))
@@ -24,7 +24,7 @@ def test_a_port_that_was_given_out_can_be_listened_on_while_others_find_it_taken
             pass
 
 
-def test_ports_in_use_are_skipped_and_a_full_range_names_the_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_used_ports_are_skipped_and_full_range_suggests_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         monkeypatch.setattr(ports, "FEWEST", 1)
@@ -33,7 +33,7 @@ def test_ports_in_use_are_skipped_and_a_full_range_names_the_remedy(monkeypatch:
             free_ports(1)
 
 
-def test_a_component_whose_port_was_taken_meanwhile_names_it(tmp_path: Path) -> None:
+def test_port_conflict_at_startup_names_port(tmp_path: Path) -> None:
     log = tmp_path / "etcd.log"
     with socket.create_server(("127.0.0.1", 0)) as taken, log.open("w") as output:
         port = taken.getsockname()[1]

@@ -1,4 +1,4 @@
-"""What the machine lacks is named with its remedy."""
+"""Tests that missing prerequisites are reported with a remedy."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def root_user(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def empty_machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
-    """The folder of all programs there are."""
+    """Replace the system PATH with an empty directory and return it."""
     monkeypatch.setattr(prerequisites, "SYSTEM_PATH", str(tmp_path))
     return tmp_path
 
@@ -45,20 +45,20 @@ def program(folder: Path, name: str, output: str, code: int = 0) -> None:
 
 
 @pytest.mark.usefixtures("ordinary_user")
-def test_the_cluster_tier_tells_an_ordinary_user_the_ways_out() -> None:
+def test_cluster_tier_without_root_suggests_alternatives() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"needs root on Linux\n.*sudo.*KUBECONFIG"):
         prerequisites.ensure(Tier.CLUSTER)
 
 
 @pytest.mark.usefixtures("root_user")
-def test_the_cluster_tier_tells_a_root_that_may_not_mount_what_its_container_lacks(empty_machine: Path) -> None:
+def test_cluster_tier_without_mount_permission_suggests_privileged_container(empty_machine: Path) -> None:
     program(empty_machine, "unshare", "unshare: unshare failed: Operation not permitted", code=1)
     with pytest.raises(MissingPrerequisiteError, match=r"root may not .*Operation not permitted\n.*--privileged"):
         prerequisites.ensure(Tier.CLUSTER)
 
 
 @pytest.mark.root
-def test_an_overlay_can_be_made_on_the_cache_but_not_on_another_overlay(tmp_path: Path) -> None:
+def test_overlay_is_supported_except_on_another_overlay(tmp_path: Path) -> None:
     for name in ("lower", "upper", "work", "merged"):
         (tmp_path / name).mkdir()
     overlay = "mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work overlay merged"
@@ -73,13 +73,13 @@ def test_an_overlay_can_be_made_on_the_cache_but_not_on_another_overlay(tmp_path
 
 
 @pytest.mark.usefixtures("empty_machine", "root_user")
-def test_missing_programs_are_named_with_the_command_that_installs_them() -> None:
+def test_missing_programs_error_includes_install_command() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"run: sudo apt-get install .*util-linux"):
         prerequisites.ensure(Tier.CLUSTER)
 
 
 @pytest.mark.parametrize("code", [0, 100])
-def test_a_package_whose_service_would_run_is_installed_without_it(
+def test_package_is_installed_without_starting_its_service(
     monkeypatch: pytest.MonkeyPatch, empty_machine: Path, code: int
 ) -> None:
     policy, answers, disabled = (empty_machine / name for name in ("policy", "answers", "disabled"))
@@ -94,7 +94,7 @@ def test_a_package_whose_service_would_run_is_installed_without_it(
     assert not policy.exists()
 
 
-def test_the_machines_own_policy_for_services_stays(monkeypatch: pytest.MonkeyPatch, empty_machine: Path) -> None:
+def test_existing_service_policy_is_kept(monkeypatch: pytest.MonkeyPatch, empty_machine: Path) -> None:
     script(empty_machine, "policy", "exit 102")
     monkeypatch.setattr(prerequisites, "POLICY", empty_machine / "policy")
     monkeypatch.setattr(os, "geteuid", lambda: 0)
@@ -104,30 +104,30 @@ def test_the_machines_own_policy_for_services_stays(monkeypatch: pytest.MonkeyPa
 
 
 @pytest.mark.usefixtures("ordinary_user", "empty_machine")
-def test_missing_go_says_which_release_is_needed() -> None:
+def test_missing_go_error_names_required_version() -> None:
     with pytest.raises(MissingPrerequisiteError, match=r"Go is missing; Go 1\.26\.0 .*\ninstall Go 1\.26\.0 or newer"):
         prerequisites.go("1.26.0")
 
 
-def test_go_of_a_release_that_fetches_no_other_is_refused(empty_machine: Path) -> None:
+def test_go_too_old_to_download_toolchains_is_rejected(empty_machine: Path) -> None:
     program(empty_machine, "go", "go1.19.8\n")
     with pytest.raises(MissingPrerequisiteError, match=r"Go 1\.26\.0 builds .*go is go1\.19\.8\n.*GOTOOLCHAIN=auto"):
         prerequisites.go("1.26.0")
 
 
-def test_go_that_may_not_fetch_the_needed_release_is_refused_for_that_reason(empty_machine: Path) -> None:
+def test_old_go_with_local_toolchain_is_rejected(empty_machine: Path) -> None:
     program(empty_machine, "go", "go1.24.4\nlocal")
     with pytest.raises(MissingPrerequisiteError, match=r"is go1\.24\.4, and GOTOOLCHAIN=local has it fetch no other\n"):
         prerequisites.go("1.26.0")
 
 
 @pytest.mark.parametrize("settings", ["go1.26.8\nlocal", "go1.26.0\n", "go1.21.0\nauto", "go1.22.1\ngo1.22.1+auto"])
-def test_go_that_is_or_may_fetch_the_needed_release_is_used(empty_machine: Path, settings: str) -> None:
+def test_go_that_has_or_can_download_required_version_is_used(empty_machine: Path, settings: str) -> None:
     program(empty_machine, "go", settings)
     assert prerequisites.go("1.26.0") == str(empty_machine / "go")
 
 
-def test_go_is_installed_from_apt_where_it_is_new_enough_by_lists_that_are_fetched_first(
+def test_go_is_installed_from_apt_after_update_if_new_enough(
     monkeypatch: pytest.MonkeyPatch, empty_machine: Path
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
@@ -148,9 +148,7 @@ def test_go_is_installed_from_apt_where_it_is_new_enough_by_lists_that_are_fetch
 
 
 @pytest.mark.go
-def test_a_failed_build_shows_what_the_compiler_said_and_keeps_nothing(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
+def test_failed_build_shows_compiler_output_and_caches_nothing(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     module = tmp_path / "module"
     module.mkdir()
     (module / "go.mod").write_text("module broken\n\ngo 1.21\n\nrequire (\n\texample.org/main v1.2.3\n)\n")
@@ -162,9 +160,7 @@ def test_a_failed_build_shows_what_the_compiler_said_and_keeps_nothing(
     assert list((tmp_path / "cache/module").iterdir()) == []
 
 
-def test_go_keeps_its_caches_at_home_unless_that_cannot_be_written_to(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
+def test_go_caches_stay_in_home_unless_it_is_unwritable(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("FREEHOLD_CACHE", "/caches")
     monkeypatch.setenv("HOME", str(tmp_path))
     assert cache.of_go() == {}
@@ -175,7 +171,7 @@ def test_go_keeps_its_caches_at_home_unless_that_cannot_be_written_to(
     assert cache.of_go() == elsewhere
 
 
-def test_a_cache_key_changes_with_every_input(tmp_path: Path) -> None:
+def test_cache_key_changes_with_every_input(tmp_path: Path) -> None:
     (tmp_path / "a").write_text("1")
     keys = [cache.key("flag", tmp_path)]
     (tmp_path / "a").write_text("2")
@@ -186,6 +182,6 @@ def test_a_cache_key_changes_with_every_input(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["Upper", "a/b", "..", "x" * 41, "-a"])
-def test_a_name_that_is_no_folder_name_is_refused(name: str) -> None:
+def test_invalid_instance_name_is_rejected(name: str) -> None:
     with pytest.raises(DevstackError, match="is no name for a devstack"):
         Instance(name)

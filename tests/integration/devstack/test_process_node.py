@@ -1,4 +1,4 @@
-"""The process node maps a pod to a local command, and refuses pods that need a container."""
+"""Tests that the process node maps a pod to a local command and rejects pods that need a container."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def pod(volume: dict[str, Any] | None = None, **fields: object) -> dict[str, Any
     }
 
 
-def test_ports_paths_and_variables_are_replaced_and_nothing_else() -> None:
+def test_only_ports_paths_and_variables_are_replaced() -> None:
     arguments = ["--port=9443", "--workers=9443", "--folder=/data/a", "--other=/database", "--identity=$(POD)"]
     variables = [
         {"name": "HOME", "value": "/data"},
@@ -44,6 +44,6 @@ def test_ports_paths_and_variables_are_replaced_and_nothing_else() -> None:
         (pod(env=[{"name": "KEY", "valueFrom": {"secretKeyRef": {}}}]), "the variable KEY has a valueFrom"),
     ],
 )
-def test_a_pod_that_needs_a_container_is_refused(refused: dict[str, Any], reason: str) -> None:
+def test_pod_that_needs_container_is_rejected(refused: dict[str, Any], reason: str) -> None:
     with pytest.raises(UnsupportedPodError, match=reason):
         local_command(refused, Path("/volumes"), {})

@@ -1,4 +1,4 @@
-"""Processes are known by more than their number, and end with all that they have started."""
+"""Tests that processes are identified by PID and start time, and are killed with their descendants."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from freehold_devstack.processes import WITH_PARENT, ProcessId, until
 
 @pytest.fixture
 def sleeper() -> Iterator[subprocess.Popen[bytes]]:
-    """A shell with a child, whose number it prints."""
+    """Start a shell that prints the PID of its child."""
     with subprocess.Popen(("sh", "-c", "sleep 60 & echo $!; wait"), stdout=subprocess.PIPE) as process:
         yield process
         process.kill()
 
 
-def test_a_process_is_killed_with_its_descendants(sleeper: subprocess.Popen[bytes]) -> None:
+def test_process_is_killed_with_its_descendants(sleeper: subprocess.Popen[bytes]) -> None:
     assert sleeper.stdout
     process, child = ProcessId.of(sleeper.pid), ProcessId.of(int(sleeper.stdout.readline()))
     process.kill()
@@ -33,7 +33,7 @@ def test_a_process_is_killed_with_its_descendants(sleeper: subprocess.Popen[byte
     assert not child.alive
 
 
-def test_a_number_that_was_given_again_is_left_alone(sleeper: subprocess.Popen[bytes]) -> None:
+def test_reused_pid_is_not_signaled(sleeper: subprocess.Popen[bytes]) -> None:
     process = ProcessId.of(sleeper.pid)
     earlier = replace(process, start=process.start - 1)
     assert not earlier.alive
@@ -43,15 +43,15 @@ def test_a_number_that_was_given_again_is_left_alone(sleeper: subprocess.Popen[b
     assert sleeper.poll() is None
 
 
-def test_a_zombie_is_not_alive(sleeper: subprocess.Popen[bytes]) -> None:
+def test_zombie_is_not_alive(sleeper: subprocess.Popen[bytes]) -> None:
     process = ProcessId.of(sleeper.pid)
     os.kill(sleeper.pid, signal.SIGKILL)
     assert process.wait(5)
     assert not process.alive
 
 
-def test_a_process_without_a_number_is_gone() -> None:
-    gone = ProcessId(2**22 + 1, 1)  # above the kernel's greatest number
+def test_nonexistent_pid_counts_as_exited() -> None:
+    gone = ProcessId(2**22 + 1, 1)  # above the kernel's maximum PID
     gone.signal(signal.SIGKILL)
     assert gone.wait(0)
     with pytest.raises(ProcessLookupError):
@@ -59,20 +59,20 @@ def test_a_process_without_a_number_is_gone() -> None:
 
 
 @pytest.mark.skipif(not WITH_PARENT, reason="needs Linux and setpriv")
-def test_a_process_tied_to_its_parent_dies_with_it() -> None:
+def test_process_tied_to_parent_dies_with_it() -> None:
     program = f"import subprocess; print(subprocess.Popen({(*WITH_PARENT, 'sleep', '60')!r}).pid, flush=True); input()"
     with subprocess.Popen(
         (sys.executable, "-c", program), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
     ) as parent:
         assert parent.stdout
         child = ProcessId.of(int(parent.stdout.readline()))
-        # Only then it is tied: whoever ties a process replaces itself by it.
+        # The parent-death signal is only known to be set once setpriv has executed the command.
         until(lambda: Path(f"/proc/{child.pid}/comm").read_text() == "sleep\n", 30, "the child to be itself")
         parent.kill()
     until(lambda: not child.alive, 30, "the child to be gone")
 
 
-def test_waiting_ends_with_the_condition_or_says_what_was_waited_for() -> None:
+def test_until_returns_on_condition_or_times_out_with_description() -> None:
     event = threading.Event()
     threading.Timer(0.1, event.set).start()
     until(event.is_set, 5, "the event")

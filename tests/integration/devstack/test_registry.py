@@ -1,4 +1,4 @@
-"""The image registry serves docker-archive tars as the distribution protocol wants it."""
+"""Tests that the image registry serves docker-archive files over the distribution protocol."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ LAYER = b"content of a layer" * 1000
 
 
 def write_archive(path: Path, reference: str, layer: bytes = LAYER) -> None:
-    """A docker-archive as buildah writes it."""
+    """Write a docker-archive in buildah's format."""
     configuration = json.dumps({"rootfs": {"type": "layers", "diff_ids": [digest_of(layer)]}}).encode()
     manifest = json.dumps([{"Config": "c.json", "RepoTags": [reference], "Layers": ["l.tar"]}]).encode()
     with tarfile.open(path, "w") as tar:
@@ -66,14 +66,14 @@ def manifest(registry: str, name: str) -> Any:
         ("registry.example/library/app:1", "library/app/manifests/1"),
     ],
 )
-def test_an_image_is_found_whatever_registry_its_name_begins_with(
+def test_image_is_found_regardless_of_registry_prefix(
     registry: str, tmp_path: Path, reference: str, asked: str
 ) -> None:
     write_archive(tmp_path / "image.tar", reference)
     assert manifest(registry, asked)["layers"][0]["digest"] == digest_of(LAYER)
 
 
-def test_layers_and_configuration_are_sent_as_they_are(registry: str, tmp_path: Path) -> None:
+def test_layers_and_configuration_are_served_unchanged(registry: str, tmp_path: Path) -> None:
     write_archive(tmp_path / "image.tar", "team/app:1")
     described = manifest(registry, "team/app/manifests/1")
     for part in (described["config"], *described["layers"]):
@@ -81,19 +81,19 @@ def test_layers_and_configuration_are_sent_as_they_are(registry: str, tmp_path: 
         assert (status, digest_of(body), len(body)) == (200, part["digest"], part["size"])
 
 
-def test_a_manifest_is_also_found_by_its_digest(registry: str, tmp_path: Path) -> None:
+def test_manifest_is_found_by_digest(registry: str, tmp_path: Path) -> None:
     write_archive(tmp_path / "image.tar", "team/app:1")
     digest = get(f"{registry}/team/app/manifests/1", "HEAD")[1]["Docker-Content-Digest"]
     assert manifest(registry, f"team/app/manifests/{digest}")
 
 
 @pytest.mark.parametrize("path", ["team/app/manifests/2", "team/other/manifests/1", "team/app/blobs/sha256:0", "x"])
-def test_what_is_not_there_is_refused(registry: str, tmp_path: Path, path: str) -> None:
+def test_unknown_path_returns_404(registry: str, tmp_path: Path, path: str) -> None:
     write_archive(tmp_path / "image.tar", "team/app:1")
     assert get(f"{registry}/{path}")[0] == 404
 
 
-def test_an_image_added_or_replaced_later_is_seen(registry: str, tmp_path: Path) -> None:
+def test_added_or_replaced_image_is_served(registry: str, tmp_path: Path) -> None:
     assert get(f"{registry}/team/app/manifests/1")[0] == 404
     write_archive(tmp_path / "first.tar", "team/app:1")
     assert manifest(registry, "team/app/manifests/1")["layers"][0]["digest"] == digest_of(LAYER)

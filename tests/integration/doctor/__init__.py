@@ -1,1 +1,1 @@
-"""`freehold doctor` on a release of the chart."""
+"""Tests of `freehold doctor` on a Helm release."""

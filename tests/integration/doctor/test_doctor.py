@@ -1,4 +1,7 @@
-"""A release whose webhook and account controller run beside the control plane, examined whole and then broken."""
+"""Tests of `freehold doctor` on absent, new, running and broken releases.
+
+The webhook and the account controller run as local processes.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ CONFIGURATION = "validatingwebhookconfiguration/freehold"
 
 @dataclass
 class Visits:
-    """What the command has printed, by the state that the release was in; and who logged in meanwhile."""
+    """The output of `freehold doctor` and the users that logged in during each run, by release state."""
 
     tenant: Tenant
     results: dict[str, subprocess.CompletedProcess[str]] = field(default_factory=dict)
@@ -115,7 +118,7 @@ def _break(tenant: Tenant) -> None:
 
 
 @pytest.mark.parametrize("check", ["crds", "rbac", "certificates", "webhook", "policies", "clock"])
-def test_what_is_in_order_is_found_so(visits: Visits, check: str) -> None:
+def test_healthy_checks_report_ok(visits: Visits, check: str) -> None:
     found = visits.found("running", check)
     assert {each.partition(":")[0] for each in found} == {"ok"}, found
 
@@ -141,25 +144,25 @@ def test_what_is_in_order_is_found_so(visits: Visits, check: str) -> None:
         ("broken", "claims", 'warning: owned by a resource that is gone: "KEPT"'),
     ],
 )
-def test_a_finding_says_what_is_the_matter(visits: Visits, state: str, check: str, told: str) -> None:
+def test_finding_describes_problem(visits: Visits, state: str, check: str, told: str) -> None:
     assert told in "\n".join(visits.found(state, check))
 
 
-def test_the_role_of_the_script_lacks_nothing(visits: Visits) -> None:
+def test_role_from_role_script_has_all_privileges(visits: Visits) -> None:
     (found,) = (each for each in visits.found("running", "privileges") if "freehold/default" in each)
     assert found.startswith("ok: ")
     assert "not for" not in found
 
 
-def test_no_refused_credential_is_tried_and_ones_own_goes_only_where_it_is_sent(visits: Visits) -> None:
+def test_rejected_credentials_are_skipped_and_own_credentials_need_named_provider(visits: Visits) -> None:
     assert (visits.logins["broken"], visits.logins["named"]) == ({"ANNA", "BERT"}, {"PAULA"})
 
 
-def test_the_exit_code_tells_errors_from_no_installation(visits: Visits) -> None:
+def test_exit_code_distinguishes_errors_from_missing_installation(visits: Visits) -> None:
     assert (visits.results["broken"].returncode, visits.results["absent"].returncode) == (1, 2)
 
 
-def test_people_get_each_remedy_below_its_finding(visits: Visits) -> None:
+def test_text_output_shows_remedy_below_finding(visits: Visits) -> None:
     lines = [" ".join(each.split()) for each in visits.results["named"].stdout.splitlines()]
     at = lines.index("webhook error the API server gets no answer from the webhook")
     assert lines[at + 1].startswith("→ see kubectl -n freehold logs deployment/freehold-webhook")

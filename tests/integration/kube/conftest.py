@@ -10,6 +10,6 @@ from freehold_devstack.controlplane import ControlPlane
 
 @pytest.fixture
 async def kube(control_plane: ControlPlane) -> AsyncIterator[KubeClient]:
-    """The API server, as an administrator."""
+    """Return a client with administrator permissions."""
     async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as client:
         yield client

@@ -1,4 +1,4 @@
-"""ProviderConfigs: the API server itself holds each authentication type to exactly its fields."""
+"""Tests that the ProviderConfig CRD requires exactly the fields of each authentication type."""
 
 from __future__ import annotations
 
@@ -99,21 +99,19 @@ async def create(kube: KubeClient, spec: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("spec", LEGAL.values(), ids=LEGAL)
-async def test_each_type_is_admitted_with_its_fields(kube: KubeClient, spec: dict[str, Any]) -> None:
+async def test_each_type_is_accepted_with_its_fields(kube: KubeClient, spec: dict[str, Any]) -> None:
     await create(kube, spec)
 
 
 @pytest.mark.parametrize(("spec", "message"), ILLEGAL.values(), ids=ILLEGAL)
-async def test_a_field_too_few_or_too_many_is_refused_with_its_name(
-    kube: KubeClient, spec: dict[str, Any], message: str
-) -> None:
+async def test_missing_or_extra_field_is_rejected_by_name(kube: KubeClient, spec: dict[str, Any], message: str) -> None:
     with pytest.raises(Invalid) as refusal:
         await create(kube, spec)
 
     assert message in str(refusal.value)
 
 
-async def test_the_manifests_of_the_guide_are_admitted(kube: KubeClient) -> None:
+async def test_manifests_in_guide_are_accepted(kube: KubeClient) -> None:
     manifests = [yaml.safe_load(each) for each in re.findall(r"```yaml\n(.*?)```", GUIDE.read_text(), re.DOTALL)]
     assert manifests
     for manifest in manifests:

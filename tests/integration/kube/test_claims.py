@@ -1,4 +1,4 @@
-"""Claims in a real API server, as people and the API server itself see them."""
+"""Tests of claim storage, validation and printer columns on a real API server."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def holder(namespace: str) -> Holder:
     return Holder(group="snowflake.freehold.dev", kind="Table", namespace=namespace, name="orders", uid="1")
 
 
-async def test_kubectl_shows_whose_an_object_is(control_plane: ControlPlane, kube: KubeClient, namespace: str) -> None:
+async def test_kubectl_shows_object_owner(control_plane: ControlPlane, kube: KubeClient, namespace: str) -> None:
     store = ClaimStore(kube)
     identity = Identity(f"R.{namespace}", "TABLE", Name(("D", "S", "orders")))
     held = await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
@@ -46,9 +46,7 @@ async def test_kubectl_shows_whose_an_object_is(control_plane: ControlPlane, kub
         Name(("A",)),
     ],
 )
-async def test_every_identity_can_be_stored_and_is_read_back(
-    kube: KubeClient, namespace: str, name: Name | Binding
-) -> None:
+async def test_every_identity_round_trips(kube: KubeClient, namespace: str, name: Name | Binding) -> None:
     store = ClaimStore(kube)
     identity = Identity(f"R.{namespace}", "X", name)
     await acquire(store, new_claim(identity, "ACME.PROD", holder(namespace)))
@@ -58,7 +56,7 @@ async def test_every_identity_can_be_stored_and_is_read_back(
     assert [each.name for each in await store.list_by_holder(holder(namespace))] == [identity.hash]
 
 
-async def test_an_identity_stays_with_its_claim(kube: KubeClient, namespace: str) -> None:
+async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> None:
     store = ClaimStore(kube)
     one, other = (Identity(f"R.{namespace}", "X", Name((name,))) for name in ("A", "B"))
     outcome = await acquire_all(store, [new_claim(one, "ACME.PROD", holder(namespace))])

@@ -1,4 +1,4 @@
-"""The client against a real API server."""
+"""Tests of the Kubernetes client against a real API server."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def warehouse(name: str) -> dict[str, Any]:
     }
 
 
-async def test_a_name_is_taken_once_and_a_stale_replacement_refused(kube: KubeClient, namespace: str) -> None:
+async def test_duplicate_create_and_stale_replace_are_rejected(kube: KubeClient, namespace: str) -> None:
     first = await kube.create(SECRETS, secret("a"), namespace)
     with pytest.raises(errors.AlreadyExists):
         await kube.create(SECRETS, secret("a"), namespace)
@@ -49,13 +49,13 @@ async def test_a_name_is_taken_once_and_a_stale_replacement_refused(kube: KubeCl
         await kube.replace(SECRETS, first.raw)
 
 
-async def test_a_dry_run_creates_nothing(kube: KubeClient, namespace: str) -> None:
+async def test_dry_run_creates_nothing(kube: KubeClient, namespace: str) -> None:
     await kube.create(SECRETS, secret("a"), namespace, dry_run=True)
     with pytest.raises(errors.NotFound):
         await kube.get(SECRETS, "a", namespace)
 
 
-async def test_a_deletion_holds_only_for_the_incarnation_and_version_meant(kube: KubeClient, namespace: str) -> None:
+async def test_delete_honors_uid_and_resource_version_preconditions(kube: KubeClient, namespace: str) -> None:
     made = await kube.create(SECRETS, secret("a"), namespace)
     with pytest.raises(errors.Conflict):
         await kube.delete(SECRETS, "a", namespace, uid="somebody-else")
@@ -66,28 +66,28 @@ async def test_a_deletion_holds_only_for_the_incarnation_and_version_meant(kube:
         await kube.delete(SECRETS, "a", namespace)
 
 
-async def test_an_unknown_type_is_no_absent_object(kube: KubeClient, namespace: str) -> None:
+async def test_unknown_resource_type_raises_not_served(kube: KubeClient, namespace: str) -> None:
     with pytest.raises(errors.NotServed):
         await kube.get(ResourceType("nowhere.dev", "v1", "things", "Thing"), "a", namespace)
     with pytest.raises(errors.NotServed):
         await kube.get(ResourceType(WAREHOUSES.group, WAREHOUSES.version, "things", "Thing"), "a", namespace)
 
 
-async def test_a_broken_rule_names_itself(kube: KubeClient, namespace: str) -> None:
+async def test_validation_error_names_field(kube: KubeClient, namespace: str) -> None:
     body = warehouse("w")
     body["spec"]["autoSuspend"] = -1
     with pytest.raises(errors.Invalid, match="autoSuspend"):
         await kube.create(WAREHOUSES, body, namespace)
 
 
-async def test_an_account_without_rights_is_told_so(namespace: str, control_plane: ControlPlane) -> None:
+async def test_missing_permission_raises_forbidden(namespace: str, control_plane: ControlPlane) -> None:
     control_plane.kubectl("create", "serviceaccount", "nobody", "-n", namespace)
     async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for(namespace, "nobody")) as nobody:
         with pytest.raises(errors.Forbidden, match="nobody"):
             await nobody.get(SECRETS, "a", namespace)
 
 
-async def test_a_token_that_is_no_longer_accepted_is_read_again_from_its_file(
+async def test_rejected_token_is_reloaded_from_file(
     namespace: str, control_plane: ControlPlane, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     token, server = tmp_path / "token", URL(control_plane.server)
@@ -105,7 +105,7 @@ async def test_a_token_that_is_no_longer_accepted_is_read_again_from_its_file(
             await kube.get(SECRETS, "a", namespace)
 
 
-async def test_status_is_applied_by_its_own_manager_and_spec_left_alone(kube: KubeClient, namespace: str) -> None:
+async def test_status_apply_removes_omitted_fields_and_keeps_spec(kube: KubeClient, namespace: str) -> None:
     made = await kube.create(WAREHOUSES, warehouse("w"), namespace)
     head = {"apiVersion": made.raw["apiVersion"], "kind": made.kind}
     for status, expected in (
@@ -124,15 +124,13 @@ async def test_status_is_applied_by_its_own_manager_and_spec_left_alone(kube: Ku
     await kube.patch(WAREHOUSES, "w", namespace, {"metadata": {"finalizers": None}})
 
 
-async def test_a_field_that_the_schema_lacks_is_warned_of(
-    kube: KubeClient, namespace: str, caplog: pytest.LogCaptureFixture
-) -> None:
+async def test_unknown_field_logs_warning(kube: KubeClient, namespace: str, caplog: pytest.LogCaptureFixture) -> None:
     await kube.create(WAREHOUSES, warehouse("w"), namespace)
     await kube.patch(WAREHOUSES, "w", namespace, {"status": {"novelty": 1}}, subresource="status")
     assert 'unknown field \\"status.novelty\\"' in caplog.text
 
 
-async def test_a_list_comes_in_pages_of_one_moment(kube: KubeClient, namespace: str) -> None:
+async def test_list_pages_share_one_resource_version(kube: KubeClient, namespace: str) -> None:
     for name in "abcde":
         await kube.create(SECRETS, secret(name, labels={"odd": str(name in "ace")}), namespace)
     pages = [page async for page in kube.list(SECRETS, namespace, limit=2)]
@@ -142,7 +140,7 @@ async def test_a_list_comes_in_pages_of_one_moment(kube: KubeClient, namespace: 
     assert [each.name for page in odd for each in page.objects] == ["a", "c", "e"]
 
 
-async def test_a_watch_begins_where_the_list_ended(kube: KubeClient, namespace: str) -> None:
+async def test_watch_resumes_from_list_resource_version(kube: KubeClient, namespace: str) -> None:
     [page] = [page async for page in kube.list(SECRETS, namespace)]
     await kube.create(SECRETS, secret("a"), namespace)
     await kube.delete(SECRETS, "a", namespace)
@@ -156,7 +154,7 @@ async def test_a_watch_begins_where_the_list_ended(kube: KubeClient, namespace: 
     assert seen == [("ADDED", "a"), ("DELETED", "a")]
 
 
-async def test_the_servers_clock_is_known(kube: KubeClient) -> None:
+async def test_server_time_is_tracked(kube: KubeClient) -> None:
     await kube.get(NAMESPACES, "default")
     assert abs(kube.server_time - datetime.now(UTC)) < timedelta(seconds=5)
 
@@ -166,9 +164,7 @@ async def test_claims_are_cluster_scoped(kube: KubeClient) -> None:
         await kube.get(CLAIM.path, "absent")
 
 
-def test_a_watch_that_was_given_up_just_before_the_end_leaves_no_socket_open(
-    control_plane: ControlPlane, namespace: str
-) -> None:
+def test_watch_closed_just_before_shutdown_leaks_no_socket(control_plane: ControlPlane, namespace: str) -> None:
     secrets = f"/api/v1/namespaces/{namespace}/secrets"
     before = control_plane.api.request("GET", secrets).json()["metadata"]["resourceVersion"]
     control_plane.api.request("POST", secrets, secret("a"))
@@ -179,9 +175,9 @@ def test_a_watch_that_was_given_up_just_before_the_end_leaves_no_socket_open(
             await anext(events)
             await events.aclose()
 
-    gc.collect()  # the garbage of earlier tests
+    gc.collect()  # collect garbage from earlier tests
     with warnings.catch_warnings(record=True, action="always", category=ResourceWarning) as unclosed:
-        # It is a race with the server's answer.
+        # Repeat, because closing races with the server's response.
         for _ in range(20):
             asyncio.run(give_up())
         gc.collect()

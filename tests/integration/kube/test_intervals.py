@@ -1,4 +1,4 @@
-"""ProviderConfigs: intervals and budgets that make no sense are refused with a word on what does."""
+"""Tests of the CRD validation of a ProviderConfig's resync intervals and rate limits."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ SENSELESS = [
 
 
 @pytest.mark.parametrize("spec", SENSIBLE, ids=str)
-async def test_what_makes_sense_is_admitted(kube: KubeClient, spec: dict[str, object]) -> None:
+async def test_values_in_range_are_accepted(kube: KubeClient, spec: dict[str, object]) -> None:
     await create(kube, KEY_PAIR | spec)
 
 
 @pytest.mark.parametrize(("spec", "message"), SENSELESS, ids=str)
-async def test_what_makes_none_is_refused_with_what_does(
+async def test_invalid_values_are_rejected_with_message(
     kube: KubeClient, spec: dict[str, object], message: str
 ) -> None:
     with pytest.raises(Invalid, match=message):

@@ -1,4 +1,4 @@
-"""Metrics on a port of their own, over TLS, for those whom the API server allows."""
+"""Tests of metrics served on a separate TLS port and authorized by the API server."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from freehold_devstack.pki import Authority
 from freehold_devstack.ports import free_ports
 
 
-async def test_metrics_are_for_those_who_may_get_them_and_probes_for_all(
+async def test_metrics_require_authorization_and_probes_do_not(
     control_plane: ControlPlane, kube: KubeClient, namespace: str, tmp_path: Path
 ) -> None:
     kubectl = control_plane.kubectl

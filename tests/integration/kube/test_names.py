@@ -1,4 +1,4 @@
-"""Names of objects: what Snowflake can store is legal, whatever people think of it, and nothing else is."""
+"""Tests that the CRDs accept exactly the object names that Snowflake accepts."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ def manifest(name: str) -> dict[str, object]:
 
 
 @pytest.mark.parametrize("name", ["[APP] Test Role", "a@example.com", 'a.b"c-d', "é" * 255], ids=lambda name: name[:20])
-async def test_whatever_snowflake_can_store_is_a_name(kube: KubeClient, name: str) -> None:
+async def test_any_valid_snowflake_name_is_accepted(kube: KubeClient, name: str) -> None:
     await kube.create(ROLES, manifest(name), "default", dry_run=True)
 
 
 @pytest.mark.parametrize("name", ["", "a\0b", "x" * 256], ids=["empty", "NUL", "too long"])
-async def test_what_it_can_not_store_is_none(kube: KubeClient, name: str) -> None:
+async def test_invalid_snowflake_name_is_rejected(kube: KubeClient, name: str) -> None:
     with pytest.raises(Invalid):
         await kube.create(ROLES, manifest(name), "default", dry_run=True)

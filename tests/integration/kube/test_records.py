@@ -1,4 +1,4 @@
-"""Events, Leases and reflectors against a real API server, whose own validation and RBAC they must pass."""
+"""Tests that Events, Leases and reflectors pass a real API server's validation and RBAC."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.unit.kube.script import until
 DEADLINE = 30.0
 
 
-async def test_events_and_their_series_are_accepted(kube: KubeClient, namespace: str) -> None:
+async def test_events_and_series_are_accepted(kube: KubeClient, namespace: str) -> None:
     about = await kube.create(SECRETS, {"metadata": {"name": "s"}}, namespace)
     now = [datetime.now(UTC)]
     recorder = EventRecorder(kube, "freehold-test", "pod-1", clock=lambda: now[0])
@@ -34,9 +34,7 @@ async def test_events_and_their_series_are_accepted(kube: KubeClient, namespace:
     assert events[0].raw["regarding"]["uid"] == about.uid
 
 
-async def test_a_lease_is_made_anew_when_it_was_deleted_and_goes_with_its_release(
-    kube: KubeClient, namespace: str
-) -> None:
+async def test_lease_is_recreated_on_renew_and_deleted_on_release(kube: KubeClient, namespace: str) -> None:
     mine = lease.Lease(kube, namespace, "member", "a", timedelta(seconds=15))
     await mine.renew()
     await kube.delete(LEASES, "member", namespace)
@@ -47,7 +45,7 @@ async def test_a_lease_is_made_anew_when_it_was_deleted_and_goes_with_its_releas
         await kube.get(LEASES, "member", namespace)
 
 
-async def test_fifty_writers_of_a_lease_and_one_winner(kube: KubeClient, namespace: str) -> None:
+async def test_one_of_fifty_concurrent_lease_writers_wins(kube: KubeClient, namespace: str) -> None:
     read = await lease.write_lease(kube, None, {"name": "domain", "namespace": namespace}, "", 15)
     writes = (lease.write_lease(kube, read, {}, str(number), 15) for number in range(50))
     assert (
@@ -58,14 +56,14 @@ async def test_fifty_writers_of_a_lease_and_one_winner(kube: KubeClient, namespa
     )
 
 
-async def test_a_write_does_not_bring_a_deleted_lease_back(kube: KubeClient, namespace: str) -> None:
+async def test_write_does_not_recreate_deleted_lease(kube: KubeClient, namespace: str) -> None:
     read = await lease.write_lease(kube, None, {"name": "domain", "namespace": namespace}, "a", 15)
     await lease.delete_lease(kube, read)
     with pytest.raises(lease.STALE_WRITE_ERRORS):
         await lease.write_lease(kube, read, {}, "a", 15)
 
 
-async def test_a_named_secret_is_watched_from_the_moment_that_it_may_be_read(
+async def test_named_secret_is_watched_once_access_is_granted(
     kube: KubeClient, namespace: str, control_plane: ControlPlane
 ) -> None:
     control_plane.kubectl("create", "serviceaccount", "reader", "-n", namespace)

@@ -1,4 +1,4 @@
-"""What goes together in a spec of a single kind: the API server itself refuses the rest, with what would do."""
+"""Tests of kind-specific CRD validation rules and their messages."""
 
 from __future__ import annotations
 
@@ -124,12 +124,12 @@ async def _create(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize(("kind", "fields"), LEGAL, ids=str)
-async def test_what_goes_together_is_admitted(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
+async def test_valid_combination_is_accepted(kube: KubeClient, kind: str, fields: dict[str, Any]) -> None:
     await _create(kube, kind, fields)
 
 
 @pytest.mark.parametrize(("kind", "fields", "message"), ILLEGAL, ids=str)
-async def test_what_does_not_is_refused_with_what_would(
+async def test_invalid_combination_is_rejected_with_message(
     kube: KubeClient, kind: str, fields: dict[str, Any], message: str
 ) -> None:
     with pytest.raises(Invalid) as refusal:

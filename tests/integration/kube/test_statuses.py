@@ -1,4 +1,4 @@
-"""Statuses: the API server prunes what a schema doesn't know, without a word, so all that we write must come back."""
+"""Tests that every status field round-trips. The API server silently prunes fields that the schema lacks."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ VALUES: dict[type, Any] = {
 
 
 def filled(model: type[Model]) -> dict[str, Any]:
-    """A value for each field of a model, and of the models in it."""
+    """Return a sample value for every field of a model, recursively."""
     return {info.alias or name: _value(info.annotation) for name, info in model.model_fields.items()}
 
 
@@ -49,9 +49,7 @@ def _value(annotation: Any) -> Any:
 
 
 @pytest.mark.parametrize("resource", [each for each in RESOURCES if each.status], ids=lambda each: each.kind)
-async def test_whatever_a_status_can_hold_comes_back_as_it_was_written(
-    kube: KubeClient, namespace: str, resource: Resource
-) -> None:
+async def test_every_status_field_round_trips(kube: KubeClient, namespace: str, resource: Resource) -> None:
     model = resource.status
     assert model is not None
     assert issubclass(model, Status)

@@ -1,4 +1,4 @@
-"""Whatever a real API server does to a watch, no change is lost. On a control plane that nobody else needs."""
+"""Tests that a reflector loses no change when its watch is disrupted. They use a dedicated control plane."""
 
 from __future__ import annotations
 
@@ -30,13 +30,13 @@ FLOW_CONTROL = "flowcontrol.apiserver.k8s.io"
 LEVELS = ResourceType(FLOW_CONTROL, "v1", "prioritylevelconfigurations", "PriorityLevelConfiguration", namespaced=False)
 FLOWS = ResourceType(FLOW_CONTROL, "v1", "flowschemas", "FlowSchema", namespaced=False)
 UNCACHED = ResourceType("", "v1", "events", "Event")
-"""The type that an API server lists and watches in etcd itself, so that a compaction shows at once."""
+"""A type that the API server serves directly from etcd, so that a compaction takes effect immediately."""
 
 
 @pytest.fixture(scope="module")
 def control_plane() -> Iterator[ControlPlane]:
     with ControlPlane(f"watching-{secrets.token_hex(3)}") as own:
-        # Administrators are exempt from priority and fairness.
+        # Use a service account, because administrators are exempt from API Priority and Fairness.
         own.kubectl("create", "serviceaccount", "watcher", "-n", "default")
         own.kubectl(
             "create", "clusterrolebinding", "w", "--clusterrole=cluster-admin", "--serviceaccount=default:watcher"
@@ -45,7 +45,7 @@ def control_plane() -> Iterator[ControlPlane]:
 
 
 class Things:
-    """A custom resource type of one test, which an administrator writes and a reflector watches."""
+    """A per-test custom resource type that an administrator writes and a reflector watches."""
 
     def __init__(self, kube: KubeClient, watcher: KubeClient) -> None:
         self.path = ResourceType(f"g{secrets.token_hex(3)}.example.com", "v1", "things", "Thing", namespaced=False)
@@ -83,14 +83,14 @@ class Things:
         await (by or self._kube).apply(self.path, name, None, self.body(name, note), field_manager="test")
 
     async def change(self) -> tuple[str, ...]:
-        """Make a change of each sort; answers with what must be told of them."""
+        """Modify, delete and add an object. Return the expected notifications."""
         await self.put("a", "changed")
         await self._kube.delete(self.path, "b")
         await self.put("c")
         return "modified a", "deleted b", "added c"
 
     async def told(self, *changes: str) -> None:
-        """Wait until just these changes were told, each once."""
+        """Wait until exactly these changes have been reported, each once."""
         await until(lambda: len(self._seen.changes) >= len(changes), DEADLINE)
         assert sorted(self._seen.changes) == sorted(changes)
         self._seen.changes.clear()
@@ -98,7 +98,7 @@ class Things:
 
 @pytest.fixture
 async def things(kube: KubeClient, control_plane: ControlPlane) -> AsyncIterator[Things]:
-    """With the objects a and b."""
+    """Define the type and create the objects `a` and `b`."""
     async with KubeClient.from_kubeconfig(control_plane.kubeconfig_for("default", "watcher")) as watcher:
         things = Things(kube, watcher)
         await things.define()
@@ -109,13 +109,11 @@ async def things(kube: KubeClient, control_plane: ControlPlane) -> AsyncIterator
         await things.disconnect()
 
 
-async def test_changes_whose_history_the_server_has_forgotten_are_found_by_a_list(
-    things: Things, kube: KubeClient
-) -> None:
+async def test_expired_resource_version_triggers_relist(things: Things, kube: KubeClient) -> None:
     await things.disconnect()
     version = things.reflector.store["", "b"].resource_version
     changes = await things.change()
-    # Watches are served from a cache, which begins anew with each definition: as after a compaction, but at once.
+    # Changing the CRD resets the watch cache. The effect is that of a compaction, but immediate.
     await kube.patch(
         CUSTOM_RESOURCE_DEFINITIONS, things.path.crd_name, None, {"spec": {"names": {"shortNames": ["th"]}}}
     )
@@ -147,9 +145,7 @@ async def run_until(reflector: Reflector, condition: Callable[[], bool]) -> None
         running.cancel()
 
 
-async def test_a_compaction_of_etcd_loses_no_change(
-    kube: KubeClient, control_plane: ControlPlane, namespace: str
-) -> None:
+async def test_etcd_compaction_loses_no_change(kube: KubeClient, control_plane: ControlPlane, namespace: str) -> None:
     seen = Seen()
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=seen.change)
     await record(kube, namespace, "abc")
@@ -165,7 +161,7 @@ async def test_a_compaction_of_etcd_loses_no_change(
     assert sorted(seen.changes) == ["added d", "deleted b", "modified a"]
 
 
-async def test_a_list_whose_continue_token_expires_begins_anew(
+async def test_list_restarts_when_continue_token_expires(
     kube: KubeClient, control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def compact_after_first_page(before: Object | None, after: Object | None) -> None:
@@ -179,11 +175,11 @@ async def test_a_list_whose_continue_token_expires_begins_anew(
     reflector = Reflector(kube, UNCACHED, namespace=namespace, on_change=compact_after_first_page)
     await record(kube, namespace, "abc")
     await run_until(reflector, reflector.synced.is_set)
-    # The first list would have gone on with b.
+    # The first list would have continued with `b`.
     assert seen.changes == ["added a", "added c", "deleted a"]
 
 
-async def test_a_definition_that_is_removed_and_added_loses_no_change(things: Things, kube: KubeClient) -> None:
+async def test_crd_deletion_and_recreation_loses_no_change(things: Things, kube: KubeClient) -> None:
     await kube.delete(CUSTOM_RESOURCE_DEFINITIONS, things.path.crd_name)
     await things.told("deleted a", "deleted b")
     await until(lambda: isinstance(things.reflector.failure, NotServed), DEADLINE)
@@ -194,7 +190,7 @@ async def test_a_definition_that_is_removed_and_added_loses_no_change(things: Th
 
 @asynccontextmanager
 async def seats_taken(control_plane: ControlPlane, path: ResourceType) -> AsyncIterator[None]:
-    """Make requests as the watcher whose bodies never come, until the next one is turned away."""
+    """Exhaust the watcher's concurrency limit with requests that never send their body."""
     server, trust = URL(control_plane.server), ssl.create_default_context(cafile=control_plane.ca)
     token = control_plane.kubectl("create", "token", "watcher", "-n", "default").stdout.strip()
     head = (
@@ -212,7 +208,7 @@ async def seats_taken(control_plane: ControlPlane, path: ResourceType) -> AsyncI
         yield
 
 
-async def test_what_priority_and_fairness_turns_away_is_asked_again_and_loses_no_change(
+async def test_request_throttled_by_priority_and_fairness_is_retried_and_loses_no_change(
     things: Things, kube: KubeClient, control_plane: ControlPlane
 ) -> None:
     def refused() -> float:
@@ -241,10 +237,10 @@ async def test_what_priority_and_fairness_turns_away_is_asked_again_and_loses_no
     await things.told(*changes)
 
 
-async def test_an_outage_of_the_api_server_loses_no_change(things: Things, control_plane: ControlPlane) -> None:
+async def test_api_server_outage_loses_no_change(things: Things, control_plane: ControlPlane) -> None:
     await asyncio.to_thread(control_plane.stop_apiserver)
     await until(lambda: things.reflector.failure is not None, DEADLINE)
-    # Others are back before the reflector is.
+    # Let other clients reconnect and write before the reflector does.
     await things.disconnect()
     await asyncio.to_thread(control_plane.start_apiserver)
     changes = await things.change()
@@ -253,10 +249,8 @@ async def test_an_outage_of_the_api_server_loses_no_change(things: Things, contr
     assert things.reflector.failure is None
 
 
-# Last, because a restart of the API server would load its large objects again.
-async def test_a_watch_that_is_ended_for_being_slow_loses_no_change(
-    things: Things, control_plane: ControlPlane
-) -> None:
+# This test is last because an API server restart would reload its large objects.
+async def test_watch_terminated_for_slowness_loses_no_change(things: Things, control_plane: ControlPlane) -> None:
     async def flood() -> list[str]:
         names: list[str] = []
         ended = f'apiserver_terminated_watchers_total{{group="{things.path.group}"'
@@ -268,6 +262,6 @@ async def test_a_watch_that_is_ended_for_being_slow_loses_no_change(
         return names
 
     with ThreadPoolExecutor() as beside:
-        # The reflector's event loop stands still meanwhile.
+        # This blocks the reflector's event loop.
         written = beside.submit(asyncio.run, flood()).result()
     await things.told(*(f"added {name}" for name in written))

@@ -1,1 +1,1 @@
-"""PostgreSQL's kinds, against real servers."""
+"""Tests of the PostgreSQL kinds against real servers."""

@@ -1,4 +1,4 @@
-"""Who may do what in a database, on a real server: what is sent, what it brings about, and that it is sent once."""
+"""Tests of database privileges on a real server: the statements, their effect and their idempotence."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ NAMES = {"plain": "{}", "quotes": "x\"{}'; --", "unicode": "Ünïcode 😀 {}", 
 
 @pytest.fixture(scope="module")
 def postgres() -> Iterator[Server]:
-    """A server that the tests of this module share; each has a database and roles of its own."""
+    """Start a server for this module. Each test uses its own database and roles."""
     with server() as found:
         yield found
 
 
 def declare(postgres: Server, pattern: str = "{}") -> DatabaseAccess:
-    """A database with its roles and a schema of its own, as CloudNativePG makes them, before anything is granted."""
+    """Create a database, its roles and a schema as CloudNativePG does, without any grants."""
     mark = secrets.token_hex(4)
     database, admin, rw, ro, schema = (
         pattern.format(f"{name}{mark}") for name in ("database", "admin", "rw", "ro", "schema")
@@ -41,7 +41,7 @@ def declare(postgres: Server, pattern: str = "{}") -> DatabaseAccess:
 
 @pytest.fixture(scope="module")
 def mended_once(postgres: Server) -> DatabaseAccess:
-    """A database as declared, with a table that was made since."""
+    """Return a reconciled database with a table that was created afterward."""
     access = declare(postgres)
     assert mend(postgres, access)
     made = MAKING.format(schema=quoted(access.schemas)[0])
@@ -51,7 +51,7 @@ def mended_once(postgres: Server) -> DatabaseAccess:
 
 
 def _alone(postgres: Server, statement: str) -> None:
-    """Run what can't run in a transaction."""
+    """Run a statement that cannot run in a transaction."""
     assert postgres.attempt(statement, database="postgres", role="postgres") == {statement: DONE}
 
 
@@ -62,7 +62,7 @@ def look(postgres: Server, access: DatabaseAccess) -> Catalog:
 
 
 def mend(postgres: Server, access: DatabaseAccess) -> list[str]:
-    """Send what differs; afterwards nothing does."""
+    """Correct the privileges, assert that no difference remains, and return the statements."""
     sent = access.corrective_statements(look(postgres, access))
     postgres.execute(*sent, database=access.database)
     assert access.corrective_statements(look(postgres, access)) == ()
@@ -70,7 +70,7 @@ def mend(postgres: Server, access: DatabaseAccess) -> list[str]:
 
 
 def done(postgres: Server, access: DatabaseAccess, role: str | None, *statements: str) -> set[str]:
-    """Those of some statements that a role is let do; the others fail for no other reason."""
+    """Return the statements that a role may run. Assert that the others fail only for lack of access."""
     assert role is not None
     states = postgres.attempt(*statements, database=access.database, role=role)
     assert set(states.values()) <= {DONE, NO_SESSION, "42501"}, states
@@ -78,7 +78,7 @@ def done(postgres: Server, access: DatabaseAccess, role: str | None, *statements
 
 
 def may(postgres: Server, access: DatabaseAccess, role: str | None, statement: str) -> bool:
-    """Whether a role is let do something."""
+    """Return whether a role may run a statement."""
     return bool(done(postgres, access, role, statement))
 
 
@@ -94,7 +94,7 @@ MAKING = "CREATE TABLE {schema}.t (id serial, name text)"
 
 
 @pytest.mark.parametrize("pattern", NAMES.values(), ids=NAMES)
-def test_each_role_may_do_what_is_declared_whatever_its_name(postgres: Server, pattern: str) -> None:
+def test_each_role_has_declared_privileges_regardless_of_name(postgres: Server, pattern: str) -> None:
     access = declare(postgres, pattern)
     mend(postgres, access)
     for schema in ("public", *quoted(access.schemas)):
@@ -104,7 +104,7 @@ def test_each_role_may_do_what_is_declared_whatever_its_name(postgres: Server, p
             assert done(postgres, access, role, *tried) == {each.format(schema=schema) for each in allowed}
 
 
-def test_nobody_else_may_connect(postgres: Server) -> None:
+def test_other_roles_cannot_connect(postgres: Server) -> None:
     ours, theirs = declare(postgres), declare(postgres)
     assert may(postgres, ours, theirs.rw, "SELECT 1")
     mend(postgres, ours)
@@ -113,7 +113,7 @@ def test_nobody_else_may_connect(postgres: Server) -> None:
     assert may(postgres, ours, ours.admin, "SELECT 1")
 
 
-def test_tables_that_were_there_before_are_granted_and_views_with_them(postgres: Server) -> None:
+def test_existing_tables_and_views_are_granted(postgres: Server) -> None:
     access = declare(postgres)
     made = ("CREATE TABLE t (id serial)", "CREATE VIEW v AS TABLE t", "CREATE MATERIALIZED VIEW m AS TABLE t")
     postgres.execute(*made, database=access.database, role=access.admin)
@@ -148,7 +148,7 @@ def test_tables_that_were_there_before_are_granted_and_views_with_them(postgres:
         ("CREATE SCHEMA other AUTHORIZATION {rw}", None),
     ],
 )
-def test_only_what_differs_is_sent(
+def test_only_drifted_privileges_are_corrected(
     postgres: Server, mended_once: DatabaseAccess, drift: str, mended: str | None
 ) -> None:
     access = mended_once
@@ -158,12 +158,12 @@ def test_only_what_differs_is_sent(
     assert mend(postgres, access) == ([mended.format(**names)] if mended else [])
 
 
-def test_without_a_role_that_only_reads_nothing_is_said_of_one(postgres: Server) -> None:
+def test_no_statement_mentions_absent_read_only_role(postgres: Server) -> None:
     access = replace(declare(postgres), ro=None)
     assert not [each for each in mend(postgres, access) if '"ro' in each]
 
 
-def test_a_schema_that_isnt_there_yet_is_waited_for(postgres: Server) -> None:
+def test_missing_schema_is_awaited(postgres: Server) -> None:
     access = declare(postgres)
     later = replace(access, schemas=(*access.schemas, "later"))
     mend(postgres, later)
@@ -173,13 +173,13 @@ def test_a_schema_that_isnt_there_yet_is_waited_for(postgres: Server) -> None:
     assert mend(postgres, later)
 
 
-def test_a_database_without_schema_public_is_as_declared(postgres: Server) -> None:
+def test_database_without_public_schema_converges(postgres: Server) -> None:
     access = declare(postgres)
     postgres.execute("DROP SCHEMA public", database=access.database)
     mend(postgres, access)
 
 
-def test_a_schema_public_of_before_postgresql_15_is_closed_to_all_but_the_owner(postgres: Server) -> None:
+def test_pre_15_public_schema_is_restricted_to_owner(postgres: Server) -> None:
     access = declare(postgres)
     old = ("ALTER SCHEMA public OWNER TO postgres", "GRANT CREATE ON SCHEMA public TO PUBLIC")
     postgres.execute(*old, database=access.database)
@@ -188,7 +188,7 @@ def test_a_schema_public_of_before_postgresql_15_is_closed_to_all_but_the_owner(
     assert not may(postgres, access, access.rw, "CREATE TABLE u (id int)")
 
 
-def test_cloudnativepgs_metrics_can_still_be_read(postgres: Server) -> None:
+def test_cloudnativepg_metrics_role_can_still_connect(postgres: Server) -> None:
     access = declare(postgres)
     postgres.execute(f"CREATE ROLE {METRICS_ROLE} LOGIN")
     try:
@@ -200,7 +200,7 @@ def test_cloudnativepgs_metrics_can_still_be_read(postgres: Server) -> None:
         postgres.execute(f"DROP ROLE {METRICS_ROLE}")
 
 
-def test_what_others_have_granted_isnt_revoked_in_vain(postgres: Server) -> None:
+def test_privilege_from_other_grantor_is_not_revoked(postgres: Server) -> None:
     access = declare(postgres)
     mend(postgres, access)
     granting = ("CREATE TABLE t (id int)", f"GRANT INSERT ON t TO {access.rw} WITH GRANT OPTION")
@@ -210,7 +210,7 @@ def test_what_others_have_granted_isnt_revoked_in_vain(postgres: Server) -> None
 
 
 @pytest.mark.parametrize("pattern", NAMES.values(), ids=NAMES)
-def test_a_role_can_be_dropped_while_its_database_stays(postgres: Server, pattern: str) -> None:
+def test_role_can_be_dropped_while_database_remains(postgres: Server, pattern: str) -> None:
     access = declare(postgres, pattern)
     mend(postgres, access)
     (role,) = quoted([access.rw])
@@ -224,7 +224,7 @@ def test_a_role_can_be_dropped_while_its_database_stays(postgres: Server, patter
 
 
 @pytest.mark.parametrize("pattern", [*NAMES.values(), "back\\{}"], ids=[*NAMES, "backslash"])
-def test_a_database_is_dropped_although_it_is_a_template_and_has_sessions(postgres: Server, pattern: str) -> None:
+def test_template_database_with_open_sessions_is_dropped(postgres: Server, pattern: str) -> None:
     access = declare(postgres, pattern)
     postgres.execute(f"ALTER DATABASE {quoted([access.database])[0]} IS_TEMPLATE true")
     with psycopg.connect(host=str(postgres.folder), dbname=access.database, user=access.rw):
@@ -233,7 +233,7 @@ def test_a_database_is_dropped_although_it_is_a_template_and_has_sessions(postgr
     assert [access.database] not in postgres.query("SELECT datname FROM pg_database")
 
 
-def test_roles_that_came_with_the_data_lose_log_in_and_password() -> None:
+def test_restored_roles_lose_login_and_password() -> None:
     with server() as restored:
         stale = {f"{name} role": pattern.format("stale") for name, pattern in NAMES.items()}
         restored.execute(*(f"CREATE ROLE {each} LOGIN PASSWORD 'known'" for each in quoted(stale.values())))
@@ -251,7 +251,7 @@ def test_roles_that_came_with_the_data_lose_log_in_and_password() -> None:
         restored.execute("SELECT 1", role="streaming_replica")
 
 
-def test_a_role_that_leaves_doesnt_become_the_owner_by_a_function_of_its_session(postgres: Server) -> None:
+def test_retired_role_cannot_escalate_through_temporary_function(postgres: Server) -> None:
     access = declare(postgres)
     mend(postgres, access)
     postgres.execute("CREATE TABLE t (id int)", database=access.database, role=access.admin)

@@ -1,4 +1,4 @@
-"""What the API server itself refuses of the PostgreSQL kinds, and in which words."""
+"""Tests of the CRD validation of the PostgreSQL kinds and of its messages."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ SPECS: Mapping[str, dict[str, Any]] = {
 WORKER = secrets.token_hex(4)
 
 GONE = object()
-"""Stands for a field that is left out."""
+"""Sentinel value that removes a field."""
 
 RESTORE = ("bootstrapFrom",)
 FIRST = ("databases", 0)
@@ -179,7 +179,7 @@ NAMES = {"orders": True, "o" * 50: True, "o" * 51: False, "1db": False, "a.b": F
 
 
 def _spec(kind: str, path: tuple[Any, ...], value: Any) -> dict[str, Any]:
-    """The good spec of a kind with one field set otherwise."""
+    """Return the valid spec of a kind with one field changed."""
     spec = deepcopy(SPECS[kind])
     node: Any = spec
     for step in path[:-1]:
@@ -197,31 +197,31 @@ def _manifest(kind: str, name: str, spec: Mapping[str, Any]) -> str:
 
 
 def _name(at: int) -> str:
-    """What a case is called; classes lie in no namespace, and other workers make the same ones."""
+    """Return a case's resource name. It is unique per worker, because classes are cluster-scoped."""
     return f"case-{WORKER}-{at}"
 
 
 def _said(cluster: ControlPlane, verb: str, namespace: str, manifests: Iterable[str]) -> str:
-    """What kubectl says against manifests, in a dry run; nothing where all are taken."""
+    """Return kubectl's errors from a server-side dry run, or an empty string if all manifests are accepted."""
     arguments = (verb, "--dry-run=server", "-n", namespace, "-f", "-")
     return cluster.kubectl(*arguments, input="\n---\n".join(manifests), check=False).stderr
 
 
 def _said_of(said: str, name: str) -> str:
-    """The part of what kubectl says that is about one resource."""
+    """Return the part of kubectl's error output that is about one resource."""
     return "".join(each for each in re.split(r"\n(?=The |Error )", said) if f'"{name}"' in each)
 
 
 @pytest.fixture(scope="module")
 def refusals(control_plane: ControlPlane) -> str:
-    """What is said against everything that can't be."""
+    """Return the errors for all invalid specs."""
     bad = [(kind, _name(at), _spec(kind, path, value)) for at, (kind, path, value, _) in enumerate(REFUSED.values())]
     return _said(control_plane, "create", "default", [_manifest(*each) for each in bad])
 
 
 @pytest.fixture(scope="module")
 def changes(control_plane: ControlPlane) -> Iterator[str]:
-    """What is said against changes of what is there."""
+    """Return the errors for all updates of existing resources."""
     where = f"changes-{secrets.token_hex(4)}"
     named = [(kind, _name(at), _spec(kind, path, value)) for at, (kind, path, value, _) in enumerate(CHANGED.values())]
     good = [_manifest(kind, name, SPECS[kind]) for kind, name, _ in named]
@@ -234,17 +234,17 @@ def changes(control_plane: ControlPlane) -> Iterator[str]:
 
 
 @pytest.mark.parametrize("case", REFUSED)
-def test_what_can_not_be_is_refused_at_once(refusals: str, case: str) -> None:
+def test_invalid_spec_is_rejected(refusals: str, case: str) -> None:
     assert REFUSED[case][-1] in _said_of(refusals, _name(list(REFUSED).index(case)))
 
 
 @pytest.mark.parametrize("case", CHANGED)
-def test_a_change_is_taken_or_refused(changes: str, case: str) -> None:
+def test_update_is_accepted_or_rejected(changes: str, case: str) -> None:
     said, why = _said_of(changes, _name(list(CHANGED).index(case))), CHANGED[case][-1]
     assert why in said if why else said == ""
 
 
-def test_a_source_can_not_be_added_to_a_cluster_that_runs(control_plane: ControlPlane, namespace: str) -> None:
+def test_bootstrap_source_cannot_be_added_to_existing_cluster(control_plane: ControlPlane, namespace: str) -> None:
     manifest = _manifest(CLUSTER, "orders", _spec(CLUSTER, RESTORE, GONE))
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input=manifest)
     said = _said(control_plane, "replace", namespace, [_manifest(CLUSTER, "orders", SPECS[CLUSTER])])
@@ -252,7 +252,7 @@ def test_a_source_can_not_be_added_to_a_cluster_that_runs(control_plane: Control
 
 
 @pytest.mark.parametrize("kind", [CLUSTER, DATABASE])
-def test_names_are_those_that_what_is_made_can_be_named_after(control_plane: ControlPlane, kind: str) -> None:
+def test_resource_names_must_be_usable_for_child_objects(control_plane: ControlPlane, kind: str) -> None:
     said = _said(control_plane, "create", "default", [_manifest(kind, name, SPECS[kind]) for name in NAMES])
     refused = {name for name in NAMES if "metadata.name must have at most 50 characters" in _said_of(said, name)}
     assert refused == {name for name, taken in NAMES.items() if not taken}
@@ -265,7 +265,7 @@ def test_kubectl_explains_fields(control_plane: ControlPlane) -> None:
     assert "Whether there is a role that only reads." in databases
 
 
-def test_what_there_is_of_postgresql_is_listed_by_its_category(control_plane: ControlPlane, namespace: str) -> None:
+def test_postgres_category_lists_clusters_and_databases(control_plane: ControlPlane, namespace: str) -> None:
     manifests = [_manifest(kind, "orders", SPECS[kind]) for kind in (CLUSTER, DATABASE)]
     control_plane.kubectl("create", "-n", namespace, "-f", "-", input="\n---\n".join(manifests))
     listed = control_plane.kubectl("get", "postgres", "-n", namespace).stdout

@@ -1,4 +1,4 @@
-"""Reads of the resources that refer to a cluster during its reconcile."""
+"""Tests of listing the databases that refer to a cluster."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from freehold_devstack.controlplane import ControlPlane
 
 
 @pytest.mark.parametrize("selectable", [True, False])
-async def test_the_databases_of_a_cluster_are_found_and_no_others_read_where_the_api_server_selects(
+async def test_databases_of_cluster_are_listed_with_or_without_field_selector(
     control_plane: ControlPlane, namespace: str, monkeypatch: pytest.MonkeyPatch, selectable: bool
 ) -> None:
     async with KubeClient.from_kubeconfig(control_plane.kubeconfig) as kube:

@@ -1,4 +1,4 @@
-"""The table of CloudNativePG's phases, against the sources of the release that is installed here."""
+"""Tests of the CloudNativePG phase table against the source code of the installed release."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from freehold.postgres.phases import PHASE_MAPPINGS
 from freehold_devstack import cnpg
 
 CONSTANT = re.compile(r'^\s*(Phase\w+) = ("[^"]*")$', re.MULTILINE)
-"""In the API package."""
+"""Matches a phase constant in the API package."""
 
 SETTING = re.compile(r'(?:RegisterPhase\(\s*ctx,\s*cluster,|[cC]luster\.Status\.Phase =)\s*(?:apiv1\.)?(\w+|"[^"]*")')
-"""A phase that is set, by its constant or literally."""
+"""Matches code that sets a phase, by constant or by literal."""
 
 HANDED_ON = "phase"
-"""A parameter of functions that are themselves called with a phase."""
+"""Parameter name in functions that pass on their caller's phase."""
 
 
 @pytest.mark.go
-def test_every_phase_of_the_installed_release_has_a_meaning() -> None:
+def test_every_cloudnativepg_phase_is_mapped() -> None:
     found = set(phases(cnpg.MODULE.source()))
     assert found == PHASE_MAPPINGS.keys() - {""}
 
 
 def phases(source: Path) -> Iterator[str]:
-    """All phases that a Cluster can be in."""
+    """Yield every phase that a Cluster can have."""
     constants = dict(CONSTANT.findall((source / "api/v1/cluster_types.go").read_text()))
     assert constants
     yield from (text.strip('"') for text in constants.values())

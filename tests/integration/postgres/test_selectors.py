@@ -1,4 +1,4 @@
-"""What kopf hears of Secrets and ConfigMaps: only those with our labels, and also that one was deleted unseen."""
+"""Tests that kopf reports only Secrets and ConfigMaps with Freehold's labels, including missed deletions."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ for name in known:
     list(routing.Router.wakes(router, SECRETS, secret, gone=False))
 asyncio.run(watching.Watching(router, [namespace]).run(list))
 """
-"""Prints what it hears of. In a process of its own, since kopf's thread outlasts a test."""
+"""Script that prints watch events. It runs in a subprocess because kopf's thread outlives a test."""
 
 
 def heard_until(expected: set[str], control_plane: ControlPlane, folder: Path, namespace: str, *known: str) -> set[str]:
-    """What a new kopf tells a process that has heard of some Secrets from an earlier one."""
+    """Run the listener with previously `known` Secrets until it prints `expected`, and return all its events."""
     heard, environment = folder / "heard", {**os.environ, "KUBECONFIG": str(control_plane.kubeconfig)}
     command = sys.executable, "-c", LISTENER, namespace, *known
     with heard.open("w") as output, subprocess.Popen(command, stdout=output, env=environment) as listener:
@@ -45,11 +45,11 @@ def heard_until(expected: set[str], control_plane: ControlPlane, folder: Path, n
     return set(heard.read_text().splitlines())
 
 
-def test_secrets_and_config_maps_of_others_are_not_watched(
+def test_unlabeled_secrets_and_config_maps_are_not_watched(
     control_plane: ControlPlane, namespace: str, tmp_path: Path
 ) -> None:
     for path, command in (SECRETS, ("secret", "generic")), (CONFIG_MAPS, ("configmap",)):
-        # A list has them in this order.
+        # A list returns them in this order.
         for name in "foreign", "ours":
             control_plane.kubectl("create", *command, name, "-n", namespace)
         control_plane.kubectl("label", path.plural, "foreign", "cnpg.io/reload=true", "-n", namespace)
@@ -58,7 +58,7 @@ def test_secrets_and_config_maps_of_others_are_not_watched(
     assert not {"Secret foreign", "ConfigMap foreign"} & heard
 
 
-def test_what_no_page_of_a_new_list_has_is_told_as_gone(
+def test_object_missing_from_every_list_page_is_reported_deleted(
     control_plane: ControlPlane, namespace: str, tmp_path: Path
 ) -> None:
     for name in "ac":

@@ -1,4 +1,4 @@
-"""How the controller talks to a real server: to whom, with which settings, and what it makes of refusals."""
+"""Tests of the controller's SQL client against a real server: TLS, session settings and errors."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ SQL = PsycopgClient(fence=lambda: None)
 
 @pytest.fixture(scope="module")
 def login() -> Iterator[SuperuserLogin]:
-    """To a server that the tests of this module share."""
+    """Start a server for this module and return its connection details."""
     authority, port = Authority(), free_ports(1)[0]
     with server((port, authority.issue("server", names=["localhost"]))) as postgres:
         postgres.execute("ALTER ROLE postgres PASSWORD 'right'")
@@ -55,9 +55,7 @@ async def observe(login: SuperuserLogin) -> dict[str, CatalogObject]:
 @pytest.mark.parametrize(
     "other", [{"host": "127.0.0.1"}, {"ca": Authority().pair.certificate.decode()}], ids=["name", "authority"]
 )
-async def test_a_server_with_another_certificate_than_the_clusters_is_told_nothing(
-    login: SuperuserLogin, other: dict[str, Any]
-) -> None:
+async def test_server_with_wrong_certificate_is_rejected(login: SuperuserLogin, other: dict[str, Any]) -> None:
     with pytest.raises(SqlError, match="08001"):
         await run(replace(login, **other), "SELECT 1")
 
@@ -71,7 +69,7 @@ async def test_a_server_with_another_certificate_than_the_clusters_is_told_nothi
         ({"port": 1}, "postgres", None),
     ],
 )
-async def test_a_connection_that_fails_tells_its_sqlstate_and_no_more(
+async def test_connection_error_exposes_only_sqlstate(
     login: SuperuserLogin, other: dict[str, Any], database: str, sqlstate: str | None
 ) -> None:
     with pytest.raises(SqlError) as refused:
@@ -79,13 +77,13 @@ async def test_a_connection_that_fails_tells_its_sqlstate_and_no_more(
     assert (refused.value.args, refused.value.__cause__) == ((sqlstate,), None)
 
 
-async def test_statements_are_run_all_or_none(login: SuperuserLogin) -> None:
+async def test_statements_run_in_one_transaction(login: SuperuserLogin) -> None:
     with pytest.raises(SqlError, match="42704"):
         await run(login, 'CREATE ROLE "100%s"', "DROP ROLE missing")
     assert "100%s" not in await observe(login)
 
 
-async def test_a_database_that_is_made_anew_is_seen_to_be_another(login: SuperuserLogin) -> None:
+async def test_recreated_database_has_new_oid(login: SuperuserLogin) -> None:
     await run(login, "CREATE DATABASE twice IS_TEMPLATE true ALLOW_CONNECTIONS false")
     first = (await observe(login))["twice"]
     assert first == CatalogObject(first.oid, "postgres", can_connect=False, template=True)
@@ -95,14 +93,14 @@ async def test_a_database_that_is_made_anew_is_seen_to_be_another(login: Superus
     assert (await observe(login))["twice"].oid != first.oid
 
 
-async def test_roles_with_powers_or_memberships_are_seen_to_be_privileged(login: SuperuserLogin) -> None:
+async def test_roles_with_attributes_or_memberships_are_privileged(login: SuperuserLogin) -> None:
     powers = ("SUPERUSER", "CREATEROLE", "CREATEDB", "REPLICATION", "BYPASSRLS", "IN ROLE pg_read_all_data")
     await run(login, *(f'CREATE ROLE "{each}" {each}' for each in (*powers, "LOGIN")))
     found = await observe(login)
     assert tuple(each for each in (*powers, "LOGIN") if found[each].privileged) == powers
 
 
-async def test_the_catalogue_tells_of_schemas_and_extensions(login: SuperuserLogin) -> None:
+async def test_catalog_reports_schemas_and_extensions(login: SuperuserLogin) -> None:
     found = Catalog(
         PrivilegeRow(*each) for each in await SQL.query(login, "postgres", catalogue.build_privileges_query(()))
     )
@@ -110,13 +108,13 @@ async def test_the_catalogue_tells_of_schemas_and_extensions(login: SuperuserLog
     assert (found.has_extension("plpgsql"), found.has_extension("pgcrypto")) == (True, False)
 
 
-async def test_the_catalogues_answer_doesnt_grow_with_schemas_that_arent_declared(login: SuperuserLogin) -> None:
+async def test_catalog_query_ignores_undeclared_schemas(login: SuperuserLogin) -> None:
     await run(login, "CREATE SCHEMA declared", "CREATE SCHEMA flood", "CREATE TABLE flood.t ()")
     found = await SQL.query(login, "postgres", catalogue.build_privileges_query(["declared"]))
     assert {PrivilegeRow(*each).schema for each in found} == {"", "public", "declared"}
 
 
-async def test_what_an_owner_presets_for_its_database_doesnt_reach_the_superuser(login: SuperuserLogin) -> None:
+async def test_database_settings_of_owner_do_not_affect_superuser_session(login: SuperuserLogin) -> None:
     await run(login, "CREATE ROLE tenant")
     await run(login, "CREATE DATABASE trap OWNER tenant")
     presets = ("search_path = public, pg_catalog", "role = tenant", "default_transaction_read_only = on")
@@ -133,7 +131,7 @@ async def log_in(login: SuperuserLogin, role: str) -> psycopg.AsyncConnection:
     return await psycopg.AsyncConnection.connect(f"postgresql://{role}:known@localhost:{login.port}/postgres")
 
 
-async def test_who_got_in_by_an_old_password_before_the_sweep_is_put_out(login: SuperuserLogin) -> None:
+async def test_role_cleanup_terminates_sessions_opened_with_old_password(login: SuperuserLogin) -> None:
     await run(login, "CREATE ROLE stale LOGIN PASSWORD 'known'")
     async with await log_in(login, "stale") as early:
         await sweep(login)
@@ -141,7 +139,7 @@ async def test_who_got_in_by_an_old_password_before_the_sweep_is_put_out(login: 
             await early.execute("SELECT 1")
 
 
-async def test_an_open_change_of_a_password_doesnt_hold_the_sweep_up(login: SuperuserLogin) -> None:
+async def test_uncommitted_password_change_does_not_block_role_cleanup(login: SuperuserLogin) -> None:
     await run(login, "CREATE ROLE staller LOGIN PASSWORD 'known'")
     async with await log_in(login, "staller") as early:
         await early.execute("ALTER ROLE staller PASSWORD 'known'")
@@ -152,7 +150,7 @@ async def test_an_open_change_of_a_password_doesnt_hold_the_sweep_up(login: Supe
         await log_in(login, "staller")
 
 
-async def test_a_controller_without_a_lease_writes_neither_to_a_server_nor_to_kubernetes(
+async def test_controller_without_lease_writes_to_neither_postgres_nor_kubernetes(
     login: SuperuserLogin, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     api, given = Script(), list[PostgresDependencies]()

@@ -1,4 +1,4 @@
-"""Members of the account domain as processes, each with a cable of its own to the API server."""
+"""Account controller replicas as processes, each with its own TCP proxy to the API server."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ DEADLINE = 90.0
 
 
 class Member(Controller):
-    """A process as `hooked` runs it.
+    """A controller process started through `hooked.py`.
 
     Attributes:
-        name: its identity.
-        cable: the port by which it reaches the API server.
-        cut: whether all that is sent over that is held back, as by a network that drops packets.
+        name: The replica's identity.
+        proxy_port: Port through which the replica reaches the API server.
+        disconnected: If true, the proxy holds back all traffic, like a network that drops packets.
     """
 
     def __init__(self, control_plane: ControlPlane, folder: Path, name: str, skew: int, *options: str) -> None:
@@ -62,10 +62,10 @@ class Member(Controller):
 
 
 class Crew:
-    """Members, and a thread that carries their requests and watches their Leases.
+    """A group of replicas, and a thread that proxies their requests and watches their Leases.
 
     Attributes:
-        history: what the Leases have said.
+        history: All observed Lease states.
     """
 
     def __init__(self, control_plane: ControlPlane, *members: Member) -> None:
@@ -80,7 +80,7 @@ class Crew:
 
     @property
     def assignment(self) -> ShardAssignment:
-        """The latest."""
+        """The latest shard assignment."""
         return latest(self.history, "freehold-account")
 
     def close(self) -> None:
@@ -93,16 +93,16 @@ class Crew:
         until(lambda: bool(condition()), DEADLINE, what, lambda: "\n".join(m.log.read_text() for m in self.members))
 
     def catch_up(self) -> None:
-        """Wait until the history goes beyond now: its watch may be behind, or waiting out a delay."""
+        """Wait until the history is newer than the current time. The watch may be lagging or in backoff."""
         now = time.time()
         self.until(lambda: self.history[-1][0] > now, "the watch to go on")
 
     def share(self, member: Member) -> int:
-        """How many partitions the assignment gives a member."""
+        """Return the number of shards assigned to a replica."""
         return sum(seat.replica.startswith(f"{member.name}_") for seat in self.assignment.owners.values())
 
     def whole(self) -> None:
-        """Mend all, and wait until each member has its share."""
+        """Reconnect, resume or restart every replica, and wait until the shards are evenly assigned."""
         for each in self.members:
             each.cut = False
             each.send(signal.SIGCONT) if each.exit_code is None else each.begin()

@@ -1,8 +1,10 @@
-"""The account controller with a clock that is wrong, and hooks around its fence: `FOLDER SKEW OPTIONS...`.
+"""Run the account controller with a skewed clock and hooks around its fence.
 
-Where the folder has a file `before` or `after`, the first process that comes to that side of the fence with an ALTER
-renames it to `frozen-<pid>`, and stops as by SIGSTOP. SIGUSR1 lets the clock jump by a minute. After SIGTERM, work
-may go on for a second.
+Arguments: `FOLDER SKEW OPTIONS...`.
+
+If FOLDER contains a file `before` or `after`, the first process to reach that side of the fence with an ALTER renames
+the file to `frozen-<pid>` and stops itself with SIGSTOP. SIGUSR1 advances the clock by one minute. The grace period
+after SIGTERM is one second.
 """
 
 from __future__ import annotations
@@ -29,7 +31,7 @@ _SEND, _TIME = Executor.send, time.time
 
 
 class Clock:
-    """The time of day, some seconds off."""
+    """A wall clock that is off by `skew` seconds."""
 
     def __init__(self, skew: float) -> None:
         self._skew = skew

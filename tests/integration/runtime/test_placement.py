@@ -1,5 +1,7 @@
-"""Two members with Leases of 2 s, whose clocks are two hours apart, are frozen, cut off and ended while they work. The
-endpoint's journal is the judge."""
+"""Tests of sharding and fencing while replicas are frozen, disconnected or terminated.
+
+Two replicas run with 2-second Leases and clocks that are two hours apart. Assertions use the emulator's journal.
+"""
 
 from __future__ import annotations
 
@@ -35,14 +37,14 @@ FREEZE = 6
 STATEMENT_LIMIT = 8
 ABORTED = "000604"
 WINDOW = 2.0
-"""Seconds that a busy machine may put between the fence and the endpoint; a freeze ends later than that."""
+"""Allowed delay between the fence and the emulator on a busy machine. Every freeze lasts longer."""
 
 INSTALLED, DISABLED = only("Database", "DatabaseRole")
-"""Few kinds make restarts of members and of the API server cheap."""
+"""Installing few kinds keeps restarts of the replicas and the API server fast."""
 
 
 class Site:
-    """A team whose database roles the crew works on; each lies in a database of its name."""
+    """A tenant whose DatabaseRoles the replicas reconcile. Each role is in a database named after its resource."""
 
     def __init__(self, team: Tenant, crew: Crew) -> None:
         self.team, self.crew, self.endpoint = team, crew, team.endpoint
@@ -53,7 +55,7 @@ class Site:
         self.team.apply("DatabaseRole", name, spec={"name": "R", "databaseName": name, "comment": comment})
 
     def settle(self, name: str, comment: str) -> None:
-        """Declare a role, and wait until it is so."""
+        """Apply a DatabaseRole and wait until it is Ready."""
         self.declare(name, comment)
         self.crew.until(
             lambda: self.team.conditions("DatabaseRole", name).get("Ready", {}).get("status") == "True",
@@ -61,7 +63,7 @@ class Site:
         )
 
     def holder(self, name: str) -> str:
-        """The member that a role of this name would fall to."""
+        """Return the name of the replica that owns the shard of such a role, or an empty string."""
         role = {"kind": "DatabaseRole", "metadata": {"namespace": self.team.namespace}, "spec": {"databaseName": name}}
         seat = self.crew.assignment.owners.get(shard_key(Object(role)))
         return seat.replica.partition("_")[0] if seat else ""
@@ -70,26 +72,26 @@ class Site:
         return self.endpoint.statements(f'^{verb} DATABASE ROLE "{name}"')
 
     def sender(self, verb: str, name: str) -> Member:
-        """Wait for a statement; answers with who has sent the first."""
+        """Wait for a statement and return the replica that sent it first."""
         self.crew.until(lambda: self.statements(verb, name), f"{verb} of {name}")
         _, _, held = next(sent(self.statements(verb, name)))
         self.crew.until(lambda: held in terms(self.crew.history), "the watch to show its epoch")
         return next(each for each in self.crew.members if terms(self.crew.history)[held].member[0] == each.name)
 
     def hang(self, name: str) -> Member:
-        """Have the ALTER of a new role hang; answers with who waits for it."""
+        """Create a role, make its ALTER hang, and return the waiting replica."""
         self.settle(name, "first")
         self.endpoint.fault("^ALTER", "hang")
         self.declare(name, "second")
         return self.sender("ALTER", name)
 
     def outcome(self, name: str) -> str | None:
-        """Wait for the end of that ALTER."""
+        """Wait until the role's first ALTER finishes and return its outcome."""
         self.crew.until(lambda: self.statements("ALTER", name)[0].outcome, "the statement to end")
         return self.statements("ALTER", name)[0].outcome
 
     def thaw(self, member: Member, frozen: float) -> None:
-        """End a freeze once it is long enough, and wait until the member works again."""
+        """Resume a frozen replica after it has lost its shards and `FREEZE_SECONDS` have passed."""
         self.crew.until(lambda: not self.crew.share(member) and time.monotonic() > frozen + FREEZE, "the freeze's end")
         self.crew.whole()
 
@@ -131,9 +133,7 @@ def site(team: Tenant, crew: Crew) -> Site:
     return Site(team, crew)
 
 
-def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is_due(
-    team: Tenant, tmp_path: Path
-) -> None:
+def test_replica_responds_to_rate_demand_before_lease_renewal(team: Tenant, tmp_path: Path) -> None:
     plane = team.control_plane
     short = DemandReport(accounts={"WANTED": AccountShare(demand=FULL_SHARE, share=0)})
     lease = {
@@ -167,10 +167,10 @@ def test_a_member_answers_one_that_is_short_of_budget_long_before_its_renewal_is
         plane.kubectl("delete", "lease", "short", f"-n={NAMESPACE}", "--ignore-not-found")
 
 
-def test_each_member_works_on_its_own_partitions(site: Site) -> None:
+def test_each_replica_reconciles_its_own_shards(site: Site) -> None:
     names, senders = (f"own-{number}" for number in range(1000)), set[Member]()
     for member in site.crew.members:
-        # Once, unless a busy machine costs it its Lease.
+        # This loops only if the replica loses its Lease on a busy machine.
         while member not in senders:
             site.crew.whole()
             name = next(each for each in names if site.holder(each) == member.name)
@@ -183,9 +183,7 @@ def test_each_member_works_on_its_own_partitions(site: Site) -> None:
 
 
 @pytest.mark.parametrize(("side", "most"), [("before", 0), ("after", 1)])
-def test_a_member_frozen_at_the_fence_sends_nothing_when_it_wakes_but_what_had_passed(
-    site: Site, side: str, most: int
-) -> None:
+def test_replica_frozen_at_fence_sends_only_statement_that_already_passed(site: Site, side: str, most: int) -> None:
     folder = site.crew.members[0].log.parent
     site.settle(side, "first")
     (folder / side).touch()
@@ -199,7 +197,7 @@ def test_a_member_frozen_at_the_fence_sends_nothing_when_it_wakes_but_what_had_p
     site.settle(side, "by the other")
     site.thaw(member, frozen)
     site.settle(side, "last")
-    # Its abort would often be in time as well: it is the fence that must have stopped it.
+    # Cancellation would often stop the statement too, so check that the fence stopped it.
     fenced = f"another process takes over kind=DatabaseRole namespace=team resource={side}"
     assert side == "after" or fenced in member.log.read_text()
     late = site.violations()
@@ -207,7 +205,7 @@ def test_a_member_frozen_at_the_fence_sends_nothing_when_it_wakes_but_what_had_p
     assert all(each.startswith("ALTER") and "stale" in each for each in late)
 
 
-def test_a_member_frozen_in_the_middle_of_a_pass_does_not_go_on_with_it(site: Site) -> None:
+def test_replica_frozen_during_reconcile_does_not_continue_it(site: Site) -> None:
     site.settle("frozen", "first")
     site.endpoint.fault("^ALTER", "delay", seconds=LEASE)
     site.declare("frozen", "second")
@@ -218,7 +216,7 @@ def test_a_member_frozen_in_the_middle_of_a_pass_does_not_go_on_with_it(site: Si
     assert not site.violations()
 
 
-def test_a_member_that_reaches_snowflake_alone_aborts_its_statement_and_sends_no_more(site: Site) -> None:
+def test_replica_disconnected_from_api_server_aborts_statement_and_stops(site: Site) -> None:
     site.hang("cut").cut = True
     site.settle("cut", "by the other")
     assert site.outcome("cut") == ABORTED
@@ -226,7 +224,7 @@ def test_a_member_that_reaches_snowflake_alone_aborts_its_statement_and_sends_no
     assert not site.violations()
 
 
-def test_members_outlive_a_restart_of_the_api_server_and_miss_nothing_that_was_done_before_they_are_back(
+def test_replicas_survive_api_server_restart_and_miss_no_change(
     site: Site,
 ) -> None:
     plane, members = site.team.control_plane, site.crew.members
@@ -250,7 +248,7 @@ def test_members_outlive_a_restart_of_the_api_server_and_miss_nothing_that_was_d
     site.crew.catch_up()
 
 
-def test_after_a_kill_only_a_create_of_unknown_outcome_is_waited_for(site: Site) -> None:
+def test_after_kill_only_create_with_unknown_outcome_is_delayed(site: Site) -> None:
     site.endpoint.fault("^CREATE DATABASE ROLE", "hang")
     site.declare("killed", "first")
     site.sender("CREATE", "killed").kill()
@@ -263,7 +261,7 @@ def test_after_a_kill_only_a_create_of_unknown_outcome_is_waited_for(site: Site)
     assert not site.violations()
 
 
-def test_a_member_that_is_told_to_end_aborts_and_hands_over_and_one_whose_clock_jumps_ends(site: Site) -> None:
+def test_terminated_replica_aborts_and_releases_shards_and_clock_jump_exits(site: Site) -> None:
     first = site.hang("ended")
     (second,) = set(site.crew.members) - {first}
     assert first.stop() == 0

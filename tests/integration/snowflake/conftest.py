@@ -1,4 +1,4 @@
-"""An endpoint that speaks Snowflake's own protocol over TLS, and the client layer with the real driver against it."""
+"""Fixtures for testing the Snowflake client and the real driver against the emulator over TLS."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ STATEMENTS = [
 
 @dataclass
 class Clock:
-    """A clock that a test puts forward."""
+    """A clock that tests advance manually."""
 
     now: float
 
@@ -41,7 +41,7 @@ class Clock:
 
 
 def new_key(source: str) -> tuple[KeyPair, str]:
-    """A key pair as Freehold reads it, and its public half in PEM."""
+    """Generate a key pair. Return Freehold's credential and the public key in PEM format."""
     key = rsa.generate_private_key(65537, 2048)
     private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
     public = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
@@ -80,7 +80,7 @@ async def endpoint(
 
 @pytest.fixture
 def settings(endpoint: SnowflakeEmulator, registered: tuple[KeyPair, str]) -> ConnectionSettings:
-    """OPERATOR, with its key."""
+    """Return the settings of user OPERATOR with key-pair authentication."""
     return ConnectionSettings(
         provider="team/default",
         account="FREEHOLD-DEVSTACK",
@@ -100,6 +100,6 @@ def password_settings(settings: ConnectionSettings) -> ConnectionSettings:
 
 
 @pytest.fixture
-async def snowflake(endpoint: SnowflakeEmulator) -> AsyncIterator[SnowflakeClient]:  # noqa: ARG001 - closed before it
+async def snowflake(endpoint: SnowflakeEmulator) -> AsyncIterator[SnowflakeClient]:  # noqa: ARG001 - teardown order
     async with SnowflakeClient("prod") as client:
         yield client

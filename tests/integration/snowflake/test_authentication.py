@@ -1,4 +1,4 @@
-"""Every way to log in, from ProviderConfig and Secret through the real driver to the endpoint."""
+"""Tests of every authentication type, from ProviderConfig and Secret through the real driver to the emulator."""
 
 from __future__ import annotations
 
@@ -109,7 +109,7 @@ def issuer(endpoint: SnowflakeEmulator) -> Issuer:
 
 @pytest.fixture
 def token_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Where the platform puts the token of our workload. The driver gives it to hosts of Snowflake's alone."""
+    """Return the path of the workload identity token, and allow the driver to send it to the emulator."""
     monkeypatch.setenv("SNOWFLAKE_WIF_ALLOWED_HOST_SUFFIXES", "127.0.0.1")
     return tmp_path / "token"
 
@@ -120,7 +120,7 @@ def team(endpoint: SnowflakeEmulator, token_file: Path) -> Team:
 
 
 class Team:
-    """A namespace that may do all that the installation lets it."""
+    """A ProviderConfig and its Secret, in a namespace that may use workload identity."""
 
     def __init__(self, endpoint: SnowflakeEmulator, token_file: Path) -> None:
         self.endpoint = endpoint
@@ -130,7 +130,7 @@ class Team:
         self.secret: dict[str, bytes] = {}
 
     def uses(self, secret: Mapping[str, bytes], **spec: Any) -> None:
-        """Write a ProviderConfig and its Secret."""
+        """Set the ProviderConfig's spec and its Secret."""
         self.spec = {
             "account": "FREEHOLD-DEVSTACK",
             "host": "127.0.0.1",
@@ -141,7 +141,7 @@ class Team:
         self.secret = dict(secret)
 
     def credential(self, kind: str, issuer: Issuer, value: str = "") -> None:
-        """Write a ProviderConfig of an authentication type with a good credential, or with this value in its place."""
+        """Configure an authentication type with a valid credential, or with `value` if it is not empty."""
         good = self._good(kind, issuer)
         secret, spec = good[0], {"authenticationType": kind, **good[1]}
         self.uses({key: value.encode() if value else each for key, each in secret.items()}, **spec)
@@ -167,7 +167,7 @@ class Team:
         }[kind]
 
     def settings(self, as_of: float = 0) -> ConnectionSettings:
-        """What Freehold makes of it, as it was read at a time."""
+        """Return the connection settings, as read at time `as_of`."""
         return build_connection_settings(
             ProviderConfigSpec.model_validate(self.spec),
             namespace="team",
@@ -193,7 +193,9 @@ every_type = pytest.mark.parametrize("kind", TYPES)
 
 
 @every_type
-async def test_each_type_logs_in(kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient) -> None:
+async def test_each_authentication_type_logs_in(
+    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
+) -> None:
     team.credential(kind, issuer)
     facts = await snowflake.verify(team.settings())
 
@@ -207,7 +209,7 @@ async def test_each_type_logs_in(kind: str, team: Team, issuer: Issuer, snowflak
     [{"value": private(EC)}, {"value": private(RSA, b"open"), "passphrase": b"open\n"}],
     ids=["EC", "encrypted"],
 )
-async def test_a_key_of_either_kind_logs_in_encrypted_or_not(
+async def test_ec_key_and_encrypted_key_log_in(
     secret: dict[str, bytes], team: Team, snowflake: SnowflakeClient
 ) -> None:
     passphrase = {"passphraseKey": "passphrase"} if "passphrase" in secret else {}
@@ -227,12 +229,12 @@ WRONG = {
 
 
 def tail(secret: str) -> str:
-    """The end of a secret, without the armour of a key."""
+    """Return the last characters of a secret, excluding the PEM footer."""
     return secret.split("\n-----END", maxsplit=1)[0][-40:]
 
 
 @every_type
-async def test_a_refused_credential_is_tried_once_and_shown_nowhere(
+async def test_rejected_credential_is_tried_once_and_never_exposed(
     kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient, caplog: pytest.LogCaptureFixture
 ) -> None:
     team.credential(kind, issuer, WRONG[kind])
@@ -253,9 +255,7 @@ async def test_a_refused_credential_is_tried_once_and_shown_nowhere(
 
 
 @pytest.mark.parametrize("kind", ["OAuthToken", "WorkloadIdentity"])
-async def test_an_expired_token_is_tried_once(
-    kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
-) -> None:
+async def test_expired_token_is_tried_once(kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient) -> None:
     audience = AUDIENCE if kind == "OAuthToken" else "snowflakecomputing.com"
     subject = "robot" if kind == "OAuthToken" else SUBJECT
     team.credential(kind, issuer, issuer.token(sub=subject, aud=audience, scp=["session:role:OTHER"], exp=1))
@@ -269,7 +269,7 @@ async def test_an_expired_token_is_tried_once(
 
 
 @pytest.mark.parametrize("kind", ["OAuthToken", "OAuthClientCredentials"])
-async def test_a_role_that_a_token_does_not_open_leaves_its_own_role_open(
+async def test_role_outside_token_scope_does_not_block_token_role(
     kind: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential(kind, issuer)
@@ -281,7 +281,7 @@ async def test_a_role_that_a_token_does_not_open_leaves_its_own_role_open(
     assert (await snowflake.verify(own)).role == "OTHER"
 
 
-async def test_a_session_whose_tokens_have_all_expired_is_opened_anew(
+async def test_session_is_reopened_after_all_tokens_expire(
     team: Team, issuer: Issuer, snowflake: SnowflakeClient, clock: Clock
 ) -> None:
     team.credential("OAuthClientCredentials", issuer)
@@ -294,7 +294,7 @@ async def test_a_session_whose_tokens_have_all_expired_is_opened_anew(
 
 
 @pytest.mark.parametrize("claims", [{}, {"exp": 1}], ids=["new", "expired"])
-async def test_the_token_of_the_workload_is_read_anew_for_each_log_in(
+async def test_workload_token_is_reread_for_each_login(
     claims: dict[str, int], team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("WorkloadIdentity", issuer)
@@ -310,7 +310,7 @@ async def test_the_token_of_the_workload_is_read_anew_for_each_log_in(
 
 
 @pytest.mark.parametrize(("content", "why"), [(None, "No such file"), ("", "no JSON web token")])
-async def test_a_token_of_the_workload_that_is_not_there_is_named_and_waited_for(
+async def test_missing_workload_token_is_reported_until_it_appears(
     content: str | None, why: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("WorkloadIdentity", issuer)
@@ -328,11 +328,11 @@ async def test_a_token_of_the_workload_that_is_not_there_is_named_and_waited_for
 @pytest.mark.parametrize(
     ("before", "after"), [("KeyPair", private(EC).decode()), ("ProgrammaticAccessToken", "pat-two")]
 )
-async def test_a_credential_is_rotated_under_load_without_a_failed_statement(
+async def test_credential_rotation_under_load_fails_no_statement(
     before: str, after: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential(before, issuer)
-    # Some passes that have begun with the old one go on with it to their end.
+    # Reconciles that started with the old credential keep using it until they finish.
     old = team.settings()
     current = [old]
     team.endpoint.faults.add(Fault(match="^SELECT [0-9]", action="delay", seconds=0.05, times=None))
@@ -354,13 +354,13 @@ async def test_a_credential_is_rotated_under_load_without_a_failed_statement(
         current[0] = team.settings(as_of=1)
 
     assert {entry.outcome for entry in team.endpoint.journal.statements("^SELECT [0-9]")} == {"ok"}
-    # One for the old one, one for the new one, one for who still had the old one when its session was closed.
+    # One login per credential, and one more for workers that still used the old one after its session closed.
     assert team.logins() == ["ok"] * 3
 
 
 @asynccontextmanager
 async def trap() -> AsyncIterator[tuple[int, list[bytes]]]:
-    """A port, and what strangers send to it."""
+    """Listen on a port. Yield the port and a list of the received data."""
     heard: list[bytes] = []
 
     async def listen(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -375,7 +375,7 @@ async def trap() -> AsyncIterator[tuple[int, list[bytes]]]:
     ("where", "protocol"),
     [("host", "https"), ("oauth.tokenRequestURL", "https"), ("proxy.host", "http"), ("proxy.host", "https")],
 )
-async def test_a_foreign_host_token_url_or_proxy_gets_no_packet(
+async def test_disallowed_host_token_url_or_proxy_is_never_contacted(
     where: str, protocol: str, team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("OAuthClientCredentials", issuer)
@@ -393,7 +393,7 @@ async def test_a_foreign_host_token_url_or_proxy_gets_no_packet(
     assert team.endpoint.journal.since() == []
 
 
-def test_only_listed_namespaces_log_in_as_the_workload(team: Team, issuer: Issuer) -> None:
+def test_only_listed_namespaces_can_use_workload_identity(team: Team, issuer: Issuer) -> None:
     team.credential("WorkloadIdentity", issuer)
     with pytest.raises(WorkloadIdentityNotAllowed, match="namespace other"):
         build_connection_settings(
@@ -405,7 +405,7 @@ def test_only_listed_namespaces_log_in_as_the_workload(team: Team, issuer: Issue
         )
 
 
-async def test_limit_tag_and_parameters_of_the_provider_hold_in_its_sessions(
+async def test_provider_timeout_tag_and_parameters_apply_to_sessions(
     team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("KeyPair", issuer)
@@ -426,7 +426,7 @@ async def test_limit_tag_and_parameters_of_the_provider_hold_in_its_sessions(
     assert entry.query_tag == TAG.render("prod", "cost center 7")
 
 
-async def test_a_provider_can_not_give_its_statements_more_time_than_the_installation(
+async def test_provider_timeout_is_capped_by_installation_timeout(
     team: Team, issuer: Issuer, snowflake: SnowflakeClient
 ) -> None:
     team.credential("KeyPair", issuer)
@@ -439,9 +439,7 @@ async def test_a_provider_can_not_give_its_statements_more_time_than_the_install
     assert str(rows[0]["value"]) == "60"
 
 
-async def test_a_log_in_is_given_up_when_the_provider_says_so(
-    team: Team, issuer: Issuer, snowflake: SnowflakeClient
-) -> None:
+async def test_login_timeout_of_provider_is_honored(team: Team, issuer: Issuer, snowflake: SnowflakeClient) -> None:
     team.credential("KeyPair", issuer)
     team.spec["loginTimeoutSeconds"] = 1
     team.endpoint.faults.add(Fault(match="^LOGIN", action="hang"))

@@ -1,4 +1,4 @@
-"""Every row of the table of answers, through the real driver: to a statement, and to a log-in."""
+"""Tests of every row of the error table through the real driver, for statements and for logins."""
 
 from __future__ import annotations
 
@@ -35,15 +35,7 @@ UNLISTED_STATE = "99999"
 
 @dataclass(frozen=True)
 class Answer:
-    """What the server says, and what it means.
-
-    Attributes:
-        number: its number.
-        sqlstate: its SQLSTATE.
-        text: its message.
-        kind: the class that it has.
-        advice: what people are told.
-    """
+    """A server error with its expected class and remedy."""
 
     number: int
     sqlstate: str
@@ -56,7 +48,7 @@ class Answer:
 
 
 def sample(pattern: str) -> str:
-    """A message that a pattern of the table finds."""
+    """Return a message that matches a pattern of the error table."""
     return pattern.replace(".*", "'X'").replace("\\", "")
 
 
@@ -74,11 +66,11 @@ def answers() -> Iterator[Answer]:
     yield Answer(-20000, "P0001", "Uncaught exception of type 'MINE'.", ErrorClass.TERMINAL)
 
 
-async def test_every_answer_to_a_statement_has_its_class_its_number_and_its_advice(
+async def test_every_statement_error_has_class_number_and_remedy(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     async def ask(place: int, answer: Answer) -> tuple[Answer, SnowflakeError]:
-        # Told apart by the statement: all of them go over one session at a time.
+        # Match each fault by statement text, because the statements share one session.
         endpoint.faults.add(answer.fault(f"'answer {place}'"))
         with pytest.raises(SnowflakeError) as told:
             await snowflake.execute(settings, sql("SELECT {it}", it=literal(f"answer {place}")), TAG)
@@ -95,11 +87,11 @@ async def test_every_answer_to_a_statement_has_its_class_its_number_and_its_advi
         untold = answer.kind in (ErrorClass.TRANSIENT, ErrorClass.SESSION, ErrorClass.UNKNOWN) or answer.number == 709
         assert told.outcome_known is not untold, answer
         assert answer.advice in str(told)
-        if answer.kind is not ErrorClass.SESSION:  # for most of them the driver has a text of its own
+        if answer.kind is not ErrorClass.SESSION:  # the driver replaces the text of most session errors
             assert " ".join(answer.text.split()).removesuffix(".") in str(told)
     for place, _ in asked:
         assert len(endpoint.journal.statements(f"'answer {place}'")) == 1
-    # The first session serves all that leave it alone, and the first that doesn't.
+    # The first session serves all other errors and the first session error. Each later one needs a login.
     assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == len(ended)
 
 
@@ -108,7 +100,7 @@ def login_answers() -> list[Answer]:
     return [each for each in answers() if each.kind in listed and each.sqlstate == UNLISTED_STATE]
 
 
-async def test_every_answer_to_a_log_in_has_its_class_its_number_and_its_advice(
+async def test_every_login_error_has_class_number_and_remedy(
     settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     asked = login_answers()
@@ -127,7 +119,7 @@ async def test_every_answer_to_a_log_in_has_its_class_its_number_and_its_advice(
     assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == len(asked)
 
 
-async def test_a_log_in_that_is_refused_for_an_unknown_reason_is_not_repeated(
+async def test_login_rejected_for_unknown_reason_is_not_retried(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="^LOGIN", action="error", number=390999, message="Not today."))
@@ -140,7 +132,7 @@ async def test_a_log_in_that_is_refused_for_an_unknown_reason_is_not_repeated(
     assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 1
 
 
-async def test_what_a_secret_statement_is_refused_with_does_not_tell_the_secret(
+async def test_error_for_sensitive_statement_does_not_expose_secret(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     endpoint: SnowflakeEmulator,
@@ -169,14 +161,14 @@ TEXTS: dict[str, dict[str, object]] = {
     "RowAccessPolicy": {"signature": [{"name": "V", "type": "VARCHAR"}], "body": f"V = {WRITTEN}"},
     "Task": {"sqlStatement": f"SELECT {WRITTEN}"},
 }
-"""Specs with texts in which people may write secrets, by kind."""
+"""Specs with SQL bodies in which users may embed secrets, by kind."""
 
 with_texts = pytest.mark.parametrize("kind", TEXTS)
 QUOTING = f"SQL compilation error:\nsyntax error line 1 at position 9 unexpected '{WRITTEN}' near 'canary_column'."
 
 
 @with_texts
-async def test_nobody_is_told_what_is_quoted_of_a_text_that_is_sent(
+async def test_sql_body_quoted_in_create_error_is_redacted(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, kind: str
 ) -> None:
     declared = KINDS[kind]
@@ -193,7 +185,7 @@ async def test_nobody_is_told_what_is_quoted_of_a_text_that_is_sent(
 
 
 @with_texts
-async def test_nobody_is_told_what_is_quoted_of_it_when_it_is_read(
+async def test_sql_body_quoted_in_observe_error_is_redacted(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, kind: str
 ) -> None:
     declared = KINDS[kind]
@@ -218,7 +210,7 @@ async def test_nobody_is_told_what_is_quoted_of_it_when_it_is_read(
     assert "syntax error line 1 at position 9 unexpected '" in str(told.value)
 
 
-async def test_a_server_that_quotes_the_password_makes_nobody_tell_it(
+async def test_password_quoted_by_server_is_redacted(
     settings: ConnectionSettings, snowflake: SnowflakeClient, endpoint: SnowflakeEmulator
 ) -> None:
     wrong = replace(settings, credential=Password("Secret team/snowflake, key password", "canary-9f2c"))

@@ -1,4 +1,4 @@
-"""Log-ins with the real driver: what they set up and prove, and what people are told when they fail."""
+"""Tests of logins with the real driver: session setup, account verification and error messages."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def logins(endpoint: SnowflakeEmulator) -> int:
     return sum(entry.kind == "login" for entry in endpoint.journal.since())
 
 
-async def test_a_log_in_proves_account_user_and_role(
+async def test_login_verifies_account_user_and_role(
     snowflake: SnowflakeClient, settings: ConnectionSettings, password_settings: ConnectionSettings
 ) -> None:
     facts = await snowflake.verify(settings)
@@ -51,7 +51,7 @@ async def test_a_log_in_proves_account_user_and_role(
     assert await snowflake.verify(password_settings) == facts
 
 
-async def test_nothing_but_the_chosen_role_acts(
+async def test_secondary_roles_are_disabled(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     facts = await snowflake.verify(settings.with_role("seer above"))
@@ -61,7 +61,7 @@ async def test_nothing_but_the_chosen_role_acts(
     assert endpoint.journal.statements("USE SECONDARY ROLES NONE", outcome="ok")
 
 
-async def test_the_parameters_that_are_ours_hold_from_the_log_in_on(
+async def test_fixed_session_parameters_override_user_parameters(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     others = ("QUOTED_IDENTIFIERS_IGNORE_CASE = TRUE", "TIMEZONE = 'Asia/Tokyo'", "ABORT_DETACHED_QUERY = FALSE")
@@ -77,12 +77,12 @@ async def test_the_parameters_that_are_ours_hold_from_the_log_in_on(
     assert told["STATEMENT_TIMEOUT_IN_SECONDS"] == "60"
 
 
-async def test_the_driver_sends_no_telemetry(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
+async def test_driver_sends_no_telemetry(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
     async with snowflake._pool.session(settings) as session:
         assert not session.connection._connection.telemetry_enabled
 
 
-def test_the_driver_is_told_not_to_ask_the_cloud_where_it_runs_before_it_is_loaded() -> None:
+def test_platform_detection_is_disabled_before_driver_import() -> None:
     watch = f"""
 import os, sys
 class Watch:
@@ -104,7 +104,7 @@ import freehold.snowflake.driver
     assert {line.split()[1] for line in told} == {"true"}
 
 
-async def test_a_statement_carries_the_tag_of_installation_and_resource(
+async def test_query_tag_identifies_installation_and_resource(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     await snowflake.execute(settings, keywords("SELECT 1"), TAG)
@@ -114,7 +114,7 @@ async def test_a_statement_carries_the_tag_of_installation_and_resource(
     assert {each.query_tag for each in endpoint.journal.statements("^USE")} == {'{"freehold":"prod"}'}
 
 
-async def test_a_wrong_password_is_tried_once_and_the_message_names_the_secret(
+async def test_wrong_password_is_tried_once_and_error_names_secret(
     snowflake: SnowflakeClient, password_settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     wrong = replace(password_settings, credential=Password("Secret team/snowflake, key password", "canary"))
@@ -129,7 +129,7 @@ async def test_a_wrong_password_is_tried_once_and_the_message_names_the_secret(
     assert logins(endpoint) == 1
 
 
-async def test_an_unregistered_key_is_refused_with_its_fingerprint_and_the_way_to_the_cause(
+async def test_unregistered_key_error_includes_fingerprint_and_diagnostic_query(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     stranger, _ = new_key("Secret team/snowflake, key private_key.pem")
@@ -142,7 +142,7 @@ async def test_an_unregistered_key_is_refused_with_its_fingerprint_and_the_way_t
     assert re.search(r"SYSTEM\$GET_LOGIN_FAILURE_DETAILS\('[0-9a-f-]{36}'\)", refusal.value.trace)
 
 
-async def test_a_disabled_user_is_told_how_to_be_enabled(
+async def test_disabled_user_error_explains_how_to_enable(
     snowflake: SnowflakeClient, password_settings: ConnectionSettings
 ) -> None:
     with pytest.raises(CredentialsRefused, match="SET DISABLED = FALSE"):
@@ -150,22 +150,18 @@ async def test_a_disabled_user_is_told_how_to_be_enabled(
 
 
 @pytest.mark.parametrize("role", ["OTHER", "operator", "NO_SUCH_ROLE"])
-async def test_a_role_that_the_user_lacks_fails_the_log_in(
-    role: str, snowflake: SnowflakeClient, settings: ConnectionSettings
-) -> None:
+async def test_ungranted_role_fails_login(role: str, snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
     with pytest.raises(RoleNotGranted, match=rf"{role}.*GRANT ROLE") as failure:
         await snowflake.verify(settings.with_role(role))
 
     assert failure.value.reason == "InvalidConfig"
 
 
-async def test_a_warehouse_that_is_not_there_yet_does_not_fail_the_log_in(
-    snowflake: SnowflakeClient, settings: ConnectionSettings
-) -> None:
+async def test_missing_warehouse_does_not_fail_login(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
     await snowflake.verify(replace(settings, warehouse="LATER"))
 
 
-async def test_another_account_than_the_verified_one_gets_no_statement(
+async def test_no_statement_is_sent_if_account_differs_from_verified_account(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     elsewhere = replace(settings, account_key="AWS_US_EAST_1.OTHER")
@@ -177,7 +173,7 @@ async def test_another_account_than_the_verified_one_gets_no_statement(
 
 
 class Counting:
-    """A budget that holds nothing back."""
+    """A rate limiter that counts calls and never waits."""
 
     def __init__(self) -> None:
         self.taken = 0
@@ -188,7 +184,7 @@ class Counting:
 
 @pytest.mark.parametrize("warehouse", [None, "LATER"])
 @pytest.mark.parametrize("role", [None, "DEPUTY"])
-async def test_each_statement_takes_of_the_budget_also_those_that_set_a_session_up(
+async def test_session_setup_statements_count_toward_rate_limit(
     role: str | None, warehouse: str | None, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     budget = Counting()
@@ -198,7 +194,7 @@ async def test_each_statement_takes_of_the_budget_also_those_that_set_a_session_
     assert budget.taken == len(endpoint.journal.statements()) > 2
 
 
-async def test_whose_default_role_a_session_could_not_be_set_up_for_is_told(
+async def test_session_setup_error_names_user_of_default_role(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="^USE SECONDARY ROLES", action="error"))
@@ -206,23 +202,21 @@ async def test_whose_default_role_a_session_could_not_be_set_up_for_is_told(
         await snowflake.verify(replace(settings, role=None))
 
 
-async def test_an_unknown_account_is_said_to_be_unreachable(
+async def test_unknown_account_is_reported_unreachable(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     with pytest.raises(Unreachable, match=r"403.*Check spec\.account"):
         await snowflake.verify(replace(settings, account="ACME-OTHER"))
 
 
-async def test_an_untrusted_certificate_points_at_the_ca_bundle(
+async def test_untrusted_certificate_error_mentions_ca_bundle(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     with pytest.raises(TlsFailed, match=r"UnknownIssuer.*spec\.caBundle"):
         await snowflake.verify(replace(settings, ca_bundle=None))
 
 
-async def test_a_host_that_nobody_listens_on_is_unreachable_at_once(
-    snowflake: SnowflakeClient, settings: ConnectionSettings
-) -> None:
+async def test_closed_port_fails_immediately(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
     with socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
         async with asyncio.timeout(5):
@@ -236,7 +230,7 @@ async def test_a_host_that_nobody_listens_on_is_unreachable_at_once(
 @pytest.mark.parametrize("tls", [True, False])
 @pytest.mark.parametrize("status", ["301 Moved Permanently", "302 Found", "307 Temporary", "308 Permanent Redirect"])
 @pytest.mark.parametrize("domains", [(), (".localhost",)])
-async def test_a_redirect_leads_to_no_host_but_those_that_the_installation_allows(
+async def test_redirect_is_followed_only_to_allowed_hosts(
     domains: tuple[str, ...],
     status: str,
     tls: bool,
@@ -245,7 +239,7 @@ async def test_a_redirect_leads_to_no_host_but_those_that_the_installation_allow
     certificate: Certificate,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    # What the pods' environment lets be reached directly is for others.
+    # NO_PROXY in the pod's environment must not make a host reachable for the driver.
     monkeypatch.setenv("NO_PROXY", "localhost")
     other = Scripted(answer("200 OK", b"{}"))
     async with serving(other, certificate if tls else None) as there:
@@ -258,7 +252,9 @@ async def test_a_redirect_leads_to_no_host_but_those_that_the_installation_allow
     assert (len(first.asked), len(other.asked)) == (1, len(domains))
 
 
-async def test_a_port_without_tls_is_called_that(snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
+async def test_port_without_tls_is_reported_as_tls_failure(
+    snowflake: SnowflakeClient, settings: ConnectionSettings
+) -> None:
     async def answer(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"HTTP/1.1 400 Bad Request\r\n\r\n")
         writer.close()
@@ -268,7 +264,7 @@ async def test_a_port_without_tls_is_called_that(snowflake: SnowflakeClient, set
             await snowflake.verify(replace(settings, port=server.sockets[0].getsockname()[1]))
 
 
-async def test_many_tasks_log_in_once(
+async def test_concurrent_tasks_log_in_once(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     await asyncio.gather(*(snowflake.execute(settings, keywords("SELECT 1"), TAG) for _ in range(20)))
@@ -277,7 +273,7 @@ async def test_many_tasks_log_in_once(
     assert len(endpoint.journal.statements("SELECT 1$", outcome="ok")) == 20
 
 
-async def test_a_rotated_key_closes_the_session_of_the_old_one(
+async def test_credential_change_closes_old_session(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     password_settings: ConnectionSettings,
@@ -290,7 +286,7 @@ async def test_a_rotated_key_closes_the_session_of_the_old_one(
     assert logins(endpoint) == 3
 
 
-async def test_neither_secret_nor_statement_is_logged(
+async def test_secrets_and_statements_are_not_logged(
     snowflake: SnowflakeClient, password_settings: ConnectionSettings, caplog: pytest.LogCaptureFixture
 ) -> None:
     with caplog.at_level(logging.DEBUG):

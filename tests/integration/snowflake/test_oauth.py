@@ -1,4 +1,4 @@
-"""Tokens by client credentials: what the token endpoint is asked, through which proxy, and what its answers mean."""
+"""Tests of the OAuth client credentials flow: token requests, proxies and error responses."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ def answer(status: str, body: bytes = b"", *headers: str) -> bytes:
 
 
 class Scripted:
-    """A server that answers everything in the same way.
+    """A connection handler that sends the same response to every request.
 
     Attributes:
-        asked: the requests, heads and bodies.
+        requests: The raw requests, with headers and body.
     """
 
     def __init__(self, response: bytes) -> None:
@@ -52,7 +52,7 @@ class Scripted:
 
 @asynccontextmanager
 async def serving(handle: Handle, certificate: Certificate | None = None) -> AsyncIterator[int]:
-    """Serve on a port, with TLS where there is a certificate."""
+    """Serve on a free port and yield it. TLS is used if `certificate` is given."""
     context = certificate.server_context() if certificate else None
     async with await asyncio.start_server(handle, "127.0.0.1", 0, ssl=context) as server:
         yield server.sockets[0].getsockname()[1]
@@ -65,7 +65,7 @@ def client(port: int, scope: str | None = None) -> ClientCredentials:
 
 @pytest.fixture
 def session(certificate: Certificate) -> ConnectionSettings:
-    """The session that a token is for."""
+    """Return the settings of the session that needs the token."""
     return ConnectionSettings(
         provider="team/default",
         account="ACME-MAIN",
@@ -87,7 +87,7 @@ def session(certificate: Certificate) -> ConnectionSettings:
         (None, None, []),
     ],
 )
-async def test_a_token_is_asked_for_by_the_client_for_the_role_of_the_session(
+async def test_token_request_has_client_credentials_and_role_scope(
     scope: str | None, role: str | None, asked: list[str], session: ConnectionSettings, certificate: Certificate
 ) -> None:
     server = Scripted(answer("200 OK", GOOD))
@@ -118,7 +118,7 @@ ANSWERS = {
 
 
 @pytest.mark.parametrize(("response", "failure", "message"), ANSWERS.values(), ids=ANSWERS)
-async def test_an_answer_without_a_token_is_told_without_its_text(
+async def test_response_without_token_is_reported_without_its_body(
     response: bytes, failure: type[LoginFailed], message: str, session: ConnectionSettings, certificate: Certificate
 ) -> None:
     server = Scripted(response)
@@ -132,9 +132,7 @@ async def test_an_answer_without_a_token_is_told_without_its_text(
     assert len(server.asked) == 1
 
 
-async def test_a_redirect_of_the_token_endpoint_is_not_followed(
-    session: ConnectionSettings, certificate: Certificate
-) -> None:
+async def test_token_endpoint_redirect_is_not_followed(session: ConnectionSettings, certificate: Certificate) -> None:
     elsewhere = Scripted(answer("200 OK", GOOD))
     async with serving(elsewhere, certificate) as foreign:
         location = f"Location: https://127.0.0.1:{foreign}/token"
@@ -145,7 +143,7 @@ async def test_a_redirect_of_the_token_endpoint_is_not_followed(
     assert elsewhere.asked == []
 
 
-async def test_a_token_endpoint_that_is_not_there_or_not_trusted_is_named_in_the_same_words_each_time(
+async def test_unreachable_or_untrusted_token_endpoint_has_stable_message(
     session: ConnectionSettings, certificate: Certificate
 ) -> None:
     async def told(settings: ConnectionSettings, port: int, failure: type[LoginFailed]) -> set[str]:
@@ -166,9 +164,7 @@ async def test_a_token_endpoint_that_is_not_there_or_not_trusted_is_named_in_the
     assert "object at" not in untrusted + absent + unnamed
 
 
-async def test_a_token_endpoint_that_says_nothing_is_given_up_in_time(
-    session: ConnectionSettings, certificate: Certificate
-) -> None:
+async def test_unresponsive_token_endpoint_times_out(session: ConnectionSettings, certificate: Certificate) -> None:
     async def silence(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         await reader.read()
         writer.close()
@@ -179,10 +175,10 @@ async def test_a_token_endpoint_that_says_nothing_is_given_up_in_time(
 
 
 class Tunnel:
-    """An HTTP proxy.
+    """An HTTP CONNECT proxy.
 
     Attributes:
-        asked: heads of the requests.
+        requests: The request line and headers of each request.
     """
 
     def __init__(self) -> None:
@@ -207,9 +203,7 @@ async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> Non
         sink.close()
 
 
-async def test_the_token_endpoint_is_reached_through_the_proxy_unless_it_is_to_be_reached_directly(
-    session: ConnectionSettings, certificate: Certificate
-) -> None:
+async def test_token_request_uses_proxy_unless_bypassed(session: ConnectionSettings, certificate: Certificate) -> None:
     tunnel = Tunnel()
     async with serving(Scripted(answer("200 OK", GOOD)), certificate) as port, serving(tunnel) as proxy:
         through = Proxy("http", "127.0.0.1", proxy, "team", "pa:ss")
@@ -220,7 +214,7 @@ async def test_the_token_endpoint_is_reached_through_the_proxy_unless_it_is_to_b
     assert all(f"Basic {base64.b64encode(b'team:pa:ss').decode()}" in head for head in tunnel.asked)
 
 
-async def test_snowflake_is_reached_through_the_proxy_alone(
+async def test_snowflake_connection_uses_proxy_unless_bypassed(
     password_settings: ConnectionSettings, endpoint: SnowflakeEmulator, snowflake: SnowflakeClient
 ) -> None:
     tunnel = Tunnel()
@@ -235,7 +229,7 @@ async def test_snowflake_is_reached_through_the_proxy_alone(
     assert f"Basic {base64.b64encode(b'team:pa:ss').decode()}" in head
 
 
-async def test_a_proxy_that_refuses_is_told_and_gets_no_password(
+async def test_proxy_rejection_is_reported_and_proxy_never_sees_password(
     password_settings: ConnectionSettings, snowflake: SnowflakeClient
 ) -> None:
     closed = Scripted(answer("407 Proxy Authentication Required"))

@@ -1,4 +1,4 @@
-"""Observing one object: the row of exactly that name, its parameters and details, and what absence is worth."""
+"""Tests of observing one object: exact name matching, parameters, details and proof of absence."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.integration.snowflake.conftest import TAG
 
 
 class Observer:
-    """Observes as the given settings."""
+    """Observes objects with fixed connection settings."""
 
     def __init__(self, snowflake: SnowflakeClient, settings: ConnectionSettings) -> None:
         self._snowflake = snowflake
@@ -36,9 +36,7 @@ def observe(snowflake: SnowflakeClient, settings: ConnectionSettings) -> Observe
     return Observer(snowflake, settings)
 
 
-async def test_the_row_is_that_of_exactly_the_name_though_like_matches_more(
-    observe: Observer, endpoint: SnowflakeEmulator
-) -> None:
+async def test_exact_name_is_selected_when_like_matches_more(observe: Observer, endpoint: SnowflakeEmulator) -> None:
     for name in ("A_B", "AXB", "a_b"):
         endpoint.sql(f"CREATE DATABASE \"{name}\" COMMENT = '{name}'", role="OPERATOR")
 
@@ -50,7 +48,9 @@ async def test_the_row_is_that_of_exactly_the_name_though_like_matches_more(
 
 
 @pytest.mark.parametrize("name", ["it's", "100%", "back\\slash", 'quo"te', "dots.in.it", "ÜNICODE ☃"])
-async def test_an_object_is_found_whatever_its_name(name: str, observe: Observer, endpoint: SnowflakeEmulator) -> None:
+async def test_object_is_found_regardless_of_special_characters(
+    name: str, observe: Observer, endpoint: SnowflakeEmulator
+) -> None:
     quoted = name.replace('"', '""')
     endpoint.sql(f'CREATE DATABASE "{quoted}"', role="OPERATOR")
     endpoint.sql(f'CREATE SCHEMA "{quoted}"."{quoted}"', role="OPERATOR")
@@ -59,7 +59,7 @@ async def test_an_object_is_found_whatever_its_name(name: str, observe: Observer
     assert await observe("Schema", name, name, depth="deep") is not None
 
 
-async def test_a_deep_observation_adds_parameters_with_their_level_and_details(
+async def test_deep_observation_adds_parameters_with_level_and_details(
     observe: Observer, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.sql("CREATE DATABASE D DATA_RETENTION_TIME_IN_DAYS = 3", role="OPERATOR")
@@ -75,7 +75,7 @@ async def test_a_deep_observation_adds_parameters_with_their_level_and_details(
     assert found.details.keys() == {"account", "replication"}
 
 
-async def test_a_role_that_only_sees_that_an_object_is_there_gets_its_row(
+async def test_role_without_describe_privilege_still_gets_row(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     for statement in ("CREATE DATABASE THEIRS", "CREATE TABLE THEIRS.PUBLIC.T (A INT)"):
@@ -91,7 +91,7 @@ async def test_a_role_that_only_sees_that_an_object_is_there_gets_its_row(
     assert found.unreadable.startswith("002003")
 
 
-async def test_a_view_that_its_table_left_behind_is_seen_and_told(
+async def test_view_broken_by_table_change_is_observed_and_reported(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     for statement in (
@@ -111,11 +111,11 @@ async def test_a_view_that_its_table_left_behind_is_seen_and_told(
     assert view.ailment(found) == found.broken
 
 
-async def test_what_is_not_there_is_none(observe: Observer) -> None:
+async def test_missing_object_returns_none(observe: Observer) -> None:
     assert await observe("Warehouse", "NO_SUCH") is None
 
 
-async def test_those_who_look_at_objects_of_one_container_share_a_show_of_it(
+async def test_observations_in_one_scope_share_cached_show(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     endpoint: SnowflakeEmulator,
@@ -150,14 +150,14 @@ async def test_those_who_look_at_objects_of_one_container_share_a_show_of_it(
     assert endpoint.journal.statements("SHOW TABLES")[-1].text.startswith("SHOW TABLES LIKE 'z'")
 
 
-async def test_a_missing_parent_is_an_error_of_its_class(observe: Observer) -> None:
+async def test_missing_parent_raises_missing_error(observe: Observer) -> None:
     with pytest.raises(SnowflakeError) as failure:
         await observe("Schema", "NO_SUCH", "S")
 
     assert failure.value.error_class is ErrorClass.MISSING
 
 
-async def test_a_full_answer_without_the_row_is_incomplete_and_with_it_is_not(
+async def test_truncated_show_is_incomplete_only_without_matching_row(
     observe: Observer, endpoint: SnowflakeEmulator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     endpoint.sql("CREATE DATABASE AXB", role="OPERATOR")
@@ -171,20 +171,20 @@ async def test_a_full_answer_without_the_row_is_incomplete_and_with_it_is_not(
 @pytest.mark.parametrize(
     ("role", "verdict"), [("OPERATOR", False), ("SEER", True), ("seer above", True), ("DEPUTY", True)]
 )
-async def test_a_role_sees_all_by_its_own_grant_or_one_that_it_inherits(
+async def test_role_sees_all_through_direct_or_inherited_grant(
     role: str, verdict: bool, snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     assert await snowflake.can_see_all_objects(settings.with_role(role), TAG) is verdict
 
 
-async def test_the_users_default_role_is_asked_about_when_none_is_configured(
+async def test_default_role_is_checked_when_no_role_is_configured(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     assert not await snowflake.can_see_all_objects(replace(settings, role=None), TAG)
     assert endpoint.journal.statements('SHOW GRANTS TO ROLE "OPERATOR"')
 
 
-async def test_all_that_a_large_role_owns_is_not_listed_for_each_proof(
+async def test_grants_of_large_role_are_not_listed_for_every_check(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     seer = settings.with_role("SEER")
@@ -197,7 +197,7 @@ async def test_all_that_a_large_role_owns_is_not_listed_for_each_proof(
     assert not await snowflake.can_see_all_objects(seer, TAG)
 
 
-async def test_a_privilege_that_was_revoked_proves_nothing_any_more(
+async def test_revoked_privilege_no_longer_proves_absence(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     seer = settings.with_role("SEER")

@@ -1,4 +1,4 @@
-"""Statements with the real driver: results, refusals, lost answers, lost sessions, limits."""
+"""Tests of statements with the real driver: results, errors, lost responses, lost sessions and timeouts."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from freehold_devstack.snowflake.faults import Fault
 from tests.integration.snowflake.conftest import TAG, Clock
 
 
-async def test_rows_have_lower_case_names_and_instants_in_utc_to_the_millisecond(
+async def test_rows_have_lowercase_keys_and_utc_millisecond_timestamps(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG)
@@ -35,7 +35,7 @@ async def test_rows_have_lower_case_names_and_instants_in_utc_to_the_millisecond
     assert abs(created - datetime.now(UTC)) < timedelta(minutes=1)
 
 
-async def test_snowflakes_clock_compares_with_created_on(
+async def test_server_clock_is_comparable_with_created_on(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:
     before = await snowflake.current_time(settings, TAG)
@@ -43,7 +43,7 @@ async def test_snowflakes_clock_compares_with_created_on(
     (row,) = (await snowflake.execute(settings, keywords("SHOW DATABASES LIKE 'D'"), TAG)).rows
 
     assert before.tzinfo is UTC
-    assert before <= row["created_on"]  # type: ignore[operator]  # a column is an object until it is looked at
+    assert before <= row["created_on"]  # type: ignore[operator]  # column values are typed as object
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ async def test_snowflakes_clock_compares_with_created_on(
         ("SELECT 1; SELECT 2", 8, ErrorClass.SYNTAX),
     ],
 )
-async def test_a_refusal_has_the_servers_number_and_a_class(
+async def test_error_has_server_number_and_class(
     statement: str,
     number: int,
     kind: ErrorClass,
@@ -76,7 +76,7 @@ async def test_a_refusal_has_the_servers_number_and_a_class(
     assert not isinstance(refusal.value, OutcomeUnknown)
 
 
-async def test_a_refusal_leaves_the_session_as_it_is_and_nothing_behind(
+async def test_error_keeps_session_and_leaves_no_driver_messages(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     for _ in range(3):
@@ -89,7 +89,7 @@ async def test_a_refusal_leaves_the_session_as_it_is_and_nothing_behind(
 
 
 @pytest.mark.parametrize("action", ["drop-before", "drop-after"])
-async def test_a_cut_connection_leaves_the_outcome_unknown_and_the_statement_is_not_repeated(
+async def test_dropped_connection_leaves_outcome_unknown_without_retry(
     action: str, snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault.model_validate({"match": "CREATE DATABASE", "action": action}))
@@ -103,7 +103,7 @@ async def test_a_cut_connection_leaves_the_outcome_unknown_and_the_statement_is_
 
 
 @pytest.mark.parametrize("status", [429, 503])
-async def test_a_statement_that_the_front_end_turns_away_is_not_repeated_by_the_driver(
+async def test_driver_does_not_retry_statement_after_http_error(
     status: Literal[429, 503], snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     await snowflake.verify(settings)
@@ -115,7 +115,7 @@ async def test_a_statement_that_the_front_end_turns_away_is_not_repeated_by_the_
     assert not endpoint.journal.statements("CREATE DATABASE D")
 
 
-async def test_tasks_that_share_a_session_each_get_their_own_rows(
+async def test_tasks_sharing_session_get_their_own_rows(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="^SELECT [0-9]", action="delay", seconds=0.1, times=None))
@@ -131,7 +131,7 @@ async def test_tasks_that_share_a_session_each_get_their_own_rows(
 
 
 @pytest.mark.parametrize("number", [603, 604, 630])
-async def test_an_answer_that_does_not_tell_leaves_the_outcome_unknown(
+async def test_ambiguous_error_leaves_outcome_unknown(
     number: int, snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="CREATE", action="error", number=number, sqlstate="57014"))
@@ -142,7 +142,7 @@ async def test_an_answer_that_does_not_tell_leaves_the_outcome_unknown(
     assert failure.value.number == number
 
 
-async def test_a_statement_that_hangs_is_aborted_by_us_in_the_end(
+async def test_hanging_statement_is_aborted_by_client(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     endpoint: SnowflakeEmulator,
@@ -163,7 +163,7 @@ async def test_a_statement_that_hangs_is_aborted_by_us_in_the_end(
     [(None, None, 60), (300, None, 300), (30, None, 60), (300, 20, 20)],
     ids=["usual", "longer", "never shorter", "never longer than the provider's"],
 )
-async def test_a_statement_may_run_for_longer_than_others(
+async def test_statement_timeout_can_be_extended_up_to_provider_limit(
     limit: int | None,
     of_the_provider: int | None,
     holds: int,
@@ -178,7 +178,7 @@ async def test_a_statement_may_run_for_longer_than_others(
     assert row["value"] == str(holds)
 
 
-async def test_what_may_run_for_longer_is_aborted_by_us_later(
+async def test_extended_timeout_delays_client_abort(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,
     endpoint: SnowflakeEmulator,
@@ -192,7 +192,7 @@ async def test_what_may_run_for_longer_is_aborted_by_us_later(
         await snowflake.execute(settings, keywords("CREATE DATABASE D"), TAG, timeout=timedelta(seconds=300))
 
 
-async def test_cancelling_a_task_aborts_its_statement_and_spares_the_others(
+async def test_canceling_task_aborts_only_its_statement(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="CREATE DATABASE HANGS", action="hang"))
@@ -209,7 +209,7 @@ async def test_cancelling_a_task_aborts_its_statement_and_spares_the_others(
     await endpoint.journal.wait_for(lambda journal: bool(journal.statements("HANGS", outcome="000604")))
 
 
-async def test_a_long_statement_is_polled_until_it_ends(
+async def test_long_statement_is_polled_until_finished(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="delay", seconds=0.6))
@@ -219,7 +219,7 @@ async def test_a_long_statement_is_polled_until_it_ends(
     assert endpoint.journal.statements("CREATE DATABASE D", outcome="ok")
 
 
-async def test_an_expired_session_token_is_renewed_under_the_statement(
+async def test_expired_session_token_is_renewed_without_login(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator, clock: Clock
 ) -> None:
     await snowflake.verify(settings)
@@ -231,7 +231,7 @@ async def test_an_expired_session_token_is_renewed_under_the_statement(
 
 
 @pytest.mark.parametrize("number", [390111, 390114, 390318])
-async def test_a_read_goes_on_over_a_new_session_when_the_old_one_has_ended(
+async def test_read_is_retried_on_new_session_after_session_ends(
     number: int, snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     await snowflake.verify(settings)
@@ -242,7 +242,7 @@ async def test_a_read_goes_on_over_a_new_session_when_the_old_one_has_ended(
     assert sum(entry.kind == "login" for entry in endpoint.journal.since()) == 2
 
 
-async def test_a_write_is_not_repeated_when_the_session_has_ended_and_the_next_statement_logs_in_anew(
+async def test_write_is_not_retried_after_session_ends_and_next_statement_logs_in(
     snowflake: SnowflakeClient, settings: ConnectionSettings, endpoint: SnowflakeEmulator
 ) -> None:
     endpoint.faults.add(Fault(match="CREATE DATABASE", action="error", number=390114, sqlstate="08001"))

@@ -1,4 +1,4 @@
-"""Whose certificate a log-in accepts: one of the ProviderConfig's authorities, or where it names none the machine's."""
+"""Tests that logins trust the ProviderConfig's CA bundle, or the system trust store if it has none."""
 
 from __future__ import annotations
 
@@ -37,23 +37,23 @@ asyncio.run(login())
 
 @pytest.fixture
 def stranger(tmp_path: Path) -> str:
-    """Another authority than the endpoint's, in PEM."""
+    """Return a CA certificate, in PEM format, that is unrelated to the emulator's CA."""
     return Path(issue(tmp_path, ["localhost"]).ca).read_text()
 
 
 @pytest.fixture
 def store(trusted: bool, certificate: Certificate, stranger: str, tmp_path: Path) -> str:
-    """The machine's authorities: the endpoint's or the other one."""
+    """Write a system trust store with either the emulator's CA or the unrelated CA."""
     path = tmp_path / "store.pem"
     path.write_text(Path(certificate.ca).read_text() if trusted else stranger)
     return str(path)
 
 
 @pytest.mark.parametrize(("trusted", "told"), [(True, "OPERATOR"), (False, "TlsFailed")])
-async def test_snowflake_is_trusted_by_the_machines_authorities_where_the_provider_names_none(
+async def test_snowflake_is_verified_with_system_trust_store_without_ca_bundle(
     told: str, settings: ConnectionSettings, store: str
 ) -> None:
-    # A process of its own: the driver reads the machine's authorities once.
+    # Use a subprocess, because the driver loads the system trust store only once.
     process = await asyncio.create_subprocess_exec(
         *(sys.executable, "-c", LOGIN, str(settings.port)),
         env={"PYTHONPATH": ":".join(sys.path), "SSL_CERT_FILE": store},
@@ -67,7 +67,7 @@ async def test_snowflake_is_trusted_by_the_machines_authorities_where_the_provid
 
 
 @pytest.mark.parametrize("trusted", [True, False])
-async def test_a_token_endpoint_is_trusted_in_the_same_way(
+async def test_token_endpoint_is_verified_with_system_trust_store_without_ca_bundle(
     trusted: bool, settings: ConnectionSettings, certificate: Certificate, store: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", store)
@@ -81,7 +81,7 @@ async def test_a_token_endpoint_is_trusted_in_the_same_way(
                 await asking
 
 
-async def test_a_provider_that_names_authorities_trusts_no_others(
+async def test_ca_bundle_replaces_system_trust_store(
     settings: ConnectionSettings,
     certificate: Certificate,
     stranger: str,

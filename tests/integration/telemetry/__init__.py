@@ -1,1 +1,1 @@
-"""What leaves the processes: metrics, traces, logs."""
+"""Tests of the processes' metrics, traces and logs."""

@@ -1,4 +1,4 @@
-"""All three processes, with all that they can tell switched on."""
+"""The webhook and both Snowflake controllers, with tracing and debug logging enabled."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.integration.telemetry.others import Collector, Proxy, TokenEndpoint, 
 from tests.integration.webhook.harness import Site, WebhookProcess
 
 PASSWORD = secrets.token_hex(12)
-"""Of ANNA, who may do all that the tests need."""
+"""Password of ANNA, who has all privileges that the tests need."""
 
 SEED = {
     "accounts": [
@@ -43,18 +43,14 @@ SEED = {
 
 @dataclass(frozen=True)
 class World:
-    """The processes and whom they talk to.
+    """The processes under test and the servers that they connect to.
 
     Attributes:
-        tenant: a team whose ProviderConfigs may log in as the workload, too.
-        controllers: the controllers.
-        webhook: the webhook.
-        traces: what the collector has received.
-        workload_token: the workload's token for Snowflake.
-        access_token: what the token endpoint gives.
-        token_port: the token endpoint.
-        token_ca: whom to trust for it, PEM.
-        proxy_port: the proxy.
+        tenant: A tenant whose ProviderConfigs may also use workload identity.
+        traces: Request bodies received by the trace collector.
+        workload_token: The workload identity token for Snowflake.
+        access_token: The token that the token endpoint issues.
+        token_ca: CA certificate of the token endpoint, in PEM format.
     """
 
     tenant: Tenant
@@ -113,7 +109,7 @@ def world(control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pyt
         site = Site(control_plane, "freehold", Authority(), folder)
         stack.callback(site.close)
         site.mount(site.issue())
-        # Only while they are started: whatever else this worker starts afterwards is not to have it.
+        # Set these only during startup, so that later processes of this worker do not inherit them.
         with pytest.MonkeyPatch.context() as environment:
             environment.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", f"http://127.0.0.1:{collector_port}")
             environment.setenv("OTEL_BSP_SCHEDULE_DELAY", "200")

@@ -1,4 +1,4 @@
-"""What is planted where it is secret, and looked for in all that leaves the processes."""
+"""Helpers to generate canary secrets and search for them in all process output."""
 
 from __future__ import annotations
 
@@ -17,19 +17,19 @@ from tests.integration.telemetry.conftest import World
 
 
 def canary() -> str:
-    """A secret that nobody else has; as a password it fits Snowflake's own policy."""
+    """Return a unique secret that satisfies Snowflake's default password policy."""
     return f"Ab1{secrets.token_hex(12)}"
 
 
 def forms(secret: bytes) -> Iterator[bytes]:
-    """A secret as it is, and what base64 of anything that holds it has in any case."""
+    """Yield a secret and its base64 fragments at each of the three byte alignments."""
     yield secret
     for lead in range(3):
         yield base64.b64encode(bytes(lead) + secret)[4 if lead else 0 : -4]
 
 
 def references(model: type[Model], place: str = "") -> Iterator[str]:
-    """Where a manifest refers to a key of a Secret."""
+    """Yield the paths of a model's fields that refer to a Secret key."""
     for attribute, info in model.model_fields.items():
         name = f"{place}{info.alias or attribute}"
         inner = nested_model(info.annotation)
@@ -40,7 +40,7 @@ def references(model: type[Model], place: str = "") -> Iterator[str]:
 
 
 def left(world: World) -> Iterator[tuple[str, bytes]]:
-    """All that has left the processes, by where it went."""
+    """Yield (destination, content) for all output of the processes."""
     tenant = world.tenant
     for controller in world.controllers:
         yield controller.log.name, controller.log.read_bytes()
@@ -52,7 +52,7 @@ def left(world: World) -> Iterator[tuple[str, bytes]]:
     for resource in RESOURCES:
         listed = api.items(build_url(resource.path, None))
         for each in () if resource is CLAIM else listed:
-            # People have written that themselves.
+            # The spec is written by the user, not by Freehold.
             each["spec"] = {}
         yield resource.path.plural, json.dumps(listed).encode()
     yield "traces", b"".join(world.traces)
@@ -60,7 +60,12 @@ def left(world: World) -> Iterator[tuple[str, bytes]]:
 
 
 def search(told: Mapping[str, bytes], planted: Mapping[str, str]) -> None:
-    """Make sure that nothing of what was told, by where, has a secret, of which is given whose it is."""
+    """Assert that no output contains a planted secret.
+
+    Args:
+        outputs: Content by destination.
+        planted: Description by secret value.
+    """
     for secret, whose in planted.items():
         for form in forms(secret.encode()):
             for where, text in told.items():

@@ -1,4 +1,4 @@
-"""Those that the processes talk to beside the API server and Snowflake; each tells back what it was told, if it can."""
+"""A fake trace collector, token endpoint and proxy. The latter two echo credentials in their errors."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 from opentelemetry.proto.trace.v1.trace_pb2 import Span
 
 REFUSING = "/refusing"
-"""Path of the token endpoint that refuses every client."""
+"""Path at which the token endpoint rejects every client."""
 
 
 class Collector(BaseHTTPRequestHandler):
-    """A collector of traces, by OTLP over HTTP."""
+    """An OTLP/HTTP trace collector."""
 
     received: list[bytes]
 
@@ -27,11 +27,11 @@ class Collector(BaseHTTPRequestHandler):
         _answer(self, 200, b"")
 
     def log_message(self, *_: object) -> None:
-        """Nothing."""
+        """Suppress request logging."""
 
 
 class TokenEndpoint(BaseHTTPRequestHandler):
-    """Gives everybody the same access token, or repeats what it was asked with."""
+    """Issues a fixed access token, or echoes the request in an error at `REJECTING_PATH`."""
 
     token: str
 
@@ -43,11 +43,11 @@ class TokenEndpoint(BaseHTTPRequestHandler):
         _answer(self, 401 if refused else 200, json.dumps(refusal if refused else given).encode())
 
     def log_message(self, *_: object) -> None:
-        """Nothing."""
+        """Suppress request logging."""
 
 
 class Proxy(BaseHTTPRequestHandler):
-    """Lets nobody through, and repeats with what it was asked to."""
+    """Rejects every connection and echoes the proxy credentials."""
 
     def do_CONNECT(self) -> None:
         proof = self.headers["Proxy-Authorization"] or ""
@@ -57,12 +57,12 @@ class Proxy(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Nothing."""
+        """Suppress request logging."""
 
 
 @contextmanager
 def serving(handler: type[BaseHTTPRequestHandler], context: ssl.SSLContext | None = None) -> Iterator[int]:
-    """Serve on a port of 127.0.0.1, with TLS where there is a context."""
+    """Serve on a free port of 127.0.0.1 and yield it. TLS is used if `context` is given."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
     if context is not None:
         server.socket = context.wrap_socket(server.socket, server_side=True)
@@ -75,7 +75,7 @@ def serving(handler: type[BaseHTTPRequestHandler], context: ssl.SSLContext | Non
 
 
 def spans(received: list[bytes]) -> Iterator[tuple[str, Span]]:
-    """(service, span) of all that a collector has received."""
+    """Yield (service name, span) for every span that the collector received."""
     for body in received:
         for each in ExportTraceServiceRequest.FromString(body).resource_spans:
             service = next(fact.value.string_value for fact in each.resource.attributes if fact.key == "service.name")

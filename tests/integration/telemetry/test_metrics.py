@@ -1,4 +1,4 @@
-"""Metrics of a process that talks to Snowflake."""
+"""Tests of the metrics of a Snowflake controller."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from tests.integration.controllers.tenant import DEADLINE
 from tests.integration.telemetry.conftest import PASSWORD, World
 
 
-def test_a_provider_is_told_of_as_long_as_it_is_there(world: World) -> None:
+def test_provider_metrics_exist_until_provider_is_deleted(world: World) -> None:
     tenant, account = world.tenant, world.controllers[0]
     tenant.secret("second", PASSWORD)
     tenant.provider("ANNA", "second")

@@ -1,6 +1,6 @@
-"""Values that resources take from Secrets reach Snowflake, and nobody else.
+"""Tests that values read from Secrets are sent to Snowflake and appear in no other output.
 
-Which fields take them follows from the declarations of the kinds.
+The tested fields are derived from the kind definitions.
 """
 
 from __future__ import annotations
@@ -31,25 +31,24 @@ from tests.integration.telemetry.conftest import PASSWORD, World
 from tests.integration.telemetry.leaks import canary, left, references, search
 
 AT_ONCE = 1.0
-"""Seconds from the change of a Secret to the statement with its value."""
+"""Maximum time from a Secret update to the statement that contains the new value."""
 
 BIN = Path(sys.executable).parent
 
 
 @dataclass(frozen=True)
 class Input:
-    """A field that refers to a key of a Secret.
+    """A field that refers to a Secret key.
 
     Attributes:
-        name: where it is in a manifest.
-        facts: what the declaration says of it.
+        name: Dotted path of the field in the spec.
     """
 
     name: str
     facts: Property
 
     def spec(self, reference: dict[str, str], spec: dict[str, Any]) -> dict[str, Any]:
-        """A spec with a reference in this place."""
+        """Return a copy of `spec` with this field set to `reference`."""
         *groups, last = self.name.split(".")
         found = spec = copy.deepcopy(spec)
         for group in groups:
@@ -59,7 +58,7 @@ class Input:
 
 
 def facts(model: type[Model], place: str) -> Property:
-    """What a declaration says of a place in a model."""
+    """Return the metadata of the field at a dotted path in a model."""
     name, _, inside = place.partition(".")
     if inside:
         (annotation,) = (info.annotation for each, info in model.model_fields.items() if (info.alias or each) == name)
@@ -70,7 +69,7 @@ def facts(model: type[Model], place: str) -> Property:
 
 
 INPUTS = [(kind, Input(place, facts(kind.spec, place))) for kind in KINDS.values() for place in references(kind.spec)]
-"""All fields of all kinds that refer to a key of a Secret."""
+"""Every field, of any kind, that refers to a Secret key."""
 
 _KEY = {"name": "access-key", "key": "password"}
 _STAGE = {"databaseName": "CANARY", "schemaName": "PUBLIC", "url": "s3://b/"}
@@ -81,20 +80,20 @@ BESIDE: Mapping[str, dict[str, Any]] = {
     "credentials.azureSasToken": {**_STAGE, "url": "azure://a.blob.core.windows.net/c"},
     "encryption.masterKey": {**_STAGE, "encryption": {"type": "AWS_CSE"}},
 }
-"""What a spec needs beside some of them, by their places."""
+"""Other spec fields that an input requires, by input path."""
 
 SENT = [(kind, each) for kind, each in INPUTS if each.facts.secret]
 
 sent = pytest.mark.parametrize(
     ("kind", "input_"), [pytest.param(kind, each, id=f"{kind.name}-{each.name}") for kind, each in SENT]
 )
-"""For those that are sent as they are."""
+"""Parametrizes over the inputs whose value is sent unchanged."""
 
 checked = pytest.mark.parametrize(
     ("kind", "input_"),
     [pytest.param(kind, each, id=f"{kind.name}-{each.name}") for kind, each in INPUTS if each.facts.resolves_to],
 )
-"""For those that stand for a text of the manifest, which is checked before anything is sent."""
+"""Parametrizes over the inputs that replace a spec string and are validated before anything is sent."""
 
 
 def manifest(world: World, kind: Kind, name: str, object_name: str, **spec: Any) -> str:
@@ -105,7 +104,7 @@ def manifest(world: World, kind: Kind, name: str, object_name: str, **spec: Any)
 
 
 def write(world: World, text: str) -> str:
-    """Apply a manifest; answers with what kubectl says."""
+    """Apply a manifest and return kubectl's output."""
     applied = world.tenant.kubectl("apply", "--server-side", "--filename=-", input=text, check=False)
     return applied.stdout + applied.stderr
 
@@ -115,8 +114,8 @@ class Plans:
     """Results of `freehold plan`.
 
     Attributes:
-        outputs: the output of each run.
-        secrets: the value in the Secret of each resource, by `resource_name`.
+        outputs: Output of each run.
+        secrets: Secret value of each resource, by `resource_name`.
     """
 
     outputs: list[str]
@@ -130,7 +129,7 @@ def resource_name(kind: Kind, input_: Input) -> str:
 
 @pytest.fixture(scope="module")
 def plans(world: World, tmp_path_factory: pytest.TempPathFactory) -> Plans:
-    """One run of `freehold plan` without an account and one with it, each for all inputs that are sent as they are."""
+    """Run `freehold plan` offline and against the account, for all inputs that are sent unchanged."""
     tenant, file = world.tenant, tmp_path_factory.mktemp("plan") / "manifests.yaml"
     planted, manifests = {}, []
     for kind, input_ in SENT:
@@ -156,20 +155,20 @@ def plans(world: World, tmp_path_factory: pytest.TempPathFactory) -> Plans:
 
 
 def plant(world: World, input_: Input, name: str, value: str) -> dict[str, Any]:
-    """Have a Secret hold a value; answers with what a spec says to take it."""
+    """Store a value in a Secret and return a spec that refers to it."""
     world.tenant.secret(name, value)
     world.tenant.secret(_KEY["name"], "beside")
     return input_.spec({"name": name, "key": "password"}, BESIDE.get(input_.name, {}))
 
 
-def test_every_reference_to_a_secret_is_tried() -> None:
+def test_every_secret_reference_is_covered() -> None:
     assert INPUTS
     for kind, each in INPUTS:
         assert each.facts.secret != bool(each.facts.resolves_to), f"{kind.name}.{each.name}"
 
 
 @sent
-def test_nothing_tells_the_value_of_a_secret(world: World, plans: Plans, kind: Kind, input_: Input) -> None:
+def test_secret_value_appears_in_no_output(world: World, plans: Plans, kind: Kind, input_: Input) -> None:
     tenant, name = world.tenant, resource_name(kind, input_)
     secret = plans.secrets[name]
     taken = plant(world, input_, name, secret)
@@ -197,7 +196,7 @@ def test_nothing_tells_the_value_of_a_secret(world: World, plans: Plans, kind: K
 
 
 @checked
-def test_nothing_tells_what_a_secret_holds_by_mistake(world: World, kind: Kind, input_: Input) -> None:
+def test_invalid_secret_value_appears_in_no_output(world: World, kind: Kind, input_: Input) -> None:
     tenant, secret, name = world.tenant, canary(), f"mistaken-{input_.name.lower()}"
     before = tenant.endpoint.sequence
     answer = write(world, manifest(world, kind, name, name.upper(), **plant(world, input_, name, secret)))
@@ -209,8 +208,8 @@ def test_nothing_tells_what_a_secret_holds_by_mistake(world: World, kind: Kind, 
 
 
 @sent
-def test_a_new_value_is_sent_at_once_in_one_statement(world: World, kind: Kind, input_: Input) -> None:
-    # A name without a keyword: the endpoint hides what may be a secret after one.
+def test_new_value_is_sent_immediately_in_one_statement(world: World, kind: Kind, input_: Input) -> None:
+    # Avoid keywords in the name, because the emulator redacts text that follows one.
     tenant, secret, name = world.tenant, canary(), f"rotated-{INPUTS.index((kind, input_))}"
     taken = plant(world, input_, name, canary())
     write(world, manifest(world, kind, name, name.upper(), **taken))
@@ -229,7 +228,7 @@ def test_a_new_value_is_sent_at_once_in_one_statement(world: World, kind: Kind, 
     assert f"{input_.facts.sql} =" in change.text
     assert change.time / 1000 - written < AT_ONCE
     tenant.ready(kind.name, name)
-    # Labelled, the Secret holds what it held.
+    # Changing the Secret's labels must not resend its value.
     tenant.patch("secret", name, metadata={"labels": {"team": "data"}})
     write(world, manifest(world, kind, name, name.upper(), comment="after", **taken))
     until(lambda: len(changes()) > 1, DEADLINE, "the comment to be sent", tenant.describe)
@@ -237,7 +236,7 @@ def test_a_new_value_is_sent_at_once_in_one_statement(world: World, kind: Kind, 
     search(dict(left(world)), {secret: f"{kind.name}'s {input_.name}"})
 
 
-def test_what_people_write_as_sql_is_not_told_again(world: World) -> None:
+def test_sql_statement_text_appears_in_no_output(world: World) -> None:
     tenant, secret = world.tenant, canary()
     quoted = f"unexpected '{secret}'"
     tenant.endpoint.fault(
@@ -251,7 +250,7 @@ def test_what_people_write_as_sql_is_not_told_again(world: World) -> None:
 
 
 @pytest.mark.parametrize("kind", ["FunctionSQL", "MaskingPolicy"])
-def test_what_snowflake_quotes_of_a_text_is_not_told_again(world: World, kind: str) -> None:
+def test_sql_body_quoted_by_snowflake_appears_in_no_output(world: World, kind: str) -> None:
     tenant, secret = world.tenant, canary()
     signature = {"signature": [{"name": "V", "type": "VARCHAR"}]} if kind == "MaskingPolicy" else {"returns": "VARCHAR"}
     quoted = f"unexpected ''{secret}'' near 'LOWER('{secret}')'"

@@ -1,7 +1,6 @@
-"""Secrets to log in with stay where they are put, whatever others quote of them.
+"""Tests that login credentials appear in no output, even if a server echoes them.
 
-What is secret follows from the declaration: every value of a Secret that a ProviderConfig refers to. What others are
-told, they tell back.
+Every value in a Secret that a ProviderConfig refers to counts as a credential.
 """
 
 from __future__ import annotations
@@ -28,19 +27,18 @@ from tests.integration.telemetry.leaks import canary, left, references, search
 from tests.integration.telemetry.others import REFUSING
 
 TELLING = 16
-"""Length from which the last line of a private key is of use to anybody."""
+"""Minimum length at which the last line of a private key is sensitive."""
 
 
 @dataclass(frozen=True)
 class Login:
-    """A ProviderConfig that can't log in.
+    """A ProviderConfig whose login fails.
 
     Attributes:
-        name: of it, its Secret and its user.
-        spec: of it.
-        data: of its Secret.
-        quoted: what Snowflake tells back; nothing where it isn't reached.
-        user: whom it logs in as; empty where the token says it.
+        name: Name of the ProviderConfig, its Secret and its user.
+        data: Data of the Secret.
+        quoted: Values that Snowflake echoes in its error. Empty if Snowflake is not reached.
+        user: Login name. Empty if the token determines the user.
     """
 
     name: str
@@ -51,13 +49,13 @@ class Login:
 
     @property
     def secrets(self) -> Iterator[str]:
-        """All that is secret of it, in pieces in which it may be told."""
+        """The sensitive values, split into the fragments that could leak."""
         for each in (value.rpartition(":")[2] for value in (*self.data.values(), *self.quoted)):
             yield from (line for line in each.splitlines() if "-----" not in line and len(line) >= TELLING)
 
 
 def logins(world: World) -> Iterator[Login]:
-    """For each way to authenticate, and each way in which it may be refused, a ProviderConfig."""
+    """Yield a case for each authentication type and each way in which it can be rejected."""
 
     def by_secret(name: str, type_: AuthenticationType, data: dict[str, str], **spec: Any) -> Login:
         reference = {"secretRef": {"name": name, "key": "it"}}
@@ -111,7 +109,7 @@ def at(spec: Mapping[str, Any], place: str) -> object:
 
 
 def refuse(world: World, login: Login) -> str:
-    """Have a log-in refused by somebody who quotes all of it; answers with what is told then."""
+    """Make a login fail with an error that echoes its credentials, and return the Ready message."""
     tenant = world.tenant
     if login.user is not None:
         quoted = " ".join(login.quoted)
@@ -131,7 +129,7 @@ def refuse(world: World, login: Login) -> str:
     return told()
 
 
-def test_every_way_to_log_in_and_every_reference_to_a_secret_is_tried(world: World) -> None:
+def test_every_authentication_type_and_secret_reference_is_covered(world: World) -> None:
     tried = [each.spec for each in logins(world)]
     assert {each["authenticationType"] for each in tried} == set(get_args(AuthenticationType))
     for place in references(ProviderConfigSpec):
@@ -139,7 +137,7 @@ def test_every_way_to_log_in_and_every_reference_to_a_secret_is_tried(world: Wor
     assert any(at(spec, "credentials.passphraseKey") for spec in tried)
 
 
-def test_no_credential_leaves_the_processes(world: World) -> None:
+def test_credentials_appear_in_no_output(world: World) -> None:
     planted = {PASSWORD: "the password that works"}
     for login in logins(world):
         planted |= dict.fromkeys(login.secrets, f"a secret of log-in {login.name}")

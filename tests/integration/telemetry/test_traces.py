@@ -1,4 +1,4 @@
-"""Traces: what was done, for which resource, with which result; never what was said."""
+"""Tests that traces record the operation, resource and result, but no statement or error text."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ def facts(span: Span) -> Mapping[str, str]:
     return {each.key: each.value.string_value for each in span.attributes}
 
 
-def test_a_resource_is_traced_from_admission_to_each_statement(world: World) -> None:
+def test_resource_is_traced_from_admission_to_each_statement(world: World) -> None:
     def found(service: str, name: str, **wanted: str) -> list[Span]:
-        """The spans with these attributes, whose dots are underscores here."""
+        """Return the spans with these attributes. Write dots in attribute names as underscores."""
         return [
             span
             for by, span in spans(world.traces)
@@ -37,7 +37,7 @@ def test_a_resource_is_traced_from_admission_to_each_statement(world: World) -> 
         return found("freehold-account", "CREATE", freehold_kind="Warehouse", freehold_result="ok")
 
     def arrived() -> bool:
-        """A span is sent after its end, so a pass may come in a later batch than its statement."""
+        """Spans are exported when they end, so a reconcile may arrive in a later batch than its statement."""
         parents = {span.parent_span_id for span in created()}
         passes = {span.span_id for span in found("freehold-account", "reconcile", freehold_result="done", **about)}
         admitted = found(

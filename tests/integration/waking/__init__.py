@@ -1,1 +1,1 @@
-"""What wakes a controller that never resyncs."""
+"""Tests of the events that enqueue resources when no resync happens."""

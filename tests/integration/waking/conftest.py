@@ -1,4 +1,4 @@
-"""Controllers that look at nothing by themselves for an hour: whatever happens sooner, an event has brought about."""
+"""Controllers with a one-hour resync interval, so that periodic resyncs cannot hide a missed event."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def control_plane() -> Iterator[ControlPlane]:
 def controllers(
     control_plane: ControlPlane, endpoint: Endpoint, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[dict[str, Controller]]:
-    """The controllers by domain."""
+    """Run the controllers and return them by domain."""
     folder = tmp_path_factory.mktemp("controllers")
     options = (f"--allowed-hosts={endpoint.host}:{endpoint.port}", "--resync-interval=3600", "--log-level=debug")
     started = {

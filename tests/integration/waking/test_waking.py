@@ -1,4 +1,4 @@
-"""Whoever waits goes on at once when what it waits for has come, wherever that is; nothing is polled for it."""
+"""Tests that a waiting resource is enqueued as soon as its dependency changes, without polling."""
 
 from __future__ import annotations
 
@@ -12,12 +12,14 @@ from tests.integration.controllers.conftest import PASSWORD
 from tests.integration.controllers.tenant import DEADLINE, Tenant
 
 AT_ONCE = 5.0
-"""Seconds; mostly it takes a few tenths of one, on a machine that has nothing else to do. What stops for good is looked
-at again after half an hour, and what fails again and again only ever later."""
+"""An idle machine needs a few tenths of a second.
+
+Without an event, a terminal error is retried after 30 minutes and other errors with increasing backoff.
+"""
 
 
 def soon(tenant: Tenant, kind: str, name: str, type_: str = "Ready") -> None:
-    """Wait until a condition is true, well before anything would be polled."""
+    """Wait until a condition is True, with a timeout well below any retry delay."""
 
     def true() -> bool:
         return bool(tenant.conditions(kind, name).get(type_, {}).get("status") == "True")
@@ -26,7 +28,7 @@ def soon(tenant: Tenant, kind: str, name: str, type_: str = "Ready") -> None:
 
 
 def failing(controller: Controller, namespace: str, kind: str, name: str) -> Callable[[], bool]:
-    """Whether a resource was tried so often that it isn't tried again by itself for a while."""
+    """Return a predicate that is true once a resource has failed often enough to have a long backoff."""
 
     def often() -> bool:
         fields = f"kind={kind} namespace={namespace} resource={name}"
@@ -36,7 +38,7 @@ def failing(controller: Controller, namespace: str, kind: str, name: str) -> Cal
     return often
 
 
-def test_a_provider_config_that_allows_more_wakes_who_was_refused(tenant: Tenant, name: str) -> None:
+def test_provider_config_change_enqueues_denied_resource(tenant: Tenant, name: str) -> None:
     tenant.provider("ANNA", allowedDatabases=["OTHER"])
     tenant.ready("providerconfig", "default")
     tenant.apply("Database", "db", spec={"name": name})
@@ -45,7 +47,7 @@ def test_a_provider_config_that_allows_more_wakes_who_was_refused(tenant: Tenant
     soon(tenant, "database", "db")
 
 
-def test_a_label_of_a_namespace_wakes_who_was_refused(tenant: Tenant, neighbour: Tenant, name: str) -> None:
+def test_namespace_label_enqueues_denied_resource(tenant: Tenant, neighbour: Tenant, name: str) -> None:
     tenant.provider("ANNA", allowedNamespaceSelector={"matchLabels": {"tenant": "yes"}})
     tenant.ready("providerconfig", "default")
     provider = {"name": "default", "namespace": tenant.namespace}
@@ -55,7 +57,7 @@ def test_a_label_of_a_namespace_wakes_who_was_refused(tenant: Tenant, neighbour:
     soon(neighbour, "warehouse", "wh")
 
 
-def test_a_mended_secret_wakes_the_provider_config_and_who_uses_it(newcomer: Tenant, name: str) -> None:
+def test_corrected_secret_enqueues_provider_config_and_dependents(newcomer: Tenant, name: str) -> None:
     newcomer.let_secrets_be_read()
     newcomer.secret("default", "wrong")
     newcomer.provider("BERT")
@@ -66,7 +68,7 @@ def test_a_mended_secret_wakes_the_provider_config_and_who_uses_it(newcomer: Ten
     soon(newcomer, "warehouse", "wh")
 
 
-def test_a_target_in_another_namespace_wakes_who_refers_to_it(
+def test_reference_target_in_other_namespace_enqueues_referrer(
     tenant: Tenant, neighbour: Tenant, controllers: dict[str, Controller], name: str
 ) -> None:
     tenant.provider("ANNA", allowedNamespaces=[neighbour.namespace])
@@ -90,7 +92,7 @@ def test_a_target_in_another_namespace_wakes_who_refers_to_it(
     soon(neighbour, "schema", "s", "ReferencesResolved")
 
 
-def test_the_end_of_a_claim_wakes_who_was_in_conflict(tenant: Tenant, name: str) -> None:
+def test_released_claim_enqueues_conflicting_resource(tenant: Tenant, name: str) -> None:
     tenant.apply("Warehouse", "first", spec={"name": name})
     tenant.ready("warehouse", "first")
     tenant.apply("Warehouse", "second", spec={"name": name})
@@ -100,7 +102,7 @@ def test_the_end_of_a_claim_wakes_who_was_in_conflict(tenant: Tenant, name: str)
     soon(tenant, "warehouse", "second")
 
 
-def test_reconcile_now_has_all_of_an_object_looked_at_once(tenant: Tenant, name: str) -> None:
+def test_reconcile_now_triggers_immediate_deep_observation(tenant: Tenant, name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name, "dataRetentionTimeInDays": 1})
     tenant.ready("database", "db")
     tenant.endpoint.sql(f'ALTER DATABASE "{name}" SET DATA_RETENTION_TIME_IN_DAYS = 0')
@@ -115,7 +117,7 @@ def test_reconcile_now_has_all_of_an_object_looked_at_once(tenant: Tenant, name:
     assert tenant.endpoint.statements(f'^ALTER DATABASE "{name}" SET DATA_RETENTION_TIME_IN_DAYS', since=before)
 
 
-def test_a_parent_given_by_name_that_is_not_there_is_named_and_costs_no_attempt(tenant: Tenant, name: str) -> None:
+def test_missing_parent_given_by_name_is_reported_without_create_attempt(tenant: Tenant, name: str) -> None:
     before = tenant.endpoint.sequence
     tenant.apply("Schema", "s", spec={"name": "S", "databaseName": name})
     (message,) = tenant.reaches("schema", "s", "DependencyNotReady", saying=f'database "{name}" isn\'t there')
@@ -126,7 +128,7 @@ def test_a_parent_given_by_name_that_is_not_there_is_named_and_costs_no_attempt(
     tenant.ready("schema", "s")
 
 
-def test_a_kind_that_comes_back_is_noticed(tenant: Tenant, controllers: dict[str, Controller], name: str) -> None:
+def test_recreated_crd_is_noticed(tenant: Tenant, controllers: dict[str, Controller], name: str) -> None:
     tenant.apply("Database", "db", spec={"name": name})
     tenant.ready("database", "db")
     tenant.kubectl("delete", "crd", "schemas.snowflake.freehold.dev", "--timeout=30s")
@@ -136,7 +138,7 @@ def test_a_kind_that_comes_back_is_noticed(tenant: Tenant, controllers: dict[str
         told = metric.search(controllers["schema"].metrics())
         return told is not None and float(told[1]) >= 6
 
-    # It is looked for ever more rarely; then hardly at all by itself within the time that is allowed below.
+    # Wait until the watch's backoff makes a retry within the timeout below unlikely.
     until(left_in_peace, 2 * DEADLINE, "the kind to be left in peace")
     tenant.kubectl("apply", "--server-side", "-f", str(CRDS / "snowflake.freehold.dev_schemas.yaml"))
     tenant.control_plane.await_definitions()

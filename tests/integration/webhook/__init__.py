@@ -1,1 +1,1 @@
-"""The webhook, behind an API server."""
+"""Tests of the webhook behind a real API server."""

@@ -1,4 +1,4 @@
-"""Webhook replicas on a control plane of their own: the chart's policies hold for the whole cluster."""
+"""Webhook fixtures. They use a dedicated control plane because the chart's admission policies are cluster-wide."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ INSTALLED = {
     *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
     *(each.resource.kind for each in parent_kinds(KINDS.values())),
 }
-"""The kinds that these tests create, and those that the webhook watches."""
+"""The kinds that these tests create or that the webhook watches."""
 
 
 @pytest.fixture(scope="package")
@@ -33,12 +33,12 @@ def control_plane() -> Iterator[ControlPlane]:
 
 @pytest.fixture(scope="package")
 def started(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """The replicas, started and registered."""
+    """Start and register the webhook replicas."""
     folder = tmp_path_factory.mktemp("certificates")
     site = Site(control_plane, "freehold", Authority(), folder)
     site.prepare()
     try:
-        # Time enough for every decision: what is admitted must not hang on how busy the machine is.
+        # Use a long admission deadline, so that decisions do not depend on machine load.
         site.register(*(site.replica("--drain=0.5", "--budget=25").url for _ in range(REPLICAS)))
         yield site
     finally:
@@ -47,7 +47,7 @@ def started(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactor
 
 @pytest.fixture
 def unregistered(control_plane: ControlPlane, tmp_path: Path) -> Iterator[Site]:
-    """A certificate that the API server knows nothing of."""
+    """Return a deployment with a certificate but no ValidatingWebhookConfiguration."""
     site = Site(control_plane, f"webhook-{secrets.token_hex(3)}", Authority(), tmp_path)
     site.mount(site.issue())
     try:
@@ -58,7 +58,7 @@ def unregistered(control_plane: ControlPlane, tmp_path: Path) -> Iterator[Site]:
 
 @pytest.fixture
 async def site(started: Site, kube: KubeClient) -> Site:
-    """The replicas, ready, and called by the API server: it takes a moment to notice a change of the configuration."""
+    """Wait until the replicas are ready and the API server has loaded the current webhook configuration."""
     for replica in started.replicas[:REPLICAS]:
         await eventually(replica.ready, "a webhook to be ready")
 
@@ -77,14 +77,14 @@ async def site(started: Site, kube: KubeClient) -> Site:
 
 @pytest.fixture
 async def kube(control_plane: ControlPlane) -> AsyncIterator[KubeClient]:
-    """The API server, as an administrator."""
+    """Return a client with administrator permissions."""
     async with client(control_plane.kubeconfig) as administrator:
         yield administrator
 
 
 @pytest.fixture
 async def account(site: Site, kube: KubeClient) -> AsyncIterator[Account]:
-    """A verified account of this test alone."""
+    """Create a verified account for this test only."""
     async with site.as_component("account") as controller:
         account = Account(kube, controller, site, f"region.{secrets.token_hex(4)}")
         await account.verify()

@@ -1,4 +1,4 @@
-"""Webhook processes in front of a real API server, and the resources that tests of them apply."""
+"""Webhook processes registered with a real API server, and the resources that their tests apply."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ DATABASE, SCHEMA = KINDS["Database"].resource.path, KINDS["Schema"].resource.pat
 
 
 async def eventually(condition: Callable[[], Awaitable[bool]], what: str) -> None:
-    """Wait until a condition holds."""
+    """Wait until a condition is true."""
     deadline = time.monotonic() + DEADLINE
     while not await condition():
         assert time.monotonic() < deadline, f"waited {DEADLINE:g} s in vain for {what}"
@@ -58,14 +58,13 @@ def client(kubeconfig: Path) -> KubeClient:
 
 @dataclass
 class WebhookProcess:
-    """One `freehold-webhook`.
+    """One `freehold-webhook` process.
 
     Attributes:
-        instance: the control plane that it talks to.
-        configuration: name of its ValidatingWebhookConfiguration.
-        folder: of its certificate and its log.
-        kubeconfig: with its credentials.
-        options: further options.
+        instance: The control plane.
+        configuration: Name of the ValidatingWebhookConfiguration.
+        folder: Directory for the certificate and the log.
+        options: Additional command-line options.
     """
 
     instance: Instance
@@ -101,7 +100,7 @@ class WebhookProcess:
         return f"https://127.0.0.1:{self.port}/validate"
 
     async def probe(self, path: str) -> tuple[int, str]:
-        """Status and text of /readyz, /healthz or /metrics; status 0 when nothing answers."""
+        """Return the status and body of /readyz, /healthz or /metrics. The status is 0 if the connection fails."""
         try:
             async with (
                 aiohttp.ClientSession() as session,
@@ -119,20 +118,19 @@ class WebhookProcess:
         self.process.send_signal(signal.SIGTERM)
 
     async def ended(self) -> int:
-        """The exit code."""
+        """Wait for the process to exit and return its exit code."""
         return await asyncio.wait_for(asyncio.to_thread(self.process.wait), DEADLINE)
 
 
 @dataclass
 class Site:
-    """Replicas of the webhook, registered for two namespaces.
+    """Webhook replicas registered for two namespaces.
 
     Attributes:
-        instance: the control plane.
-        name: of the configuration, and prefix of the namespaces.
-        authority: signs the certificates.
-        folder: the mounted Secret, as kubelet lays it out.
-        replicas: the processes.
+        instance: The control plane.
+        name: Name of the ValidatingWebhookConfiguration, and prefix of the namespaces.
+        authority: CA that signs the serving certificates.
+        folder: The mounted Secret, in kubelet's layout.
     """
 
     instance: Instance
@@ -146,13 +144,13 @@ class Site:
         return f"{self.name}-a", f"{self.name}-b"
 
     def prepare(self) -> None:
-        """Namespaces and certificate."""
+        """Create the namespaces and mount a certificate."""
         names = ({"name": each} for each in self.namespaces)
         self.apply(*({"apiVersion": "v1", "kind": "Namespace", "metadata": each} for each in names))
         self.mount(self.issue())
 
     def as_component(self, component: str) -> KubeClient:
-        """A client with the rights of one of the chart's service accounts: webhook, account or schema."""
+        """Return a client for one of the chart's service accounts: webhook, account or schema."""
         return KubeClient.from_kubeconfig(self.instance.kubeconfig_for(NAMESPACE, f"freehold-{component}"))
 
     def issue(
@@ -162,11 +160,11 @@ class Site:
         key: Key | None = None,
         valid: tuple[datetime, datetime] | None = None,
     ) -> Pair:
-        """A pair for the processes; the arguments are those of `Authority.issue`."""
+        """Issue a serving certificate. The arguments are those of `Authority.issue`."""
         return (authority or self.authority).issue("webhook", names=["127.0.0.1"], key=key, valid=valid)
 
     def mount(self, pair: Pair) -> None:
-        """Put a certificate where the processes look, in one atomic step as kubelet does."""
+        """Replace the mounted certificate atomically, as kubelet does."""
         serial = len(list(self.folder.glob("..v*")))
         version = self.folder / f"..v{serial}"
         version.mkdir()
@@ -179,7 +177,7 @@ class Site:
                 (self.folder / name).symlink_to(f"..data/{name}")
 
     def replica(self, *options: str, configuration: str | None = None) -> WebhookProcess:
-        """A new process, started but perhaps not ready yet."""
+        """Start a replica without waiting for it to become ready."""
         kubeconfig = self.instance.kubeconfig_for(NAMESPACE, "freehold-webhook")
         process = WebhookProcess(self.instance, configuration or self.name, self.folder, kubeconfig, options)
         process.start()
@@ -187,11 +185,11 @@ class Site:
         return process
 
     def register(self, *urls: str, trusted: Sequence[Authority] | None = None) -> None:
-        """Have the API server ask one process about everything, or several each about the objects labelled for it.
+        """Apply the ValidatingWebhookConfiguration.
 
         Args:
-            urls: of the processes.
-            trusted: whom the API server is to trust; by default the one that signed the certificates.
+            urls: Replica URLs. A single URL gets all requests. Otherwise the `replica` label of an object selects one.
+            trusted: CAs for the caBundle. Defaults to the CA that signed the certificates.
         """
         authorities = [self.authority] if trusted is None else trusted
         bundle = base64.b64encode(b"".join(each.pair.certificate for each in authorities)).decode()
@@ -230,7 +228,7 @@ class Site:
             self.instance.api.apply(each)
 
     def close(self) -> None:
-        """End every process, and have the API server forget them."""
+        """Unregister the webhook and kill all replicas."""
         configuration = f"/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/{self.name}"
         if self.instance.api.get(configuration):
             self.instance.api.delete(configuration)
@@ -245,13 +243,12 @@ def _one_of(label: str, *values: str) -> dict[str, Any]:
 
 @dataclass(frozen=True)
 class Account:
-    """A Snowflake account of one test, so that tests claim nothing of one another.
+    """A Snowflake account for a single test, so that the claims of different tests cannot conflict.
 
     Attributes:
-        kube: client of an administrator.
-        controller: client of the account controller, who proves accounts and writes evidence.
-        site: the webhook.
-        key: the account's key, which names its ProviderConfig too.
+        kube: Client with administrator permissions.
+        controller: Client of the account controller, which verifies accounts and records ownership.
+        key: The account key, which is also the name of the ProviderConfig.
     """
 
     kube: KubeClient
@@ -260,7 +257,7 @@ class Account:
     key: str
 
     async def verify(self) -> None:
-        """A ProviderConfig in the first namespace, usable by both, whose account is proven."""
+        """Create a verified ProviderConfig in the first namespace that both namespaces may use."""
         namespace = self.site.namespaces[0]
         spec = {
             "account": "ACME-PROD",
@@ -278,13 +275,13 @@ class Account:
         )
 
     def database(self, namespace: str, name: str, database: str, *, replica: int = 0, **spec: Any) -> dict[str, Any]:
-        """Manifest of a Database in this account."""
+        """Return the manifest of a Database in this account."""
         return manifest(
             "Database", namespace, name, {"name": database, "providerRef": self.provider, **spec}, replica=replica
         )
 
     def schema(self, namespace: str, name: str, schema: str, **spec: Any) -> dict[str, Any]:
-        """Manifest of a Schema in this account."""
+        """Return the manifest of a Schema in this account."""
         return manifest("Schema", namespace, name, {"name": schema, "providerRef": self.provider, **spec}, replica=0)
 
     @property
@@ -292,11 +289,11 @@ class Account:
         return {"name": self.key, "namespace": self.site.namespaces[0]}
 
     async def claim(self, database: str) -> Claim | None:
-        """The claim to a database in this account."""
+        """Return the claim on a database in this account, or None."""
         return await ClaimStore(self.kube).read(Identity(self.key.upper(), "DATABASE", Name((database,))).hash)
 
     async def create(self, body: Mapping[str, Any]) -> Object | ApiError:
-        """Create a resource; a refusal is the answer, not an error."""
+        """Create a resource. An API error is returned instead of raised."""
         path = KINDS[body["kind"]].resource.path
         try:
             return await self.kube.create(path, body, body["metadata"]["namespace"])
@@ -305,7 +302,7 @@ class Account:
 
 
 def manifest(kind: str, namespace: str, name: str, spec: Mapping[str, Any], *, replica: int) -> dict[str, Any]:
-    """A resource of ours, labelled with the replica that is asked about it."""
+    """Return a manifest, labeled with the replica that reviews it."""
     return {
         "apiVersion": DATABASE.api_version,
         "kind": kind,

@@ -1,4 +1,4 @@
-"""A Service in front of webhook processes: new connections go to those that are ready, as kube-proxy sends them."""
+"""A fake Service that routes new connections to ready webhook processes, like kube-proxy."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from typing import Any, Self
 from tests.integration.webhook.harness import WebhookProcess
 
 PERIOD = 0.5
-"""Seconds between two probes, so that a process gets new connections for up to as long after it is told to end."""
+"""A terminating process can receive new connections for up to this long."""
 
 
 class Service:
-    """The address that the API server calls; an asynchronous context manager.
+    """The address that the API server calls. Use it as an asynchronous context manager.
 
     Attributes:
-        pods: the processes that may be connected to.
+        pods: The backend processes.
     """
 
     def __init__(self, *pods: WebhookProcess) -> None:
@@ -47,7 +47,7 @@ class Service:
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     async def connects_to(self, *pods: WebhookProcess) -> bool:
-        """Whether new connections go to all of these."""
+        """Return whether all of these pods receive new connections."""
         return all(pod in self._ready for pod in pods)
 
     def _spawn(self, work: Coroutine[Any, Any, None]) -> None:

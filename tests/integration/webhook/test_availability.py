@@ -1,4 +1,4 @@
-"""Admission while webhook processes come and go, and while the API server has little room for anybody."""
+"""Tests of admission during webhook restarts and while the API server is overloaded."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ from tests.integration.webhook.harness import DATABASE, Account, Site, WebhookPr
 from tests.integration.webhook.service import Service
 
 LOAD = 8
-"""Clients that create one resource after the other."""
+"""Number of concurrent clients that create resources in a loop."""
 
 CROWD = 500
 
 
 @pytest.fixture(scope="module")
 def site(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A certificate and namespaces; the processes come and go with each test."""
+    """Prepare a certificate and namespaces. Each test starts its own replicas."""
     site = Site(control_plane, "availability", Authority(), tmp_path_factory.mktemp("certificates"))
     site.prepare()
-    # The chart lets the webhook read only the configuration "freehold", which the other tests share.
+    # The chart only lets the webhook read the configuration "freehold", which the other tests share.
     rights = ("--verb=get", "--resource=validatingwebhookconfigurations", f"--resource-name={site.name}")
     control_plane.kubectl("create", "clusterrole", site.name, *rights)
     account = f"--serviceaccount={NAMESPACE}:freehold-webhook"
@@ -41,7 +41,7 @@ def site(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) 
 
 @pytest.fixture
 async def service(site: Site) -> AsyncIterator[Service]:
-    """Two replicas behind a Service; what they don't answer is refused."""
+    """Run two replicas behind a Service, with strict admission."""
     async with Service(*(pod(site) for _ in range(2))) as service:
         site.register(service.url)
         await eventually(lambda: service.connects_to(*service.pods), "the replicas to be ready")
@@ -54,7 +54,7 @@ def pod(site: Site) -> WebhookProcess:
     return site.replica("--drain=2", "--budget=25", "--strict")
 
 
-async def test_a_rolling_update_under_load_fails_no_admission(service: Service, account: Account) -> None:
+async def test_rolling_update_under_load_fails_no_admission(service: Service, account: Account) -> None:
     here = account.site.namespaces[0]
     stop = asyncio.Event()
 
@@ -65,7 +65,7 @@ async def test_a_rolling_update_under_load_fails_no_admission(service: Service, 
             created.append(await account.kube.create(DATABASE, account.database(here, name, name.upper()), here))
         return created
 
-    # A process gets no request while it starts, and the load would only slow that down.
+    # Start the new replicas first. They get no requests while starting, and the load would slow them down.
     successors = [pod(account.site) for _ in service.pods]
     for new in successors:
         await eventually(new.ready, "a new replica to have started")
@@ -82,7 +82,7 @@ async def test_a_rolling_update_under_load_fails_no_admission(service: Service, 
     assert await holders(account) == {each.name for each in created}
 
 
-async def test_strict_admission_comes_back_after_a_full_restart(service: Service, account: Account) -> None:
+async def test_strict_admission_recovers_after_full_restart(service: Service, account: Account) -> None:
     here = account.site.namespaces[0]
     control_plane = account.site.instance
     assert isinstance(control_plane, ControlPlane)
@@ -103,8 +103,8 @@ async def test_strict_admission_comes_back_after_a_full_restart(service: Service
 
 
 @pytest.mark.usefixtures("service")
-async def test_a_crowd_with_few_seats_leaves_nothing_unclaimed(account: Account) -> None:
-    """All service accounts share three seats, but for what the chart gives the webhook for itself."""
+async def test_burst_with_low_api_concurrency_leaves_nothing_unclaimed(account: Account) -> None:
+    """All service accounts share three seats, except for the priority level that the chart gives the webhook."""
     here = account.site.namespaces[0]
     account.site.apply(*few_seats(), *tenant(here))
     try:
@@ -118,7 +118,7 @@ async def test_a_crowd_with_few_seats_leaves_nothing_unclaimed(account: Account)
 
 
 async def holders(account: Account) -> set[str]:
-    """Names of the resources that hold something in an account."""
+    """Return the names of the resources that hold a claim in an account."""
     pages = account.kube.list(CLAIM.path)
     claims = [each async for page in pages for each in page.objects]
     return {
@@ -127,7 +127,7 @@ async def holders(account: Account) -> set[str]:
 
 
 def few_seats() -> tuple[dict[str, object], ...]:
-    """A priority level of 3 of the API server's 600 seats, for every service account that has none of its own."""
+    """Return a priority level with 3 of the API server's 600 seats, for service accounts without their own level."""
     queue = {"type": "Queue", "queuing": {"queues": 1, "handSize": 1, "queueLengthLimit": 2 * CROWD}}
     rules = [
         {
@@ -161,7 +161,7 @@ def few_seats() -> tuple[dict[str, object], ...]:
 
 
 def tenant(namespace: str) -> tuple[dict[str, object], ...]:
-    """A service account that may create databases in a namespace."""
+    """Return the manifests of a service account that can create Databases in a namespace."""
     return (
         {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "tenant", "namespace": namespace}},
         {

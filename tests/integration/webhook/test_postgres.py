@@ -1,4 +1,4 @@
-"""PostgreSQL's kinds in front of a real API server: what it refuses by their definitions, and the webhook beside it."""
+"""Tests of the admission of PostgreSQL kinds, by CRD validation and by the webhook."""
 
 from __future__ import annotations
 
@@ -32,13 +32,12 @@ CLASS: Mapping[str, Any] = {
 
 @dataclass(frozen=True)
 class Platform:
-    """A class, and a cluster of it that is open to all namespaces, for one test.
+    """A per-test class, and a cluster of that class that allows all namespaces.
 
     Attributes:
-        kube: client of an administrator.
-        here: namespace of the cluster.
-        elsewhere: another one.
-        mark: name of the class and of the cluster.
+        kube: Client with administrator permissions.
+        namespace: Namespace of the cluster.
+        name: Name of both the class and the cluster.
     """
 
     kube: KubeClient
@@ -55,7 +54,7 @@ class Platform:
         *,
         dry: bool = False,
     ) -> Object | str:
-        """Create a resource; what is said against it is the answer, not an error."""
+        """Create a resource. Return it, or the error message if it is denied."""
         metadata = {"name": name, "labels": {"replica": "0"}}
         body = {"apiVersion": path.api_version, "kind": path.kind, "metadata": metadata, "spec": dict(spec)}
         where = (namespace or self.here) if path.namespaced else None
@@ -70,7 +69,7 @@ class Platform:
     async def database(
         self, name: str, *databases: str, namespace: str | None = None, dry: bool = False, **facts: Any
     ) -> Object | str:
-        """A PostgresDatabase on the cluster."""
+        """Create a PostgresDatabase on the cluster."""
         reference = {"name": self.mark, "namespace": self.here}
         spec = {"clusterRef": reference, "databases": [{"name": each, **facts} for each in databases]}
         return await self.create(DATABASES, name, spec, namespace, dry=dry)
@@ -83,7 +82,7 @@ class Platform:
             return error.message
 
     async def claimed(self) -> set[str]:
-        """What is claimed on the cluster."""
+        """Return the identities that are claimed on the cluster."""
         claims = await self.kube.list_all(CLAIM.path)
         mine = [each.spec["identity"] for each in claims if self.mark in each.spec["identity"]["account"]["key"]]
         return {f"{each['namespaceClass']} {each['fqn']}" for each in mine}
@@ -99,13 +98,13 @@ async def platform(site: Site, kube: KubeClient) -> AsyncIterator[Platform]:
     await kube.delete(CLUSTER_CLASSES, mark)
 
 
-async def test_the_samples_are_taken(platform: Platform) -> None:
+async def test_samples_are_admitted(platform: Platform) -> None:
     for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES):
         sample = yaml.safe_load((SAMPLES / f"{path.kind.lower()}.yaml").read_text())
         assert isinstance(await platform.create(path, sample["metadata"]["name"], sample["spec"]), Object)
 
 
-async def test_a_database_and_its_roles_have_one_owner_on_a_cluster_across_namespaces(platform: Platform) -> None:
+async def test_database_and_roles_have_one_owner_across_namespaces(platform: Platform) -> None:
     assert isinstance(await platform.database("first", "app", dry=True), Object)
     assert await platform.claimed() == set()
     assert isinstance(await platform.database("first", "app"), Object)
@@ -118,7 +117,7 @@ async def test_a_database_and_its_roles_have_one_owner_on_a_cluster_across_names
     assert await platform.claimed() == {'DATABASE "app"', 'ROLE "app_admin"', 'ROLE "app_rw"'}
 
 
-async def test_of_many_who_ask_for_a_role_at_once_one_gets_it(platform: Platform) -> None:
+async def test_one_of_many_concurrent_requests_gets_role(platform: Platform) -> None:
     asked = (platform.database(f"racer-{n}", f"db{n}", rwRoleName="shared") for n in range(8))
     answers = await asyncio.gather(*asked)
     (winner,) = (each for each in answers if isinstance(each, Object))
@@ -126,7 +125,7 @@ async def test_of_many_who_ask_for_a_role_at_once_one_gets_it(platform: Platform
     assert all(f"is owned by PostgresDatabase {platform.here}/{winner.name}" in each for each in told)
 
 
-async def test_a_cluster_lets_in_the_namespaces_that_it_lists(platform: Platform) -> None:
+async def test_cluster_admits_only_allowed_namespaces(platform: Platform) -> None:
     await platform.change(CLUSTERS, platform.mark, {"allowedNamespaces": None})
     closed = await platform.database("tenant", "app", namespace=platform.elsewhere)
     assert f"isn't open to namespace {platform.elsewhere}" in str(closed)
@@ -134,7 +133,7 @@ async def test_a_cluster_lets_in_the_namespaces_that_it_lists(platform: Platform
     assert isinstance(await platform.database("tenant", "app", namespace=platform.elsewhere), Object)
 
 
-async def test_reserved_names_are_refused_at_admission(platform: Platform) -> None:
+async def test_reserved_names_are_denied(platform: Platform) -> None:
     for name in ("postgres", "template0", "template1"):
         assert "is a database of PostgreSQL's own" in str(await platform.database("x", name))
     for name in ("pg", "cnpg"):
@@ -144,7 +143,7 @@ async def test_reserved_names_are_refused_at_admission(platform: Platform) -> No
         assert "is a role of PostgreSQL's or CloudNativePG's own" in str(refused)
 
 
-async def test_poolers_that_cloudnativepg_does_not_have_are_refused_and_a_class_can_be_mended(
+async def test_unsupported_pooler_settings_are_denied_and_class_can_be_updated(
     platform: Platform,
 ) -> None:
     statement = {**CLASS, "cnpg": {"connectionPooler": {"mode": "statement"}}}
@@ -155,7 +154,7 @@ async def test_poolers_that_cloudnativepg_does_not_have_are_refused_and_a_class_
     assert isinstance(await platform.change(CLUSTER_CLASSES, platform.mark, mended), Object)
 
 
-async def test_a_snapshot_of_the_log_needs_a_volume_for_it(platform: Platform) -> None:
+async def test_wal_snapshot_requires_wal_storage(platform: Platform) -> None:
     source = {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}
     assert "set spec.walStorage to the size of that volume" in str(
         await platform.cluster("restored", bootstrapFrom=source)
@@ -163,18 +162,18 @@ async def test_a_snapshot_of_the_log_needs_a_volume_for_it(platform: Platform) -
     assert isinstance(await platform.cluster(f"{platform.mark}-r", bootstrapFrom=source, walStorage="10Gi"), Object)
 
 
-async def test_a_source_can_not_be_given_to_a_cluster_that_lives(platform: Platform) -> None:
+async def test_bootstrap_source_cannot_be_added_to_existing_cluster(platform: Platform) -> None:
     refused = await platform.change(CLUSTERS, platform.mark, {"bootstrapFrom": {"cluster": {"name": "other"}}})
     assert "bootstrapFrom can't be added or removed" in str(refused)
 
 
-async def test_a_cluster_that_switches_backups_off_is_not_held_to_those_of_its_class(platform: Platform) -> None:
+async def test_backup_destination_is_required_only_if_backups_are_enabled(platform: Platform) -> None:
     on = {"enabled": True, "schedule": "0 2 * * *"}
     assert "the class doesn't say where backups go" in str(await platform.cluster("kept", backup=on))
     assert isinstance(await platform.cluster(f"{platform.mark}-b", backup={**on, "enabled": False}), Object)
 
 
-async def test_a_pooler_to_standbys_is_refused_by_name_where_there_are_none_and_left_out_where_nobody_asks(
+async def test_read_only_pooler_without_standbys_is_denied_only_if_explicit(
     platform: Platform,
 ) -> None:
     refused = await platform.cluster("single", instances=1, connectionPooler={"readOnly": True})
@@ -182,7 +181,7 @@ async def test_a_pooler_to_standbys_is_refused_by_name_where_there_are_none_and_
     assert isinstance(await platform.cluster(f"{platform.mark}-s", instances=1), Object)
 
 
-async def test_nothing_is_made_on_a_class_or_a_cluster_that_goes(platform: Platform) -> None:
+async def test_terminating_class_or_cluster_accepts_no_new_dependents(platform: Platform) -> None:
     going = f"{platform.mark}-going"
     held = [(CLUSTER_CLASSES, None, CLASS), (CLUSTERS, platform.here, {"class": platform.mark})]
     for path, where, spec in held:
@@ -199,18 +198,18 @@ async def test_nothing_is_made_on_a_class_or_a_cluster_that_goes(platform: Platf
     assert all("is being deleted" in str(each) for each in refused)
 
 
-async def test_names_that_services_can_not_have_are_refused_at_admission(platform: Platform) -> None:
+async def test_names_invalid_for_services_are_denied(platform: Platform) -> None:
     for name in ("1db", "a.b", "x" * 51):
         for refused in (await platform.cluster(name), await platform.database(name, "app")):
             assert "metadata.name must have at most 50 characters" in str(refused)
 
 
-async def test_a_volume_of_the_class_does_not_shrink(platform: Platform) -> None:
+async def test_storage_inherited_from_class_cannot_shrink(platform: Platform) -> None:
     refused = await platform.change(CLUSTERS, platform.mark, {"storage": "10Gi"})
     assert "10Gi is less than the 50Gi that there is" in str(refused)
     assert isinstance(await platform.change(CLUSTERS, platform.mark, {"storage": "60Gi"}), Object)
 
 
-async def test_a_class_that_is_not_there_is_told_at_once(platform: Platform) -> None:
+async def test_missing_class_is_denied(platform: Platform) -> None:
     refused = await platform.create(CLUSTERS, "new", {"class": f"{platform.mark}-not"})
     assert f"there is no PostgresClusterClass {platform.mark}-not" in str(refused)

@@ -1,4 +1,4 @@
-"""Many requests for one thing at once, over three webhook processes and a real API server: one is accepted, always."""
+"""Tests that exactly one of many concurrent requests for an object is admitted by three webhook replicas."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ CROWD = 200
 
 
 def generated(body: dict[str, Any]) -> dict[str, Any]:
-    """The manifest with a name that the API server makes up."""
+    """Return the manifest with `generateName` instead of `name`."""
     metadata = {key: value for key, value in body["metadata"].items() if key != "name"}
     return {**body, "metadata": {**metadata, "generateName": "generated-"}}
 
 
 async def contest(account: Account, bodies: Sequence[dict[str, Any]]) -> tuple[list[Object], list[ApiError]]:
-    """Create all at once: (who is accepted, what the others are told)."""
+    """Create all resources concurrently. Return the created objects and the errors."""
     answers = await asyncio.gather(*(account.create(body) for body in bodies))
     return (
         [answer for answer in answers if isinstance(answer, Object)],
@@ -34,9 +34,7 @@ async def contest(account: Account, bodies: Sequence[dict[str, Any]]) -> tuple[l
 
 
 @pytest.mark.parametrize(("crowd", "rounds"), [(CROWD, 2), (12, 20)])
-async def test_of_all_that_apply_one_database_at_once_exactly_one_is_accepted(
-    account: Account, crowd: int, rounds: int
-) -> None:
+async def test_exactly_one_concurrent_create_of_database_is_admitted(account: Account, crowd: int, rounds: int) -> None:
     for each in range(rounds):
         await one_is_accepted(account, f"race-{crowd}-{each}", crowd)
 
@@ -56,20 +54,20 @@ async def one_is_accepted(account: Account, race: str, crowd: int) -> None:
     assert told == {f"Database {winner.namespace}/{winner.name}", "a Database in another namespace"}
 
 
-async def test_names_that_the_api_server_makes_up_win_once_and_not_again_when_retried(account: Account) -> None:
+async def test_generated_names_are_admitted_once_and_denied_on_retry(account: Account) -> None:
     here = account.site.namespaces[0]
     bodies = [generated(account.database(here, "", "GENERATED", replica=i % REPLICAS)) for i in range(CROWD // 4)]
     (winner,), _ = await contest(account, bodies)
     claim = await account.claim("GENERATED")
     assert claim is not None
     assert claim.spec.holder.name == winner.name
-    # A client that got no answer asks again, and is given another name.
+    # A client that got no response retries and gets a different generated name.
     none, refused = await contest(account, bodies)
     assert none == []
     assert all(f"is owned by Database {here}/{winner.name}" in error.message for error in refused)
 
 
-async def test_of_two_manifests_of_one_name_the_loser_keeps_nothing(account: Account) -> None:
+async def test_loser_of_resource_name_race_keeps_no_claim(account: Account) -> None:
     here = account.site.namespaces[0]
     for attempt in range(5):
         databases = [f"TWIN_{attempt}_{i}" for i in range(REPLICAS)]
@@ -86,7 +84,7 @@ async def test_of_two_manifests_of_one_name_the_loser_keeps_nothing(account: Acc
 
 @pytest.fixture
 async def no_databases(account: Account) -> AsyncIterator[str]:
-    """The second namespace, whose quota has no Database left."""
+    """Set a quota of zero Databases in the second namespace and return the namespace."""
     namespace, resource = account.site.namespaces[1], f"count/{DATABASE.plural}.{DATABASE.group}"
     quota = {
         "apiVersion": "v1",
@@ -95,7 +93,7 @@ async def no_databases(account: Account) -> AsyncIterator[str]:
         "spec": {"hard": {resource: "0"}},
     }
     account.site.apply(quota)
-    # The quota controller learns of custom resources only now and then, and nothing is refused before it has counted.
+    # Set the status directly. The quota controller discovers custom resources only periodically.
     status = {"status": {"hard": {resource: "0"}, "used": {resource: "0"}}}
     patch = ("patch", "resourcequota", "none", f"--namespace={namespace}", "--subresource=status", "--type=merge")
     account.site.instance.kubectl(*patch, f"--patch={as_json(status)}")
@@ -113,7 +111,7 @@ async def no_databases(account: Account) -> AsyncIterator[str]:
     account.site.instance.kubectl("delete", "resourcequota", "none", f"--namespace={namespace}")
 
 
-async def test_what_a_quota_refuses_after_admission_is_another_ones_once_it_is_swept(
+async def test_claim_of_resource_denied_by_quota_is_available_after_garbage_collection(
     account: Account, no_databases: str
 ) -> None:
     refused = await account.create(account.database(no_databases, "over", "QUOTA"))

@@ -1,4 +1,4 @@
-"""Certificates are renewed while the API server asks about resources: with failurePolicy Fail every failure shows."""
+"""Tests of certificate rotation under load. With failurePolicy Fail, any TLS error fails a request."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ MINUTE = timedelta(minutes=1)
 
 @asynccontextmanager
 async def traffic(account: Account) -> AsyncIterator[None]:
-    """Ask both replicas about resources all the time; a request that fails, fails the test."""
+    """Continuously send dry-run requests to two replicas. A failed request fails the test."""
     here = account.site.namespaces[0]
     stop = asyncio.Event()
 
@@ -58,8 +58,8 @@ async def traffic(account: Account) -> AsyncIterator[None]:
     assert min(answered) > ROTATIONS
 
 
-async def test_mounted_pairs_are_renewed_ten_times_without_a_failed_request(account: Account) -> None:
-    """As kubelet swaps a mounted Secret: EC and RSA in turn, then torn, then expired, at last by a new authority."""
+async def test_mounted_certificate_rotates_ten_times_without_failed_request(account: Account) -> None:
+    """Mount alternating EC and RSA pairs, a mismatched pair, an expired pair, and finally pairs from a new CA."""
     site = account.site
     replicas, urls = site.replicas[:REPLICAS], [replica.url for replica in site.replicas[:REPLICAS]]
 
@@ -108,14 +108,14 @@ def complaints(replicas: list[WebhookProcess], count: int) -> Callable[[], Await
 
 @dataclass(frozen=True)
 class Member:
-    """A replica that manages its certificate itself, in this process, where a test says when it looks."""
+    """An in-process replica with a self-managed certificate. The test triggers each rotation check."""
 
     part: SelfSignedCertificates
     certificates: WebhookCertificate
     port: int
 
     async def look(self) -> None:
-        """A round that ends well: one that another member has overtaken is repeated."""
+        """Run one rotation check, retrying on conflicts with other replicas, and reload the certificate."""
         while True:
             with suppress(Conflict):
                 await self.part.sync()
@@ -125,25 +125,25 @@ class Member:
 
 @pytest.fixture
 async def webhook_kube(site: Site) -> AsyncIterator[KubeClient]:
-    """The API server, with the rights that the chart gives the webhook."""
+    """Return a client with the permissions that the chart gives the webhook."""
     async with site.as_component("webhook") as kube:
         yield kube
 
 
 @pytest.fixture
 async def empty_secret(kube: KubeClient) -> None:
-    """The Secret as the chart makes it."""
+    """Reset the Secret to the empty state in which the chart creates it."""
     secret = await kube.get(SECRETS, SECRET[1], SECRET[0])
     await kube.replace(SECRETS, {**secret.raw, "data": {}})
 
 
 async def remove(kube: KubeClient, *parts: str) -> None:
-    """Take parts out of the Secret, as an administrator does who wants them replaced."""
+    """Remove keys from the Secret, as an administrator does to force their replacement."""
     await kube.patch(SECRETS, SECRET[1], SECRET[0], {"data": dict.fromkeys(parts)})
 
 
 @pytest.mark.usefixtures("empty_secret")
-async def test_self_made_pairs_are_renewed_ten_times_without_a_failed_request(
+async def test_self_managed_certificate_rotates_ten_times_without_failed_request(
     account: Account, kube: KubeClient, webhook_kube: KubeClient, tmp_path: Path
 ) -> None:
     site = account.site
@@ -158,7 +158,7 @@ async def test_self_made_pairs_are_renewed_ten_times_without_a_failed_request(
             async with traffic(account):
                 for round_ in range(ROTATIONS):
                     if round_ == ROTATIONS // 2:
-                        # The authority is trusted by all before anything that it signs is served.
+                        # The new CA must be trusted before any certificate that it signed is served.
                         await remove(kube, CA_KEY)
                         await asyncio.gather(*(each.look() for each in members))
                     await remove(kube, LEAF, LEAF_KEY)
@@ -181,7 +181,7 @@ async def member(site: Site, kube: KubeClient, folder: Path) -> AsyncIterator[Me
 
 
 async def agreed(members: list[Member], kube: KubeClient) -> int:
-    """Serial number of the leaf in the Secret, which every member serves."""
+    """Assert that every replica serves the Secret's leaf certificate, and return its serial number."""
     data = (await kube.get(SECRETS, SECRET[1], SECRET[0])).raw["data"]
     leaf, bundle = (base64.b64decode(data[part]) for part in (LEAF, CA_BUNDLE))
     assert {await served(each.port, bundle) for each in members} == {serial(leaf)}
@@ -189,7 +189,7 @@ async def agreed(members: list[Member], kube: KubeClient) -> int:
 
 
 @pytest.mark.usefixtures("empty_secret")
-async def test_replicas_that_start_at_once_agree_on_one_authority_and_are_trusted(
+async def test_concurrently_starting_replicas_agree_on_one_trusted_ca(
     account: Account, kube: KubeClient, tmp_path: Path
 ) -> None:
     site = account.site
@@ -222,7 +222,7 @@ def folders_in(parent: Path, count: int) -> list[Path]:
 
 
 async def served(port: int, bundle: bytes) -> int:
-    """Serial number of the certificate that a new connection is shown, by a client that trusts a bundle."""
+    """Return the serial number of the served certificate, or 0 if `bundle` does not verify it."""
     trust = ssl.create_default_context(cadata=bundle.decode())
     try:
         _, writer = await asyncio.open_connection("127.0.0.1", port, ssl=trust)

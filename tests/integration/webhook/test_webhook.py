@@ -1,4 +1,4 @@
-"""The webhook as processes in front of a real API server."""
+"""Tests of webhook processes behind a real API server."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tests.integration.webhook.harness import DATABASE, Account, Site, as_json, 
 from tests.unit.webhook.test_review import review
 
 
-async def test_kubectl_fails_and_names_the_owner_with_and_without_dry_run(account: Account) -> None:
+async def test_kubectl_apply_conflict_names_owner_with_and_without_dry_run(account: Account) -> None:
     here = account.site.namespaces[0]
     kubectl = account.site.instance.kubectl
     first, second = (as_json(account.database(here, name, "ONLY")) for name in ("first", "second"))
@@ -41,7 +41,7 @@ async def test_kubectl_fails_and_names_the_owner_with_and_without_dry_run(accoun
     assert again.stdout.strip().endswith("unchanged")
 
 
-async def test_an_owner_elsewhere_is_not_named(account: Account) -> None:
+async def test_owner_in_other_namespace_is_not_named(account: Account) -> None:
     one, other = account.site.namespaces
     await account.create(account.database(one, "hidden-owner", "HIDDEN"))
     refused = await account.create(account.database(other, "second", "HIDDEN"))
@@ -51,7 +51,7 @@ async def test_an_owner_elsewhere_is_not_named(account: Account) -> None:
     assert f"{one}/" not in refused.message
 
 
-async def test_a_generated_name_holds_the_claim(account: Account) -> None:
+async def test_claim_holder_uses_generated_name(account: Account) -> None:
     body = account.database(account.site.namespaces[0], "", "GENERATED")
     body["metadata"] = {**body["metadata"], "generateName": "generated-"}
     del body["metadata"]["name"]
@@ -62,7 +62,7 @@ async def test_a_generated_name_holds_the_claim(account: Account) -> None:
     assert claim.spec.holder.name == created.name
 
 
-async def test_a_schema_is_claimed_below_a_database_that_was_just_applied(account: Account) -> None:
+async def test_schema_is_claimed_under_just_created_database(account: Account) -> None:
     one, other = account.site.namespaces
     await account.create(account.database(one, "parent", "PARENT"))
     child = account.schema(other, "child", "S", databaseRef={"name": "parent", "namespace": one})
@@ -72,7 +72,7 @@ async def test_a_schema_is_claimed_below_a_database_that_was_just_applied(accoun
     assert 'Schema "PARENT"."S"' in refused.message
 
 
-async def test_a_holder_that_is_applied_again_keeps_its_evidence(account: Account) -> None:
+async def test_recreated_holder_keeps_proof_of_ownership(account: Account) -> None:
     here = account.site.namespaces[0]
     body = account.database(here, "again", "AGAIN")
     first = await account.create(body)
@@ -92,7 +92,7 @@ async def test_a_holder_that_is_applied_again_keeps_its_evidence(account: Accoun
     assert claim.spec.holder.uid == second.uid
 
 
-async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(account: Account) -> None:
+async def test_orphaned_claim_is_acquired_after_grace_period(account: Account) -> None:
     one, other = account.site.namespaces
     await account.create(account.database(one, "vanishing", "VANISHING"))
     await account.kube.delete(DATABASE, "vanishing", one)
@@ -120,7 +120,7 @@ async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(account: 
     assert isinstance(await account.create(body), Object)
 
 
-async def test_after_sigterm_requests_are_answered_until_the_process_ends_well(site: Site) -> None:
+async def test_requests_are_served_while_draining_after_sigterm(site: Site) -> None:
     replica = site.replica("--drain=2")
     await eventually(replica.ready, "the further replica to be ready")
     replica.terminate()
@@ -139,7 +139,7 @@ async def test_after_sigterm_requests_are_answered_until_the_process_ends_well(s
     assert await replica.ended() == 0
 
 
-async def test_ready_only_once_the_api_server_would_trust_the_certificate(unregistered: Site, kube: KubeClient) -> None:
+async def test_ready_only_when_ca_bundle_verifies_certificate(unregistered: Site, kube: KubeClient) -> None:
     readiness = Readiness(kube, unregistered.name)
     url = "https://127.0.0.1:9443/validate"
 
@@ -155,7 +155,7 @@ async def test_ready_only_once_the_api_server_would_trust_the_certificate(unregi
     running.cancel()
 
 
-async def test_what_was_decided_is_counted_and_logged(account: Account) -> None:
+async def test_decisions_are_counted_and_logged(account: Account) -> None:
     here = account.site.namespaces[0]
     await account.create(account.database(here, "counted", "COUNTED"))
     await account.create(account.database(here, "refused", "COUNTED"))

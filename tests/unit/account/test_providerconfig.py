@@ -1,4 +1,4 @@
-"""ProviderConfigs: what a log-in that fails does to what was verified, and what is written where nothing may be."""
+"""Tests for the ProviderConfig reconciler: login failures, events and ReadOnly mode."""
 
 from __future__ import annotations
 
@@ -35,11 +35,11 @@ FACTS = SessionInfo("R", "A", "O", "A", "U", "R", "", "9")
 
 
 class Site(SnowflakeClient):
-    """A ProviderConfig, its Secret and RoleBinding, and an account that answers as a test says.
+    """A ProviderConfig with its Secret and RoleBinding, and a fake account to log in to.
 
     Attributes:
-        failure: what a log-in ends in; None for success.
-        events: what was told.
+        failure: Error that the next login raises, or None for success.
+        events: Recorded events as (reason, message).
     """
 
     def __init__(self, *, read_only: bool = False) -> None:
@@ -68,7 +68,7 @@ class Site(SnowflakeClient):
         return FACTS
 
     async def look(self, failure: SnowflakeError | None = None) -> dict[str, tuple[str, str]]:
-        """Have the ProviderConfig verified; answers with status and reason of its conditions."""
+        """Reconcile the ProviderConfig and return (status, reason) by condition type."""
         self.failure = failure
         with suppress(RetryableError):
             await self.configs(KEY, 0.0)
@@ -79,11 +79,11 @@ class Site(SnowflakeClient):
         return Object(self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"])
 
     def change(self) -> None:
-        """Change the spec."""
+        """Simulate a spec change by incrementing the generation."""
         self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]["generation"] += 1
 
     def touch(self) -> None:
-        """Change the Secret."""
+        """Simulate a Secret change by replacing its resourceVersion."""
         self.kube.objects["secrets", "n", "s"]["metadata"]["resourceVersion"] = "changed"
 
 
@@ -107,7 +107,7 @@ async def site() -> Site:
         SnowflakeError("too many", number=390701),
     ],
 )
-async def test_a_service_that_fails_takes_back_nothing_that_was_verified(site: Site, failure: SnowflakeError) -> None:
+async def test_transient_login_failure_keeps_provider_ready(site: Site, failure: SnowflakeError) -> None:
     since = site.config.status["account"]
     assert await site.look(failure) == {**READY, "Synced": ("False", "PingFailed")}
     told = len(site.events)
@@ -127,26 +127,28 @@ async def test_a_service_that_fails_takes_back_nothing_that_was_verified(site: S
         (AccountChanged("elsewhere"), "AccountChanged"),
     ],
 )
-async def test_a_definite_refusal_does(site: Site, failure: SnowflakeError, reason: str) -> None:
+async def test_permanent_login_failure_makes_provider_not_ready(
+    site: Site, failure: SnowflakeError, reason: str
+) -> None:
     told = await site.look(failure)
     assert (told["Ready"], told["Synced"]) == (("False", reason), ("False", reason))
 
 
 @pytest.mark.parametrize("change", [Site.change, Site.touch])
-async def test_what_was_changed_since_is_not_ready_before_it_is_verified(site: Site, change: Any) -> None:
+async def test_changed_spec_or_secret_is_not_ready_until_verified(site: Site, change: Any) -> None:
     change(site)
     told = await site.look(Unreachable("503", error_class=ErrorClass.TRANSIENT))
     assert told == {"Ready": ("False", "PingFailed"), "Synced": ("False", "PingFailed")}
 
 
-async def test_several_conditions_that_say_the_same_are_one_event() -> None:
+async def test_conditions_with_same_reason_record_one_event() -> None:
     site = Site()
     await site.look(CredentialsRefused("no", number=390100))
     assert [reason for reason, _ in site.events] == ["CredentialsError"]
 
 
 @pytest.mark.parametrize("read_only", [True, False])
-async def test_in_mode_read_only_nothing_is_let_go(read_only: bool) -> None:
+async def test_finalizer_is_not_removed_in_read_only_mode(read_only: bool) -> None:
     site = Site(read_only=read_only)
     metadata = site.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["metadata"]
     metadata |= {"deletionTimestamp": "2026-11-30T12:00:00Z", "finalizers": [finalizer.FINALIZER]}
@@ -159,7 +161,7 @@ async def test_in_mode_read_only_nothing_is_let_go(read_only: bool) -> None:
     assert "finalizers" not in site.kube.objects["secrets", "n", "s"]["metadata"]
 
 
-async def test_a_confirmation_that_cannot_be_read_is_told_once_and_anew_when_it_changes(site: Site) -> None:
+async def test_invalid_confirmation_records_one_event_per_value(site: Site) -> None:
     def told() -> list[str]:
         return [note for reason, note in site.events if reason == "ValidationFailed"]
 

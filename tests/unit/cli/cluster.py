@@ -1,4 +1,4 @@
-"""A cluster that commands ask, and what there is in it."""
+"""Fake cluster for CLI tests."""
 
 from __future__ import annotations
 
@@ -25,45 +25,36 @@ ACCOUNT = "AWS_EU_CENTRAL_1.AB12345"
 
 @dataclass(frozen=True)
 class Cluster:
-    """An API server with the verified ProviderConfig `default` in the namespaces a and b.
-
-    Attributes:
-        kube: the API server.
-    """
+    """An in-memory API server with a verified ProviderConfig `default` in namespaces a and b."""
 
     kube: MemoryKube
 
     def run(self, *arguments: str, typed: str | None = None) -> Result:
-        """Run `freehold`.
-
-        Args:
-            arguments: of the command line.
-            typed: what is typed into it.
-        """
+        """Run `freehold` with the given arguments and standard input."""
         return RUNNER.invoke(app, arguments, input=typed)
 
     def json(self, *arguments: str) -> Any:
-        """What a command prints for programs."""
+        """Run a command with --output=json and return the parsed output."""
         return orjson.loads(self.run(*arguments, "--output=json").stdout)
 
     def claim(
         self, identity: Identity, namespace: str, name: str, *, kind: str = "Database", account: str = "ACME.PROD"
     ) -> None:
-        """Have a resource hold a claim."""
+        """Create a claim held by the given resource."""
         group = KINDS["Database"].resource.path.group
         holder = Holder(group=group, kind=kind, namespace=namespace, name=name, uid="1")
         asyncio.run(acquire(ClaimStore(self.kube), new_claim(identity, account, holder)))
 
     def database(self, namespace: str, name: str, database: str, **spec: Any) -> None:
-        """Have a Database."""
+        """Create a Database resource."""
         self.put("Database", namespace, name, {"name": database, **spec})
 
     def put(self, kind: str, namespace: str, name: str, spec: Mapping[str, Any]) -> None:
-        """Have a resource."""
+        """Create or replace a resource."""
         self.kube.put(KINDS[kind].resource.path, name, namespace, spec=dict(spec))
 
     def prove(self, identity: Identity) -> None:
-        """Write evidence into a claim."""
+        """Add proof of ownership to a claim."""
 
         async def write() -> None:
             store = ClaimStore(self.kube)
@@ -75,10 +66,10 @@ class Cluster:
         asyncio.run(write())
 
     def later(self) -> None:
-        """Let the grace of all claims pass."""
+        """Advance the clock past the grace period of all claims."""
         self.kube.advance(2 * GRACE_PERIOD)
 
     @property
     def claims(self) -> set[str]:
-        """Names of the claims there are."""
+        """Names of all claims."""
         return {name for plural, _, name in self.kube.objects if plural == CLAIM.path.plural}

@@ -1,4 +1,4 @@
-"""A cluster for commands to ask."""
+"""Fixtures for CLI tests."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.unit.cli.cluster import ACCOUNT, Cluster
 
 @pytest.fixture
 def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
-    """The cluster that commands ask."""
+    """Point the CLI at an in-memory cluster."""
     kube = MemoryKube()
     for namespace in ("a", "b"):
         status = {"account": {"key": ACCOUNT, "name": "ACME.PROD"}}

@@ -1,4 +1,4 @@
-"""`freehold claims`: the register as people look through it, and what they may take out of it."""
+"""Tests for `freehold claims list`, `show` and `release`."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ ELSEWHERE = Identity("R.OTHER", "DATABASE", Name(("SALES",)))
 
 @pytest.fixture
 def filled(cluster: Cluster) -> Cluster:
-    """A cluster with three claims: of a holder that lives, of one that is gone, and of one in another account."""
+    """Create three claims: one with a live holder, one with a deleted holder and one in another account."""
     cluster.claim(SALES, "a", "sales")
     cluster.database("a", "sales", "SALES")
     cluster.prove(SALES)
@@ -32,7 +32,7 @@ def filled(cluster: Cluster) -> Cluster:
     return cluster
 
 
-def test_a_list_shows_owner_account_object_proof_and_age(filled: Cluster) -> None:
+def test_list_shows_owner_account_object_proof_and_age(filled: Cluster) -> None:
     heading, *rows = filled.run("claims", "list").stdout.splitlines()
     assert heading.split() == ["KIND", "OWNER", "ACCOUNT", "CLASS", "FQN", "EVIDENCE", "AGE"]
     assert [row.split() for row in rows] == [
@@ -52,18 +52,16 @@ def test_a_list_shows_owner_account_object_proof_and_age(filled: Cluster) -> Non
         (["--evidence=created"], ["a/sales"]),
         (["--evidence=none", "-n", "b"], ["b/sales", "b/loading"]),
         (["--liveness=live"], ["a/sales"]),
-        # Its ProviderConfig has logged in to another account than the one that it was claimed in.
+        # The ProviderConfig of b/sales is logged in to a different account than the one in its claim.
         (["--liveness=free"], ["b/sales", "b/loading"]),
         (["--liveness=free", "--liveness=live"], ["a/sales", "b/sales", "b/loading"]),
     ],
 )
-def test_a_list_is_narrowed_by_what_claims_say_and_by_whether_they_bind(
-    filled: Cluster, options: list[str], owners: list[str]
-) -> None:
+def test_list_filters_by_claim_fields_and_liveness(filled: Cluster, options: list[str], owners: list[str]) -> None:
     assert [row.split()[1] for row in filled.run("claims", "list", *options).stdout.splitlines()[1:]] == owners
 
 
-def test_holders_that_may_not_be_read_leave_claims_of_unknown_liveness(filled: Cluster) -> None:
+def test_liveness_is_unknown_when_holders_cannot_be_read(filled: Cluster) -> None:
     def forbid(_verb: str, plural: str, _name: str) -> None:
         if plural != CLAIM.path.plural:
             raise Forbidden(403, "Forbidden", "no")
@@ -72,7 +70,7 @@ def test_holders_that_may_not_be_read_leave_claims_of_unknown_liveness(filled: C
     assert {each["liveness"] for each in filled.json("claims", "list", "--liveness=unknown")} == {"unknown"}
 
 
-def test_the_liveness_of_many_claims_is_told_by_one_list_a_type_and_namespace(cluster: Cluster) -> None:
+def test_liveness_check_lists_each_type_once_per_namespace(cluster: Cluster) -> None:
     for number in range(2 * register.LIVENESS_BATCH_SIZE):
         cluster.claim(Identity(ACCOUNT, "DATABASE", Name((f"D{number}",))), "a", f"d{number}")
         cluster.database("a", f"d{number}", f"D{number}")
@@ -83,14 +81,14 @@ def test_the_liveness_of_many_claims_is_told_by_one_list_a_type_and_namespace(cl
     assert asked == [("list", "claims"), ("list", "databases"), ("list", "providerconfigs")]
 
 
-def test_an_empty_list_says_no_and_an_unknown_kind_is_told(filled: Cluster) -> None:
+def test_list_exits_1_when_empty_and_2_for_unknown_kind(filled: Cluster) -> None:
     assert filled.run("claims", "list", "--namespace=c").exit_code == 1
     wrong = filled.run("claims", "list", "--kind=tabel")
     assert wrong.exit_code == 2
     assert "there is no kind 'tabel': it is one of" in wrong.stderr
 
 
-def test_a_claim_is_shown_whole_by_its_name_or_that_of_its_object(filled: Cluster) -> None:
+def test_show_accepts_claim_name_or_object_name(filled: Cluster) -> None:
     by_object = filled.run("claims", "show", "sales", "--account=ACME.PROD")
     assert by_object.stdout == filled.run("claims", "show", SALES.hash).stdout
     shown = dict(line.split("   ", 1) for line in by_object.stdout.splitlines())
@@ -105,7 +103,7 @@ def test_a_claim_is_shown_whole_by_its_name_or_that_of_its_object(filled: Cluste
     assert document["evidence"]["role"] == "R"
 
 
-def test_a_name_of_several_claims_isnt_guessed_about(filled: Cluster) -> None:
+def test_release_rejects_ambiguous_name(filled: Cluster) -> None:
     result = filled.run("claims", "release", "sales", "--yes", "--force")
     assert result.exit_code == 2
     assert 'DATABASE "SALES" in ACME.PROD, DATABASE "SALES" in ACME.TEST' in result.stderr
@@ -113,23 +111,23 @@ def test_a_name_of_several_claims_isnt_guessed_about(filled: Cluster) -> None:
 
 
 @pytest.mark.parametrize("which", ["nothing", SALES.hash[::-1]])
-def test_a_claim_that_isnt_there_is_not_found(cluster: Cluster, which: str) -> None:
+def test_show_exits_1_for_missing_claim(cluster: Cluster, which: str) -> None:
     assert cluster.run("claims", "show", which).exit_code == 1
 
 
-def test_a_claim_whose_holder_is_gone_is_released_once_its_object_was_named(filled: Cluster) -> None:
+def test_orphaned_claim_is_released_after_typing_object_name(filled: Cluster) -> None:
     result = filled.run("claims", "release", "loading", typed='"LOADING"\n')
     assert result.exit_code == 0, result.stderr
     assert filled.claims == {SALES.hash, ELSEWHERE.hash}
 
 
 @pytest.mark.parametrize("typed", ["LOADING\n", "y\n", "\n", ""])
-def test_nothing_is_released_unless_the_object_is_named(filled: Cluster, typed: str) -> None:
+def test_release_is_aborted_on_wrong_confirmation(filled: Cluster, typed: str) -> None:
     assert filled.run("claims", "release", "loading", typed=typed).exit_code == 1
     assert LOADING.hash in filled.claims
 
 
-def test_a_live_claim_is_released_by_force_alone(filled: Cluster) -> None:
+def test_releasing_live_claim_requires_force(filled: Cluster) -> None:
     refused = filled.run("claims", "release", SALES.hash, "--yes")
     assert refused.exit_code == 1
     assert "the claim is live: delete Database a/sales" in refused.stderr
@@ -141,7 +139,7 @@ def test_a_live_claim_is_released_by_force_alone(filled: Cluster) -> None:
     assert SALES.hash not in filled.claims
 
 
-def test_a_claim_whose_holder_cant_be_looked_at_isnt_released(filled: Cluster) -> None:
+def test_claim_is_not_released_when_holder_cannot_be_read(filled: Cluster) -> None:
     def fail(_verb: str, plural: str, _name: str) -> None:
         if plural == "warehouses":
             raise Unavailable(0, "", "no answer")
@@ -153,7 +151,7 @@ def test_a_claim_whose_holder_cant_be_looked_at_isnt_released(filled: Cluster) -
     assert LOADING.hash in filled.claims
 
 
-def test_a_claim_that_is_taken_while_its_release_is_confirmed_stays(filled: Cluster) -> None:
+def test_claim_changed_during_confirmation_is_not_released(filled: Cluster) -> None:
     def take(verb: str, plural: str, name: str) -> None:
         if (verb, plural) == ("delete", CLAIM.path.plural):
             stored: dict[str, Any] = filled.kube.objects[plural, "", name]

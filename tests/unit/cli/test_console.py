@@ -1,4 +1,4 @@
-"""What is printed, on a terminal and elsewhere, and what is said where there is no cluster to ask."""
+"""Tests for table output and kubeconfig errors."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.unit.cli.cluster import ACCOUNT, RUNNER, Cluster
 LONG = Identity(ACCOUNT, "DATABASE", Name(("Z" * 200,)))
 
 
-def test_elsewhere_than_on_a_terminal_a_row_is_one_line_whatever_its_length(cluster: Cluster) -> None:
+def test_rows_are_not_wrapped_without_terminal(cluster: Cluster) -> None:
     cluster.claim(LONG, "a", "long")
     lines = cluster.run("claims", "list").stdout.splitlines()
     assert len(lines) == 2
@@ -23,13 +23,13 @@ def test_elsewhere_than_on_a_terminal_a_row_is_one_line_whatever_its_length(clus
 
 @pytest.fixture
 def terminal(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A terminal of 60 columns."""
+    """Write output to a terminal of 60 columns."""
     drawn = Console(force_terminal=True, color_system="standard", width=60, soft_wrap=True, highlight=False)
     monkeypatch.setattr(console, "out", drawn)
 
 
 @pytest.mark.usefixtures("terminal")
-def test_on_a_terminal_a_long_name_is_folded_and_words_have_colours(capsys: pytest.CaptureFixture[str]) -> None:
+def test_terminal_output_wraps_long_names_and_uses_color(capsys: pytest.CaptureFixture[str]) -> None:
     console.print_table(("FQN", "EVIDENCE"), [(LONG.fqn, "created")])
     shown = capsys.readouterr().out
     assert "\x1b[36mcreated" in shown
@@ -37,21 +37,21 @@ def test_on_a_terminal_a_long_name_is_folded_and_words_have_colours(capsys: pyte
 
 
 @pytest.mark.usefixtures("terminal")
-def test_a_table_too_long_to_be_read_is_printed_plain(capsys: pytest.CaptureFixture[str]) -> None:
+def test_long_table_is_printed_without_formatting(capsys: pytest.CaptureFixture[str]) -> None:
     console.print_table(("A", "B"), [("live", "x")] * (console.MAX_STYLED_ROWS + 1))
     lines = capsys.readouterr().out.splitlines()
     assert lines[:2] == ["A      B", "live   x"]
     assert len(lines) == console.MAX_STYLED_ROWS + 2
 
 
-def test_without_a_kubeconfig_it_is_said_where_to_name_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_kubeconfig_suggests_setting_kubeconfig(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
     result = RUNNER.invoke(app, ["claims", "list"])
     assert result.exit_code == 2
     assert "set $KUBECONFIG" in result.stderr
 
 
-def test_a_context_that_isnt_in_the_kubeconfig_is_told(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unknown_context_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     kubeconfig = tmp_path / "config"
     kubeconfig.write_text("{apiVersion: v1, kind: Config, contexts: [], clusters: [], users: [], current-context: ''}")
     monkeypatch.setenv("KUBECONFIG", str(kubeconfig))

@@ -1,4 +1,4 @@
-"""What `freehold doctor` makes of certificates and Leases as time goes by."""
+"""Tests for the certificate, shard coverage and clock skew checks of `freehold doctor`."""
 
 from __future__ import annotations
 
@@ -38,13 +38,13 @@ def member(name: str, *, ago: int = 0, skew: int = 0) -> Object:
     ("age", "status"),
     [(-1, FindingStatus.ERROR), (70, FindingStatus.OK), (85, FindingStatus.WARNING), (91, FindingStatus.ERROR)],
 )
-def test_a_certificate_of_90_days_is_judged_by_its_age(age: int, status: FindingStatus) -> None:
+def test_certificate_status_depends_on_age(age: int, status: FindingStatus) -> None:
     leaf = Authority().issue("webhook", valid=(NOW, NOW + timedelta(days=90)))
     ((found, _),) = admission.evaluate_certificate(parsed(leaf.certificate), (), NOW + timedelta(days=age))
     assert found is status
 
 
-def test_an_authority_of_the_same_name_is_not_the_issuer() -> None:
+def test_other_ca_with_same_name_is_not_accepted_as_issuer() -> None:
     leaf, stranger = Authority().issue("webhook"), Authority().pair
     *_, last = admission.evaluate_certificate(parsed(leaf.certificate), parsed(stranger.certificate), NOW)
     assert last == (FindingStatus.ERROR, "no authority in the webhook's caBundle has issued it")
@@ -64,12 +64,12 @@ def test_an_authority_of_the_same_name_is_not_the_issuer() -> None:
         ([member("a")], FindingStatus.WARNING, "64 of 64"),
     ],
 )
-def test_who_lives_goes_by_the_api_servers_clock(leases: list[Object], status: FindingStatus, told: str) -> None:
+def test_replica_liveness_uses_api_server_clock(leases: list[Object], status: FindingStatus, told: str) -> None:
     found, message = members.evaluate_shard_coverage(CONTROLLER, leases, NOW)
     assert (found, told in message) == (status, True), message
 
 
-def test_each_clock_that_is_off_is_named() -> None:
+def test_every_skewed_clock_is_reported() -> None:
     leases = [assignment(), member("a", ago=9), member("b", skew=-90), member("dead", ago=60, skew=90)]
     found = members.evaluate_clock_skew(leases, NOW, NOW + timedelta(seconds=45))
     assert found.message == "clocks differ from the API server's: b (-90 s), this machine (+45 s)"

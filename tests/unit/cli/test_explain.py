@@ -1,4 +1,4 @@
-"""`freehold claims explain`: the same answer as admission's, with its reasons."""
+"""Tests that `freehold claims explain` agrees with admission and gives its reasons."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ SALES = Identity(ACCOUNT, "DATABASE", Name(("SALES",)))
 
 
 def findings(cluster: Cluster, *arguments: str) -> list[tuple[str, str]]:
-    """(verdict, why) of all that is found about one resource, advice left out."""
+    """Return (verdict, why) for every finding about one resource, except notes."""
     (explained,) = cluster.json("claims", "explain", *arguments)
     return [(each["verdict"], each["why"]) for each in explained["findings"] if each["verdict"] != "note"]
 
 
 def manifest(tmp_path: Path, kind: str = "Database", annotations: Mapping[str, str] | None = None, **spec: Any) -> str:
-    """The option that names a file with the manifest of a resource b/mine."""
+    """Write a manifest for resource b/mine and return the --filename option for it."""
     path = tmp_path / "manifest.yaml"
     metadata = {"name": "mine", "namespace": "b", "annotations": dict(annotations or {})}
     path.write_text(
@@ -46,14 +46,14 @@ def manifest(tmp_path: Path, kind: str = "Database", annotations: Mapping[str, s
 
 @pytest.fixture
 def taken(cluster: Cluster) -> Cluster:
-    """A cluster in which Database a/sales owns SALES."""
+    """Return a cluster in which Database a/sales owns SALES."""
     cluster.claim(SALES, "a", "sales")
     cluster.database("a", "sales", "SALES")
     cluster.later()
     return cluster
 
 
-def test_the_owner_is_named_and_what_can_be_done(taken: Cluster) -> None:
+def test_conflict_names_the_owner(taken: Cluster) -> None:
     taken.database("b", "second", "SALES")
     result = taken.run("claims", "explain", "db", "b/second")
     assert result.exit_code == 1
@@ -63,29 +63,29 @@ def test_the_owner_is_named_and_what_can_be_done(taken: Cluster) -> None:
     assert '"SALES" in account ACME.PROD is owned by Database a/sales' in owned
 
 
-def test_nothing_is_written(taken: Cluster, tmp_path: Path) -> None:
+def test_explain_writes_nothing(taken: Cluster, tmp_path: Path) -> None:
     before = len(taken.kube.writes)
     assert taken.run("claims", "explain", manifest(tmp_path, name="NEW")).exit_code == 0
     assert len(taken.kube.writes) == before
 
 
-def test_the_owner_itself_is_told_that_it_is(taken: Cluster) -> None:
+def test_owner_is_reported_as_owner(taken: Cluster) -> None:
     assert findings(taken, "Database", "a/sales")[-1] == ("ok", 'the resource owns "SALES" in account ACME.PROD')
 
 
-def test_a_claim_whose_holder_is_gone_is_told_to_be_free(taken: Cluster, tmp_path: Path) -> None:
+def test_claim_of_deleted_holder_is_reported_as_free(taken: Cluster, tmp_path: Path) -> None:
     taken.kube.remove(DATABASES, "sales", "a")
     told = findings(taken, manifest(tmp_path, name="SALES"))[-1]
     assert told[0] == "ok"
     assert "free to be taken: Database a/sales doesn't stand for it any more" in told[1]
 
 
-def test_a_claim_that_is_new_is_told_to_bind_for_a_while(taken: Cluster, tmp_path: Path) -> None:
+def test_new_claim_is_reported_as_within_grace_period(taken: Cluster, tmp_path: Path) -> None:
     taken.claim(Identity(ACCOUNT, "DATABASE", Name(("NEW",))), "a", "new")
     assert "less than 90 s" in findings(taken, manifest(tmp_path, name="NEW"))[-1][1]
 
 
-def test_an_heir_is_told_what_it_waits_for(taken: Cluster, tmp_path: Path) -> None:
+def test_transfer_target_is_reported_as_waiting_for_holder_deletion(taken: Cluster, tmp_path: Path) -> None:
     annotations = {TRANSFER_ANNOTATION: "b/mine"}
     taken.kube.put(DATABASES, "sales", "a", metadata={"annotations": annotations}, spec={"name": "SALES"})
     assert (
@@ -93,7 +93,7 @@ def test_an_heir_is_told_what_it_waits_for(taken: Cluster, tmp_path: Path) -> No
     )
 
 
-def test_an_object_that_a_resource_owns_but_doesnt_stand_for_any_more_is_named(taken: Cluster) -> None:
+def test_changed_identity_names_old_and_new_object(taken: Cluster) -> None:
     taken.prove(SALES)
     taken.database("a", "sales", "RENAMED")
     told = findings(taken, "Database", "a/sales")[-1]
@@ -101,7 +101,7 @@ def test_an_object_that_a_resource_owns_but_doesnt_stand_for_any_more_is_named(t
     assert f'owns "SALES" in {ACCOUNT}, but stands for "RENAMED" in {ACCOUNT} now' in told[1]
 
 
-def test_what_the_person_may_not_read_is_told_to_be_unknown(taken: Cluster, tmp_path: Path) -> None:
+def test_forbidden_holder_is_reported_as_unknown(taken: Cluster, tmp_path: Path) -> None:
     def forbid(_verb: str, plural: str, name: str) -> None:
         if (plural, name) == (DATABASES.plural, "sales"):
             raise Forbidden(403, "Forbidden", "no")
@@ -123,13 +123,13 @@ def test_what_the_person_may_not_read_is_told_to_be_unknown(taken: Cluster, tmp_
         (("-f", "/dev/null"), "no manifest is of a kind that has an object"),
     ],
 )
-def test_a_wrong_question_is_told_from_a_refusal(cluster: Cluster, arguments: tuple[str, ...], told: str) -> None:
+def test_usage_error_exits_2(cluster: Cluster, arguments: tuple[str, ...], told: str) -> None:
     result = cluster.run("claims", "explain", *arguments)
     assert result.exit_code == 2
     assert told in result.stderr
 
 
-def test_a_field_that_only_another_object_could_have_is_named(taken: Cluster, tmp_path: Path) -> None:
+def test_immutable_field_change_is_refused_without_force_new(taken: Cluster, tmp_path: Path) -> None:
     taken.database("b", "mine", "NEW", transient=True)
     verdict, why = findings(taken, manifest(tmp_path, name="NEW", transient=False))[0]
     assert verdict == "refused"
@@ -139,13 +139,13 @@ def test_a_field_that_only_another_object_could_have_is_named(taken: Cluster, tm
     assert "refused" not in dict(findings(taken, ordered))
 
 
-async def test_what_no_statement_can_hold_is_named(taken: Cluster) -> None:
+async def test_validation_errors_are_reported(taken: Cluster) -> None:
     kind = replace(KINDS["Database"], faults=lambda _spec: ("spec.x: no schedule",))
     found = await explain_resource(ClaimStore(taken.kube), ExplainRequest(kind, "b", "mine", {"name": "NEW"}))
     assert found.findings[0] == AdmissionFinding(CheckResult.REFUSED, "spec.x: no schedule")
 
 
-def test_a_resource_that_isnt_there_is_told(cluster: Cluster) -> None:
+def test_missing_resource_is_reported(cluster: Cluster) -> None:
     assert findings(cluster, "Database", "none") == [
         ("refused", "there is no such resource: name another one, or a file of manifests")
     ]
@@ -173,7 +173,7 @@ PRIVATE = {"providerRef": {"name": "private", "namespace": "a"}}
         ("Warehouse", {"name": "SALES", **PRIVATE}, Outcome.DENIED),
     ],
 )
-def test_it_says_yes_exactly_where_admission_does(
+def test_explain_agrees_with_admission(
     taken: Cluster, tmp_path: Path, kind: str, spec: Mapping[str, Any], outcome: Outcome
 ) -> None:
     taken.kube.put(NAMESPACES, "b")

@@ -1,4 +1,4 @@
-"""What becomes of a Terraform state. That the manifests adopt its objects is an integration test."""
+"""Tests for converting Terraform state to manifests. An integration test covers the adoption itself."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
         ),
     ],
 )
-def test_what_is_set_is_imported_and_nothing_unset_or_inherited(address: str, spec: dict[str, Any]) -> None:
+def test_only_explicitly_set_attributes_are_imported(address: str, spec: dict[str, Any]) -> None:
     assert yaml.safe_load(imported({address: RESOURCES[address]}).stdout)["spec"] == spec | ADOPTS
 
 
@@ -46,7 +46,7 @@ def test_a_password_is_reported_as_unmanaged_and_never_printed() -> None:
     assert "Never-Printed" not in result.output
 
 
-def test_every_resource_gets_a_name_of_its_own() -> None:
+def test_resource_names_are_unique() -> None:
     found = list(yaml.safe_load_all(imported(RESOURCES, "-n", "data").stdout))
     assert len({(each["kind"], each["metadata"]["name"]) for each in found}) == len(RESOURCES)
     assert found[-1]["metadata"] == {"name": "layer-raw-this", "namespace": "data"}
@@ -66,7 +66,9 @@ def test_dotted_names_keep_their_case_and_argument_types() -> None:
         ("snowflake_grant_account_role.a", {"role_name": "A", "user_name": "B", "until": "x"}, "no field for until"),
     ],
 )
-def test_what_is_skipped_is_reported_and_stays_in_terraform(address: str, values: dict[str, Any], why: str) -> None:
+def test_skipped_resources_are_reported_and_omitted_from_addresses(
+    address: str, values: dict[str, Any], why: str
+) -> None:
     others = {each: {"values": {"name": "A"}} for each in ("snowflake_share.a", "data.snowflake_share.a", "aws_vpc.a")}
     result = imported({address: {"values": values}, **others}, "--addresses")
     assert (result.exit_code, result.stdout) == (1, "snowflake_share.a\n")
@@ -75,7 +77,7 @@ def test_what_is_skipped_is_reported_and_stays_in_terraform(address: str, values
 
 
 @pytest.mark.parametrize("text", ["", "[]", '{"version": 4, "resources": []}'])
-def test_other_input_is_refused_with_the_command_to_run(text: str) -> None:
+def test_invalid_input_suggests_terraform_show(text: str) -> None:
     result = CliRunner().invoke(app, ["import-terraform", "-"], input=text)
     assert result.exit_code == 2
     assert "terraform show -json" in result.stderr

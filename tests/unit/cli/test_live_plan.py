@@ -1,4 +1,4 @@
-"""`freehold plan`: what would be done in the account, and nothing written to it or to the cluster."""
+"""Tests for `freehold plan` against a fake Snowflake account."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ IDENTITY = Identity(ACCOUNT, "WAREHOUSE", Name(("W",)))
 
 @pytest.fixture
 def account(monkeypatch: pytest.MonkeyPatch) -> MemorySnowflake:
-    """The account that plans look at, by a user of their own."""
+    """Return the fake account that plans read, and set the login for it in the environment."""
     snowflake = MemorySnowflake(Fuse(10**6, done=False))
     monkeypatch.setattr(session, "SnowflakeClient", lambda _: snowflake)
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
@@ -39,7 +39,7 @@ def account(monkeypatch: pytest.MonkeyPatch) -> MemorySnowflake:
 
 @pytest.fixture(autouse=True)
 def provider(cluster: Cluster) -> None:
-    """The ProviderConfig of namespace a can be logged in with."""
+    """Give the ProviderConfig in namespace a the fields that a login needs."""
     spec = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R"}
     status = {"account": {"key": ACCOUNT, "name": "ACME.PROD"}}
     cluster.kube.put(PROVIDER_CONFIG.path, "default", "a", spec=spec, status=status)
@@ -51,7 +51,7 @@ def manifest(resource: str = "w", kind: str = "Warehouse", **spec: Any) -> dict[
 
 
 def plan(cluster: Cluster, folder: Path, *manifests: dict[str, Any], options: tuple[str, ...] = ()) -> Any:
-    """(entries, exit code) of a plan, which has written nothing."""
+    """Run a plan, check that it did not write to the cluster, and return (entries, exit code)."""
     file = folder / "manifests.yaml"
     file.write_text(yaml.safe_dump_all(manifests))
     before = copy.deepcopy(cluster.kube.objects), list(cluster.kube.writes)
@@ -61,7 +61,7 @@ def plan(cluster: Cluster, folder: Path, *manifests: dict[str, Any], options: tu
 
 
 def prove(cluster: Cluster, identity: Identity, born: Any, resource: str, kind: str) -> None:
-    """Have a resource of namespace a own what was born then."""
+    """Make a resource in namespace a the owner of the object created at `created_on`."""
     cluster.claim(identity, "a", resource, kind=kind)
 
     async def write() -> None:
@@ -75,7 +75,7 @@ def prove(cluster: Cluster, identity: Identity, born: Any, resource: str, kind: 
 
 
 def own(cluster: Cluster, account: MemorySnowflake, kind: str = "Warehouse", name: str = "W", **spec: Any) -> None:
-    """Have a resource own an object, which is as it was applied."""
+    """Create an object in the account and a resource that owns it."""
     account.make(name)
     declared = KINDS[kind]
     status = {"trackedParameters": {}, "account": "ACME.PROD"}
@@ -84,20 +84,20 @@ def own(cluster: Cluster, account: MemorySnowflake, kind: str = "Warehouse", nam
     prove(cluster, identity, account.rows[name]["created_on"], name.lower(), kind)
 
 
-def test_what_is_not_there_is_created(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
+def test_missing_object_is_created(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     (entry,), code = plan(cluster, tmp_path, manifest(comment="ours"))
     assert (entry["action"], entry["object"], code) == ("create", 'warehouse "W"', 2)
     assert entry["statements"] == ["CREATE WAREHOUSE \"W\" COMMENT = 'ours'"]
     assert not account.sent
 
 
-def test_what_is_as_declared_is_left_alone(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
+def test_object_in_sync_is_unchanged(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     own(cluster, account)
     (entry,), code = plan(cluster, tmp_path, manifest())
     assert (entry["action"], entry["statements"], code) == ("none", [], 0)
 
 
-def test_what_is_changed_is_told_field_by_field(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
+def test_changes_are_listed_by_field(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     own(cluster, account)
     (entry,), code = plan(cluster, tmp_path, manifest(comment="new"))
     assert (entry["action"], code) == ("alter", 2)
@@ -105,9 +105,7 @@ def test_what_is_changed_is_told_field_by_field(cluster: Cluster, account: Memor
     assert entry["statements"] == ["ALTER WAREHOUSE \"W\" SET COMMENT = 'new'"]
 
 
-def test_a_strangers_object_is_refused_and_adopted_on_request(
-    cluster: Cluster, account: MemorySnowflake, tmp_path: Path
-) -> None:
+def test_foreign_object_is_refused_unless_adopted(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     account.make("W", owner="SYSADMIN")
     (entry,), code = plan(cluster, tmp_path, manifest())
     assert (entry["action"], code) == ("refuse", 1)
@@ -117,7 +115,7 @@ def test_a_strangers_object_is_refused_and_adopted_on_request(
 
 
 @pytest.mark.usefixtures("account")
-def test_what_another_resource_owns_is_refused_by_its_name(cluster: Cluster, tmp_path: Path) -> None:
+def test_object_owned_by_another_resource_is_refused(cluster: Cluster, tmp_path: Path) -> None:
     cluster.put("Warehouse", "b", "theirs", {"name": "W"})
     cluster.claim(IDENTITY, "b", "theirs", kind="Warehouse")
     (entry,), code = plan(cluster, tmp_path, manifest())
@@ -126,13 +124,13 @@ def test_what_another_resource_owns_is_refused_by_its_name(cluster: Cluster, tmp
 
 
 @pytest.mark.usefixtures("account")
-def test_two_manifests_of_one_object_are_told(cluster: Cluster, tmp_path: Path) -> None:
+def test_second_manifest_for_same_object_is_refused(cluster: Cluster, tmp_path: Path) -> None:
     first, second = plan(cluster, tmp_path, manifest(), manifest("x", name="W"))[0]
     assert (first["action"], second["action"]) == ("create", "refuse")
     assert "Warehouse a/w" in second["why"]
 
 
-def test_what_no_manifest_declares_would_be_dropped(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
+def test_prune_drops_objects_without_manifest(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     own(cluster, account)
     entries, code = plan(cluster, tmp_path, manifest("x"), options=("--prune",))
     assert [(each["name"], each["action"]) for each in entries] == [("x", "create"), ("w", "drop")]
@@ -140,7 +138,7 @@ def test_what_no_manifest_declares_would_be_dropped(cluster: Cluster, account: M
     assert not [verb for verb, _ in account.sent]
 
 
-def test_a_privilege_that_is_not_asked_for_any_more_is_revoked(
+def test_removed_privilege_is_revoked(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch, account: MemorySnowflake, tmp_path: Path
 ) -> None:
     stage = Stage(account.fuse)
@@ -162,7 +160,7 @@ def test_a_privilege_that_is_not_asked_for_any_more_is_revoked(
 
 
 @pytest.mark.usefixtures("account")
-def test_a_provider_that_is_only_among_the_manifests_is_to_be_applied_first(cluster: Cluster, tmp_path: Path) -> None:
+def test_provider_must_be_applied_before_planning(cluster: Cluster, tmp_path: Path) -> None:
     config = {"authenticationType": "KeyPair", "account": "ACME-PROD"}
     provider = {"kind": "ProviderConfig", "metadata": {"name": "new", "namespace": "a"}, "spec": config}
     (entry,), code = plan(cluster, tmp_path, provider, manifest(providerRef={"name": "new"}))
@@ -174,7 +172,7 @@ def test_a_provider_that_is_only_among_the_manifests_is_to_be_applied_first(clus
 
 
 @pytest.mark.usefixtures("account")
-def test_a_provider_counts_as_the_manifests_have_it(cluster: Cluster, tmp_path: Path) -> None:
+def test_provider_manifest_overrides_provider_in_cluster(cluster: Cluster, tmp_path: Path) -> None:
     changed = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R", "allowedRoles": ["S"]}
     provider = {"kind": "ProviderConfig", "metadata": {"name": "default", "namespace": "a"}, "spec": changed}
     assert plan(cluster, tmp_path, manifest(useRole="S"))[0][0]["action"] == "refuse"
@@ -182,14 +180,12 @@ def test_a_provider_counts_as_the_manifests_have_it(cluster: Cluster, tmp_path: 
 
 
 @pytest.mark.usefixtures("account")
-def test_kinds_of_others_with_the_names_of_ours_are_left_out(cluster: Cluster, tmp_path: Path) -> None:
+def test_kinds_from_other_api_groups_are_ignored(cluster: Cluster, tmp_path: Path) -> None:
     other = {"apiVersion": "postgresql.cnpg.io/v1", **manifest("d", "Database")}
     assert plan(cluster, tmp_path, other) == ([], 0)
 
 
-def test_drops_beyond_the_cap_of_a_provider_are_told_to_wait(
-    cluster: Cluster, account: MemorySnowflake, tmp_path: Path
-) -> None:
+def test_drops_beyond_the_cap_are_marked_as_waiting(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     cluster.kube.objects["providerconfigs", "a", "default"]["spec"]["deletion"] = {"maxPerHour": 1}
     for name in ("D", "E"):
         own(cluster, account, "Database", name)
@@ -199,7 +195,7 @@ def test_drops_beyond_the_cap_of_a_provider_are_told_to_wait(
     assert "it waits: ProviderConfig a/default lets no more than 1" in entries[2]["notes"][0]
 
 
-def test_what_would_lock_freehold_out_is_refused(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
+def test_change_that_locks_freehold_out_is_refused(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     own(cluster, account, "User", "U")
     account.rows["U"] |= {"disabled": "false"}
     disabled = manifest("u", "User", disabled=True)
@@ -211,7 +207,7 @@ def test_what_would_lock_freehold_out_is_refused(cluster: Cluster, account: Memo
 
 
 @pytest.mark.parametrize(("owner", "told"), [("OTHER", True), ("R", False)])
-def test_who_would_own_a_new_object_by_a_future_grant_is_told(
+def test_future_ownership_grant_to_another_role_is_noted(
     cluster: Cluster, account: MemorySnowflake, tmp_path: Path, owner: str, told: bool
 ) -> None:
     account.make("D")
@@ -222,7 +218,7 @@ def test_who_would_own_a_new_object_by_a_future_grant_is_told(
 
 
 @pytest.mark.usefixtures("account")
-def test_whoever_reads_it_in_a_pull_request_finds_the_statements(cluster: Cluster, tmp_path: Path) -> None:
+def test_markdown_output_contains_statements(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "w.yaml"
     file.write_text(yaml.safe_dump(manifest(comment="a | ```")))
     result = cluster.run("plan", "-f", str(file), "--output=markdown")
@@ -231,7 +227,7 @@ def test_whoever_reads_it_in_a_pull_request_finds_the_statements(cluster: Cluste
     assert "CREATE WAREHOUSE \"W\" COMMENT = 'a | ```';" in result.stdout
 
 
-def test_a_terminal_shows_what_is_to_be_done(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
+def test_text_output_shows_diff_and_statements(cluster: Cluster, account: MemorySnowflake, tmp_path: Path) -> None:
     own(cluster, account)
     file = tmp_path / "w.yaml"
     file.write_text(yaml.safe_dump(manifest(comment="new")))
@@ -244,12 +240,12 @@ def test_a_terminal_shows_what_is_to_be_done(cluster: Cluster, account: MemorySn
     ]
 
 
-def test_who_asks_wrongly_is_told_of_an_error_and_not_of_changes(cluster: Cluster) -> None:
+def test_usage_error_exits_1(cluster: Cluster) -> None:
     assert cluster.run("plan", "--no-such-option").exit_code == 1
     assert cluster.run("plan").exit_code == 1
 
 
-def test_what_is_needed_comes_first_and_circles_are_told() -> None:
+def test_dependencies_are_ordered_first_and_cycles_raise() -> None:
     a, b, c = (Key("Database", "n", each) for each in "abc")
     assert list(topological_levels({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
     with pytest.raises(DependencyCycleError, match="wait for each other"):

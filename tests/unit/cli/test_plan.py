@@ -1,4 +1,4 @@
-"""`freehold plan --offline` and `freehold kinds`, as a person uses them."""
+"""Tests for `freehold plan --offline` and `freehold kinds`."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def test_plan_prints_the_statements_with_parents_resolved(tmp_path: Path) -> Non
     assert "people must put it in double quotes" in result.stderr
 
 
-def test_plan_names_the_field_the_value_and_the_remedy_of_bad_input(tmp_path: Path) -> None:
+def test_plan_reports_invalid_and_unsupported_fields(tmp_path: Path) -> None:
     bad = MANIFESTS.replace("name: RAW}", "name: RAW, logLevel: LOUD}").replace(
         "{name: sales}\n---", "{name: sales, tags: {a: b}}\n---"
     )
@@ -78,7 +78,7 @@ def test_kinds_lists_every_kind() -> None:
     assert result.exit_code == 0
 
 
-def test_plan_shows_what_follows_a_creation(tmp_path: Path) -> None:
+def test_plan_includes_post_create_statements(tmp_path: Path) -> None:
     text = MANIFESTS.replace("spec: {name: sales}", "spec: {name: sales, dropPublicSchemaOnCreation: true}")
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _file(tmp_path, text)])
     assert 'CREATE DATABASE "sales";\nDROP SCHEMA "sales"."PUBLIC";' in result.stdout
@@ -98,34 +98,34 @@ def test_plan_shows_what_follows_a_creation(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_plan_tells_in_one_line_what_is_wrong_with_a_file(tmp_path: Path, text: str, told: str, exit_code: int) -> None:
+def test_plan_reports_invalid_file_in_one_line(tmp_path: Path, text: str, told: str, exit_code: int) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _file(tmp_path, text)])
     assert result.exit_code == exit_code
     assert told in result.stderr
     assert len(result.stderr.splitlines()) == 1
 
 
-def test_plan_reads_folders_and_says_when_there_is_nothing_to_plan(tmp_path: Path) -> None:
+def test_plan_reads_directories_and_reports_empty_input(tmp_path: Path) -> None:
     _file(tmp_path, MANIFESTS)
     assert 'CREATE SCHEMA "sales"."RAW"' in RUNNER.invoke(app, ["plan", "--offline", "-f", str(tmp_path)]).stdout
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _file(tmp_path, "{kind: ConfigMap}")])
     assert result.stderr.startswith("nothing to plan")
 
 
-def test_plan_says_which_file_is_missing(tmp_path: Path) -> None:
+def test_plan_reports_missing_file(tmp_path: Path) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", str(tmp_path / "none.yaml")])
     assert result.exit_code == 1
     assert "none.yaml: No such file" in result.stderr
 
 
-def test_plan_tells_each_grant_and_names_what_is_referred_to(tmp_path: Path) -> None:
+def test_plan_prints_each_grant_and_resolves_references(tmp_path: Path) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _file(tmp_path, f"{MANIFESTS}---{GRANTED}")])
     assert 'GRANT USAGE ON SCHEMA "sales"."RAW" TO ROLE "READER";' in result.stdout
     assert 'GRANT MONITOR ON SCHEMA "sales"."RAW" TO ROLE "READER";' in result.stdout
     assert 'WAREHOUSE = "LOADING"' in result.stdout
 
 
-def test_plan_asks_for_the_file_of_what_is_referred_to(tmp_path: Path) -> None:
+def test_plan_reports_reference_missing_from_files(tmp_path: Path) -> None:
     result = RUNNER.invoke(app, ["plan", "--offline", "-f", _file(tmp_path, GRANTED.split("---")[2])])
     assert result.exit_code == 1
     assert "spec.warehouseRef names Warehouse default/wh, which no file holds: give its file, too" in result.stderr

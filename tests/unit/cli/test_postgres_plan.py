@@ -1,4 +1,4 @@
-"""`freehold plan` for PostgreSQL's kinds: the objects that would be written, field by field, and what is refused."""
+"""Tests for `freehold plan` with PostgreSQL kinds."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def databases(*names: str, resource: str = "app", **facts: Any) -> dict[str, Any
 
 
 def store(cluster: Cluster, *manifests: dict[str, Any]) -> None:
-    """Have resources that were applied before."""
+    """Store resources as if they had been applied."""
     for each in manifests:
         path = CUSTOM_KINDS[each["kind"]].resource.path
         metadata = each["metadata"]
@@ -59,7 +59,7 @@ def store(cluster: Cluster, *manifests: dict[str, Any]) -> None:
 
 
 def make(cluster: Cluster, body: Mapping[str, Any]) -> None:
-    """Have an object that a plan would create, and owned as it says."""
+    """Create a planned child object, owned by PostgresCluster a/orders."""
     path = {each.kind: each for each in (CNPG_CLUSTERS, POOLERS)}[body["kind"]]
     resource = cluster.kube.objects["postgresclusters", "a", "orders"]
     owner = ChildOwner(CUSTOM_KINDS["PostgresCluster"].resource.path, "a", "orders", resource["metadata"]["uid"])
@@ -68,7 +68,7 @@ def make(cluster: Cluster, body: Mapping[str, Any]) -> None:
 
 
 def plan(cluster: Cluster, folder: Path, *manifests: dict[str, Any]) -> tuple[list[dict[str, Any]], int]:
-    """(entries, exit code) of a plan, which has written nothing."""
+    """Run a plan, check that it did not write to the cluster, and return (entries, exit code)."""
     file = folder / "manifests.yaml"
     file.write_text(yaml.safe_dump_all(manifests))
     before = copy.deepcopy(cluster.kube.objects), list(cluster.kube.writes)
@@ -78,7 +78,7 @@ def plan(cluster: Cluster, folder: Path, *manifests: dict[str, Any]) -> tuple[li
 
 
 def running(cluster: Cluster, folder: Path) -> None:
-    """Have the cluster, as a plan says that it would be made."""
+    """Store the class, the cluster and the child objects that its plan would create."""
     entries, _ = plan(cluster, folder, class_(), postgres())
     store(cluster, class_(), postgres())
     for each in entries:
@@ -90,7 +90,7 @@ def actions(entries: list[dict[str, Any]]) -> dict[str, str]:
     return {each["object"] or each["kind"]: each["action"] for each in entries}
 
 
-def test_objects_of_what_is_new_are_shown_as_they_would_be_created(cluster: Cluster, tmp_path: Path) -> None:
+def test_new_resources_plan_their_child_objects(cluster: Cluster, tmp_path: Path) -> None:
     entries, code = plan(cluster, tmp_path, databases("app", "web"), postgres(pgHBA=["local all all peer"]), class_())
     assert (actions(entries), code) == (
         {
@@ -109,7 +109,7 @@ def test_objects_of_what_is_new_are_shown_as_they_would_be_created(cluster: Clus
     assert not any(each["statements"] for each in entries)
 
 
-def test_what_is_as_declared_is_left_alone(cluster: Cluster, tmp_path: Path) -> None:
+def test_cluster_in_sync_is_unchanged(cluster: Cluster, tmp_path: Path) -> None:
     running(cluster, tmp_path)
     entries, code = plan(cluster, tmp_path, postgres())
     assert set(actions(entries).values()) == {"none"}
@@ -130,7 +130,7 @@ def test_a_merge_patch_is_shown_field_by_field(cluster: Cluster, tmp_path: Path)
     assert by_object["Pooler orders-pooler-ro"]["action"] == "drop"
 
 
-def test_a_changed_class_shows_what_becomes_of_its_clusters(cluster: Cluster, tmp_path: Path) -> None:
+def test_class_change_shows_effect_on_its_clusters(cluster: Cluster, tmp_path: Path) -> None:
     running(cluster, tmp_path)
     entries, _ = plan(cluster, tmp_path, class_(primaryUpdateMethod="switchover"))
     (altered,) = (each for each in entries if each["action"] == "alter")
@@ -138,7 +138,7 @@ def test_a_changed_class_shows_what_becomes_of_its_clusters(cluster: Cluster, tm
     assert [each["name"] for each in altered["fields"]] == ["spec.primaryUpdateMethod"]
 
 
-def test_an_object_of_somebody_else_is_not_taken(cluster: Cluster, tmp_path: Path) -> None:
+def test_foreign_cluster_is_refused_unless_adopted(cluster: Cluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres())
     cluster.kube.put(CNPG_CLUSTERS, "orders", "a", spec={"instances": 1})
     entries, code = plan(cluster, tmp_path, postgres())
@@ -149,7 +149,7 @@ def test_an_object_of_somebody_else_is_not_taken(cluster: Cluster, tmp_path: Pat
     assert actions(entries)["Cluster orders"] == "adopt"
 
 
-def test_a_database_that_is_owned_is_refused_and_its_owner_named(cluster: Cluster, tmp_path: Path) -> None:
+def test_database_owned_by_another_resource_is_refused(cluster: Cluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", resource="first"))
     spec = PostgresDatabaseSpec.model_validate(databases("app")["spec"])
 
@@ -176,14 +176,14 @@ def test_a_database_that_is_owned_is_refused_and_its_owner_named(cluster: Cluste
         (databases("postgres"), "is a database of PostgreSQL's own"),
     ],
 )
-def test_what_admission_refuses_is_told(cluster: Cluster, tmp_path: Path, changed: dict[str, Any], why: str) -> None:
+def test_admission_denials_are_reported(cluster: Cluster, tmp_path: Path, changed: dict[str, Any], why: str) -> None:
     store(cluster, class_(), postgres())
     ((entry,), code) = plan(cluster, tmp_path, changed)
     assert (entry["action"], code) == ("refuse", 1)
     assert why in entry["why"]
 
 
-def test_a_database_that_is_not_declared_any_more_goes_or_stays(cluster: Cluster, tmp_path: Path) -> None:
+def test_removed_database_follows_deletion_policy(cluster: Cluster, tmp_path: Path) -> None:
     retained = {"name": "kept", "deletionPolicy": "Retain"}
     before = databases("app", "gone")
     before["spec"]["databases"].append(retained)
@@ -192,7 +192,7 @@ def test_a_database_that_is_not_declared_any_more_goes_or_stays(cluster: Cluster
     assert actions(entries) == {"Database app-app": "create", "database gone": "drop", "database kept": "none"}
 
 
-def test_a_database_that_was_adopted_stays_by_default(cluster: Cluster, tmp_path: Path) -> None:
+def test_adopted_database_is_retained_by_default(cluster: Cluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", "old"))
     account = account_from_object(Object(cluster.kube.objects["postgresclusters", "a", "orders"]))
     holder = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace="a", name="app", uid="1")
@@ -204,7 +204,7 @@ def test_a_database_that_was_adopted_stays_by_default(cluster: Cluster, tmp_path
     assert actions(plan(cluster, tmp_path, databases("app"))[0])["database old"] == "none"
 
 
-def test_people_read_objects_as_manifests(cluster: Cluster, tmp_path: Path) -> None:
+def test_text_and_markdown_output_show_child_manifests(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "manifests.yaml"
     file.write_text(yaml.safe_dump_all([class_(), postgres()]))
     text = cluster.run("plan", "-f", str(file)).stdout

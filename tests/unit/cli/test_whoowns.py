@@ -1,4 +1,4 @@
-"""`freehold whoowns`: from a name in SQL to the resource behind it."""
+"""Tests for `freehold whoowns`."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def named(namespace_class: str, *parts: str, account: str = ACCOUNT) -> Identity
 @pytest.mark.parametrize(
     "text", ["db.schema.orders", 'DB."SCHEMA".orders', '"DB"."SCHEMA"."ORDERS"', " DB.SCHEMA.ORDERS "]
 )
-def test_bare_parts_mean_upper_case_as_in_sql(cluster: Cluster, text: str) -> None:
+def test_unquoted_identifiers_are_uppercased(cluster: Cluster, text: str) -> None:
     cluster.claim(named("TABLE", "DB", "SCHEMA", "ORDERS"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", text)
     assert result.exit_code == 0
@@ -32,21 +32,21 @@ def test_bare_parts_mean_upper_case_as_in_sql(cluster: Cluster, text: str) -> No
     ]
 
 
-def test_what_nobody_owns_is_not_found(cluster: Cluster) -> None:
+def test_unowned_object_exits_1(cluster: Cluster) -> None:
     cluster.claim(named("TABLE", "DB", "S", "ORDERS"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", "DB.S")
     assert (result.exit_code, result.stdout) == (1, "")
     assert result.stderr == 'error: no resource of this cluster owns "DB"."S"\n'
 
 
-def test_a_name_that_differs_in_case_alone_is_pointed_at(cluster: Cluster) -> None:
+def test_name_differing_only_in_case_is_suggested(cluster: Cluster) -> None:
     cluster.claim(named("TABLE", "DB", "S", "orders"), "a", "orders", kind="Table")
     result = cluster.run("whoowns", "db.s.orders")
     assert result.exit_code == 1
     assert 'but there is "DB"."S"."orders": put in double quotes' in result.stderr
 
 
-def test_every_account_and_class_of_a_name_is_told_until_it_is_narrowed(cluster: Cluster) -> None:
+def test_all_matches_are_listed_unless_filtered(cluster: Cluster) -> None:
     cluster.claim(named("DATABASE", "X"), "a", "x")
     cluster.claim(named("WAREHOUSE", "X"), "a", "x", kind="Warehouse")
     cluster.claim(named("DATABASE", "X", account="R.OTHER"), "b", "x", account="ACME.TEST")
@@ -60,7 +60,7 @@ def test_every_account_and_class_of_a_name_is_told_until_it_is_narrowed(cluster:
     assert cluster.run("whoowns", "x", "--account", "r.other").stdout.splitlines()[1].split()[1] == "b/x"
 
 
-def test_a_function_is_found_by_its_argument_types_in_any_spelling_or_with_its_overloads(cluster: Cluster) -> None:
+def test_function_is_found_by_name_or_normalized_signature(cluster: Cluster) -> None:
     for types in (["int"], ["text", "vector(float, 3)"], []):
         identity = Identity(ACCOUNT, "FUNCTION", Name(("DB", "S", "F"), signature(types)))
         cluster.claim(identity, "a", f"f{len(types)}", kind="Function")
@@ -69,7 +69,7 @@ def test_a_function_is_found_by_its_argument_types_in_any_spelling_or_with_its_o
         assert [each["holder"]["name"] for each in cluster.json("whoowns", text)] == [owner]
 
 
-def test_a_grant_is_found_as_it_is_printed(cluster: Cluster) -> None:
+def test_grant_is_found_by_its_printed_form(cluster: Cluster) -> None:
     slot = grant("SELECT", object_part("TABLE", "DB", "S", "T"), object_part("ROLE", "R"))
     cluster.claim(Identity(ACCOUNT, "GRANT", slot), "a", "select", kind="Grant")
     assert cluster.run("whoowns", str(slot)).exit_code == 0
@@ -77,7 +77,7 @@ def test_a_grant_is_found_as_it_is_printed(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "db..t", 'db."t', "db.s.f(blob)", "db.s.f(int", "a b"])
-def test_what_is_no_name_is_refused_with_the_form_of_one(cluster: Cluster, text: str) -> None:
+def test_invalid_name_is_rejected_with_expected_format(cluster: Cluster, text: str) -> None:
     result = cluster.run("whoowns", text)
     assert result.exit_code == 2
     assert result.stderr.startswith("error: ")
@@ -85,7 +85,7 @@ def test_what_is_no_name_is_refused_with_the_form_of_one(cluster: Cluster, text:
     assert len(result.stderr.splitlines()) == 1
 
 
-def test_whether_the_owner_still_stands_for_it_is_told(cluster: Cluster) -> None:
+def test_output_includes_claim_liveness(cluster: Cluster) -> None:
     identity = named("DATABASE", "SALES")
     cluster.claim(identity, "a", "sales")
     cluster.database("a", "sales", "SALES")
@@ -103,9 +103,7 @@ def test_whether_the_owner_still_stands_for_it_is_told(cluster: Cluster) -> None
         (Unavailable(0, "", "nobody there"), "see whether kubectl reaches it"),
     ],
 )
-def test_a_cluster_that_gives_no_answer_is_told_from_one_that_says_no(
-    cluster: Cluster, refusal: ApiError, remedy: str
-) -> None:
+def test_api_errors_exit_2_with_remedy(cluster: Cluster, refusal: ApiError, remedy: str) -> None:
     def refuse(_verb: str, _plural: str, _name: str) -> None:
         raise refusal
 
@@ -116,7 +114,7 @@ def test_a_cluster_that_gives_no_answer_is_told_from_one_that_says_no(
     assert remedy in result.stderr
 
 
-def test_a_name_is_printed_without_what_a_terminal_would_obey(cluster: Cluster) -> None:
+def test_control_characters_in_names_are_escaped(cluster: Cluster) -> None:
     cluster.claim(named("DATABASE", "\x1b[31m[red]x"), "a", "x")
     shown = cluster.run("claims", "list").stdout
     assert '"\\x1b[31m[red]x"' in shown

@@ -1,4 +1,4 @@
-"""CRDs: structural, complete, and within the API server's limits."""
+"""Tests that generated CRDs are structural, documented and within API server limits."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def _schema(resource: Resource) -> Mapping[str, Any]:
 
 
 @resources
-def test_every_node_has_a_type_and_nothing_foreign_to_a_structural_schema(resource: Resource) -> None:
+def test_schema_is_structural(resource: Resource) -> None:
     for node in _nodes(_schema(resource)):
         # https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#intorstring
         assert ("type" in node) is not node.get("x-kubernetes-int-or-string", False)
@@ -41,7 +41,7 @@ def test_every_node_has_a_type_and_nothing_foreign_to_a_structural_schema(resour
 @resources
 def test_every_field_is_described(resource: Resource) -> None:
     schema = _schema(resource)
-    # What all resources have alike the API server describes itself.
+    # The API server describes apiVersion, kind and metadata itself.
     ours = {name: part for name, part in schema["properties"].items() if name in ("spec", "status")}
     inside = [each for part in ours.values() for node in _nodes(part) for each in node.get("properties", {}).items()]
     fields = [(resource.kind, schema), *ours.items(), *inside]
@@ -49,11 +49,11 @@ def test_every_field_is_described(resource: Resource) -> None:
 
 
 @resources
-def test_a_definition_fits_into_a_client_side_apply(resource: Resource) -> None:
+def test_crd_fits_client_side_apply_limit(resource: Resource) -> None:
     assert len(orjson.dumps(build_crd(resource))) < 256 * 1024
 
 
-def test_identity_can_neither_change_nor_appear_nor_vanish() -> None:
+def test_identity_fields_cannot_be_changed_added_or_removed() -> None:
     spec = _schema(KINDS["Schema"].resource)["properties"]["spec"]
     for name in ("name", "databaseName", "databaseRef", "useRole"):
         assert spec["properties"][name]["x-kubernetes-validations"][0]["rule"] == "self == oldSelf"
@@ -61,12 +61,12 @@ def test_identity_can_neither_change_nor_appear_nor_vanish() -> None:
     assert "has(self.databaseRef) == has(oldSelf.databaseRef)" in rules
 
 
-def test_a_claim_stays_with_its_object() -> None:
+def test_claim_identity_is_immutable() -> None:
     spec = _schema(CLAIM)["properties"]["spec"]
     assert [each["rule"] for each in spec["x-kubernetes-validations"]] == ["self.identity == oldSelf.identity"]
 
 
-def test_what_this_release_lacks_is_declared_and_refused_with_the_reason() -> None:
+def test_unsupported_field_is_declared_and_rejected_with_reason() -> None:
     spec = _schema(KINDS["Task"].resource)["properties"]["spec"]
     assert "errorIntegrationRef" in spec["properties"]
     (rule,) = (each for each in spec["x-kubernetes-validations"] if each["rule"] == "!has(self.errorIntegrationRef)")
@@ -74,7 +74,7 @@ def test_what_this_release_lacks_is_declared_and_refused_with_the_reason() -> No
     assert rule["message"].startswith("NotSupported: this release has no kind QueueNotificationIntegration")
 
 
-def test_what_can_not_be_used_or_changed_is_said_where_people_look_first() -> None:
+def test_descriptions_mark_unsupported_and_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
     assert fields["tags"]["description"].startswith("Not supported: ")
     assert fields["name"]["description"].endswith("Can't be changed.")
@@ -85,8 +85,8 @@ def test_what_can_not_be_used_or_changed_is_said_where_people_look_first() -> No
     assert "change" not in sizes["comment"]["description"]
 
 
-def test_no_short_name_is_one_of_kubernetes_own() -> None:
-    """kubectl would take it for the other: https://kubernetes.io/docs/reference/kubectl/#resource-types."""
+def test_short_names_are_unique_and_not_built_in() -> None:
+    """kubectl would resolve the built-in type: https://kubernetes.io/docs/reference/kubectl/#resource-types."""
     taken = {
         *("cj", "cm", "cr", "crd", "crds", "cs", "csr", "deploy", "ds", "ep", "ev", "hpa", "ing", "limits", "netpol"),
         *("no", "ns", "pc", "pdb", "po", "pv", "pvc", "quota", "rc", "rs", "sa", "sc", "sts", "svc", "cert", "certs"),

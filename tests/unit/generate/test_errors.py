@@ -1,4 +1,4 @@
-"""The page about errors: all of the table, readable."""
+"""Tests for the generated reference page of Snowflake errors."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from freehold.snowflake.error_class import ErrorClass
 from freehold.snowflake.error_table.table import KNOWN_ERRORS
 
 
-def test_every_answer_is_on_the_page_under_what_freehold_does() -> None:
+def test_every_error_is_listed_under_its_class() -> None:
     sections = dict(re.findall(r"^## (.+?)\n(.*?)(?=^## |\Z)", errors_page(), re.DOTALL | re.MULTILINE))
 
     assert list(sections) == [kind.value.capitalize() for kind in ErrorClass]
@@ -21,7 +21,7 @@ def test_every_answer_is_on_the_page_under_what_freehold_does() -> None:
             assert f"| {row.description} | {row.remedy} |" in told
 
 
-def test_no_text_breaks_the_tables() -> None:
+def test_tables_are_well_formed() -> None:
     lines = [line for line in errors_page().splitlines() if line.startswith("|")]
 
     assert {line.count("|") for line in lines} == {4}

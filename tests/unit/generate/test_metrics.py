@@ -1,4 +1,4 @@
-"""The page about metrics, which `make lint` keeps as the processes are: nothing that anybody asks for is missing."""
+"""Tests for the metrics reference page. `make lint` checks that the page is up to date."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ PAGE = ROOT / "docs/reference/metrics.md"
 
 @pytest.fixture(scope="module")
 def rows() -> dict[str, list[str]]:
-    """The page's rows, without the name, by metric."""
+    """Map each metric name to the other cells of its table row."""
     found = (re.split(r" *\| *", line)[1:-1] for line in PAGE.read_text().splitlines() if line.startswith("| `"))
     return {name.strip("`"): rest for name, *rest in found}
 
 
-def test_each_metric_is_on_the_page_with_what_it_is_and_the_processes_that_have_it(rows: dict[str, list[str]]) -> None:
+def test_rows_list_type_labels_and_processes(rows: dict[str, list[str]]) -> None:
     assert rows["freehold_admission_requests_total"][0] == "counter"
     assert rows["freehold_admission_requests_total"][1] == "`kind`, `operation`, `verdict`, `reason`"
     assert rows["freehold_admission_requests_total"][3] == "webhook"
@@ -26,11 +26,11 @@ def test_each_metric_is_on_the_page_with_what_it_is_and_the_processes_that_have_
     assert rows["freehold_kubernetes_requests_total"][3] == "all"
 
 
-def test_no_text_breaks_the_table(rows: dict[str, list[str]]) -> None:
+def test_table_is_well_formed(rows: dict[str, list[str]]) -> None:
     assert {len(row) for row in rows.values()} == {4}
 
 
-def test_the_guides_speak_of_what_is_counted(rows: dict[str, list[str]]) -> None:
+def test_guides_mention_only_existing_metrics(rows: dict[str, list[str]]) -> None:
     guides = " ".join(path.read_text() for path in ROOT.glob("docs/**/*.md"))
     told = set(re.findall(r"`(freehold_\w+)`", guides))
     assert told

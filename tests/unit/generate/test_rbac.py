@@ -1,4 +1,4 @@
-"""Permissions follow from the kinds: each process writes its own domain and reads all, people declare, and no more."""
+"""Tests that the RBAC rules derived from the kinds give each process and user role least privilege."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class AlphaSpec(SnowflakeSpec):
 
 
 class BetaSpec(SnowflakeSpec):
-    """A kind of the schema domain, inside the other."""
+    """A kind of the schema domain whose parent is Alpha."""
 
     alpha_ref: Reference | None = ref("Alpha", resolves_to="alpha_name", parent=True)
 
@@ -37,7 +37,7 @@ Rules = Sequence[Mapping[str, Sequence[str]]]
 
 
 def verbs(rules: Rules, resource: str) -> set[str]:
-    """Verbs that the rules allow on a resource of any group."""
+    """Return the verbs that the rules allow on a resource in any API group."""
     return {verb for rule in rules if resource in rule["resources"] for verb in rule["verbs"]}
 
 
@@ -84,17 +84,19 @@ DECLARED = ("alphas", "betas", "providerconfigs")
         ("claims-view", "alphas", set()),
     ],
 )
-def test_a_role_allows_exactly(document: Mapping[str, Any], role: str, resource: str, expected: set[str]) -> None:
+def test_role_has_exactly_the_expected_verbs(
+    document: Mapping[str, Any], role: str, resource: str, expected: set[str]
+) -> None:
     assert verbs(document[role], resource) == expected
 
 
-def test_nobody_creates_or_deletes_what_users_declare(document: Mapping[str, Any]) -> None:
+def test_processes_cannot_create_or_delete_user_resources(document: Mapping[str, Any]) -> None:
     for process in ("webhook", "account", "schema"):
         for resource in DECLARED:
             assert not verbs(document[process], resource) & {"create", "delete", "deletecollection"}
 
 
-def test_a_controller_sees_the_definitions_of_our_kinds_and_no_other(document: Mapping[str, Any]) -> None:
+def test_controllers_can_read_only_freehold_crds(document: Mapping[str, Any]) -> None:
     ours = [f"{plural}.{SNOWFLAKE_GROUP}" for plural in ("alphas", "betas", "providerconfigs")]
     for process in ("account", "schema"):
         (rule,) = [rule for rule in document[process] if "customresourcedefinitions" in rule["resources"]]
@@ -106,7 +108,7 @@ def test_no_rule_has_a_wildcard() -> None:
     assert "*" not in render_permissions([ALPHA, BETA], PROVIDER_CONFIG)
 
 
-def test_admission_asks_about_all_kinds_and_providers_but_no_subresource(document: Mapping[str, Any]) -> None:
+def test_admission_rules_cover_all_kinds_but_no_subresources(document: Mapping[str, Any]) -> None:
     assert document["admission"] == [
         {
             "apiGroups": ["snowflake.freehold.dev"],
@@ -118,7 +120,7 @@ def test_admission_asks_about_all_kinds_and_providers_but_no_subresource(documen
 
 
 class GammaSpec(Model):
-    """What is made of others' objects."""
+    """A kind that manages child objects of another operator."""
 
 
 def _made(kind: str, *, namespaced: bool, makes: tuple[ResourceType, ...] = ()) -> CustomKind:
@@ -128,7 +130,7 @@ def _made(kind: str, *, namespaced: bool, makes: tuple[ResourceType, ...] = ()) 
 
 @pytest.fixture
 def two_worlds() -> Mapping[str, Any]:
-    """Kinds of Snowflake's and of PostgreSQL's."""
+    """Return the permissions for a mix of Snowflake and PostgreSQL kinds."""
     widgets = (ResourceType("others.example", "v1", each, "Widget") for each in ("widgets", "gadgets"))
     declared: list[DeclaredKind] = [
         ALPHA,
@@ -159,18 +161,18 @@ def two_worlds() -> Mapping[str, Any]:
         ("webhook", "gammas", {"get"}),
     ],
 )
-def test_who_works_in_snowflake_and_who_works_in_postgresql_have_nothing_to_do_with_one_another(
+def test_snowflake_and_postgres_permissions_are_separate(
     two_worlds: Mapping[str, Any], role: str, resource: str, expected: set[str]
 ) -> None:
     assert verbs(two_worlds[role], resource) == expected
 
 
-def test_admission_asks_about_what_lies_in_no_namespace_too(two_worlds: Mapping[str, Any]) -> None:
+def test_admission_rules_cover_cluster_scoped_kinds(two_worlds: Mapping[str, Any]) -> None:
     asked = {
         each["scope"]: each["resources"] for each in two_worlds["admission"] if POSTGRES_GROUP in each["apiGroups"]
     }
     assert asked == {"Cluster": ["deltas"], "Namespaced": ["gammas"]}
 
 
-def test_the_order_of_declarations_does_not_show() -> None:
+def test_output_is_independent_of_kind_order() -> None:
     assert render_permissions([ALPHA, BETA], PROVIDER_CONFIG) == render_permissions([BETA, ALPHA], PROVIDER_CONFIG)

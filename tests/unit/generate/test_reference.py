@@ -1,4 +1,4 @@
-"""The field reference."""
+"""Tests for the generated field reference of each kind."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from freehold.generate.reference import page
 from freehold.kinds.resources import RESOURCES
 
 
-def test_what_is_inside_a_field_that_is_refused_is_left_out() -> None:
+def test_subfields_of_unsupported_field_are_omitted() -> None:
     text = page(next(each for each in RESOURCES if each.kind == "SQLStatement"), None)
     assert "| `observeExpect[].column` (required) |" in text
     assert "| `secretParameters` | list of object |  | Not supported: " in text
@@ -29,7 +29,7 @@ def test_what_is_inside_a_field_that_is_refused_is_left_out() -> None:
         ("FunctionSQL", "body", "CREATE OR ALTER"),
     ],
 )
-def test_what_becomes_of_a_field_that_is_removed_is_told(kind: str, field: str, told: str) -> None:
+def test_when_removed_column(kind: str, field: str, told: str) -> None:
     assert _cells(kind, field)["When removed"] == told
 
 
@@ -46,7 +46,7 @@ def test_what_becomes_of_a_field_that_is_removed_is_told(kind: str, field: str, 
         ("MaskingPolicyApplication", "objectType", "Default", "`TABLE`"),
     ],
 )
-def test_each_fact_of_a_field_has_its_column(kind: str, field: str, column: str, told: str) -> None:
+def test_field_metadata_columns(kind: str, field: str, column: str, told: str) -> None:
     assert _cells(kind, field)[column] == told
 
 

@@ -1,4 +1,4 @@
-"""What is set on other objects, on an account of the endpoint's own engine: filled, found, filled anew, emptied."""
+"""Bind, observe, rebind and unbind tags, policies and constraints against the emulator's engine."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ FILLED: list[tuple[str, dict[str, Any], dict[str, Any]]] = [
 
 
 class Account:
-    """An account, as one of its administrators sees it."""
+    """An emulated account with an ACCOUNTADMIN session."""
 
     def __init__(self) -> None:
         self._engine = Engine(clock=itertools.count(1_800_000_000).__next__)
@@ -130,7 +130,7 @@ def target_of(kind: Kind, spec: Any) -> Target:
 
 
 @pytest.mark.parametrize(("name", "fields", "changes"), FILLED, ids=str)
-def test_a_slot_is_filled_found_filled_anew_and_emptied(
+def test_binding_is_bound_observed_rebound_and_unbound(
     name: str, fields: dict[str, Any], changes: dict[str, Any]
 ) -> None:
     account, kind = Account(), KINDS[name]
@@ -153,14 +153,14 @@ def test_a_slot_is_filled_found_filled_anew_and_emptied(
     assert account.look(kind, target) is None
 
 
-def test_what_is_inherited_fills_no_slot() -> None:
+def test_inherited_tag_is_not_a_binding() -> None:
     account, kind = Account(), KINDS["TagAssociation"]
     account.run("ALTER SCHEMA DB.S SET TAG DB.S.T = 'v'")
     spec = kind.spec.model_validate({**TAG, "objectType": "TABLE", "objectName": "DB.S.TBL"})
     assert account.look(kind, target_of(kind, spec)) is None
 
 
-def test_a_masking_policy_of_somebody_else_is_never_replaced_by_the_first_statement() -> None:
+def test_create_does_not_replace_existing_masking_policy() -> None:
     account, kind = Account(), KINDS["MaskingPolicyApplication"]
     account.run('ALTER TABLE DB.S.TBL ALTER COLUMN C SET MASKING POLICY DB.S."p" USING (C, D)')
     fields = {"tableName": "DB.S.TBL", "columnName": "C", "policyName": "DB.S.P"}

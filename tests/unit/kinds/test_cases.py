@@ -1,18 +1,20 @@
-"""Golden cases: for every kind, what Freehold would send, as data for people to read.
+"""Golden cases: the statements that Freehold sends for each kind, recorded in cases/*.yaml.
 
-A case has a `spec` and one of: `create` (the statement, or a list of those for several slots) with `drop` (likewise);
-`show`, `parameters`, `details` (what was seen), `tracked` (the fields that were ever sent) and `unsent` (those whose
-value wasn't yet) with `update` (the statements) and `left` (what no statement is sent for, by what it would take)
-and `redefine` (the CREATE OR ALTER, or null where it would lose something), or `recreate` (the fields that no ALTER
-changes); `old` (another spec) with `recreate` likewise; `adopt` (a row of SHOW)
-with `refused` (why it can't be adopted, or null); `content` (each query that is asked before a DROP, with the rows that
-it found) with `keeps` (what of them keeps the object). `secrets` is what the Secrets hold that a spec refers to, by
-name and key.
+Every case has a `spec`. `secrets` holds the values of referenced Secrets, by name and key. The other keys select the
+check:
 
-A case with a `claim` (one of `CLAIMS`) goes through the reconciler's own decision: `rows` is all that the query `asks`
-has found, `last` the fields in which the spec that was last applied was another, `deleted` whether the resource goes;
-`sends` are the statements, `stops` the reason where it stops. Of a grant on all objects of a type, `objects` are the
-rows that `asks` has found, and `create` and `drop` the statements for each.
+- `create`: the CREATE statement, or a list with one statement per binding. `drop` has the same form.
+- `show`, `parameters`, `details`: the observed state. `tracked` lists the fields that were ever sent, and `unsent`
+  those whose current value has not been sent. `update` lists the expected statements. `left` maps each diff without a
+  statement to its change type. `redefine` is the CREATE OR ALTER statement, or null if it would lose something.
+  Alternatively, `recreate` lists the fields that ALTER cannot change.
+- `old`: a previous spec, with `recreate` as above.
+- `adopt`: a SHOW row. `refused` is the reason it cannot be adopted, or null.
+- `content`: each query that runs before DROP, with its rows. `keeps` lists the drop blockers.
+- `claim`: one of `CLAIM_STATES`. The case runs the reconciler's decision. `rows` is the result of the query `asks`,
+  `last` holds the fields that differed in the last applied spec, and `deleted` marks the resource as deleted. `sends`
+  lists the expected statements, and `stops` is the reason if the reconcile is blocked.
+- `objects`: for a bulk grant, the result of the query `asks`. `create` and `drop` have one statement per object.
 """
 
 from __future__ import annotations
@@ -45,15 +47,15 @@ from freehold_devstack.snowflake.objects import load
 from freehold_devstack.snowflake.statements import parse
 
 TYPES = load()
-"""The endpoint's object types: every statement must be one that it understands."""
+"""Object types of the emulator, which must be able to parse every statement."""
 
 CASES = Path(__file__).parent / "cases"
 
 LEAST = 13
-"""Cases of each kind."""
+"""Minimum number of cases per kind."""
 
 BORN = datetime(2026, 1, 1, tzinfo=UTC)
-"""When all was made that a case finds."""
+"""Creation time of every object in a case."""
 
 CLAIMS = ("without evidence", "ours", "of an earlier one", "of unknown outcome")
 
@@ -72,7 +74,7 @@ def _cases() -> list[Any]:
 
 
 def _spec(kind: Kind, case: dict[str, Any]) -> Any:
-    """The spec, with what its Secrets hold."""
+    """Return the spec of a golden case, with its Secret values resolved."""
     spec = kind.spec.model_validate(case["spec"])
     secrets: dict[str, dict[str, str]] = case.get("secrets", {})
     held = {
@@ -97,7 +99,7 @@ def _check_statements(expected: str | list[str], statements: list[Sql]) -> None:
 
 
 @pytest.mark.parametrize(("kind", "case"), _cases())
-def test_statements_are_as_recorded(kind: Kind, case: dict[str, Any]) -> None:
+def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None:
     spec = _spec(kind, case)
     targets = _targets(kind, spec)
     target = targets[0]
@@ -188,7 +190,7 @@ def _claim(kind: Kind, target: Target, last: Any, state: str) -> ClaimSpec:
 
 
 def _check_content(kind: Kind, target: Target, case: dict[str, Any]) -> None:
-    """What its DROP would take along, from each query with the rows that it found."""
+    """Check the queries that run before DROP and the blockers derived from their rows."""
     assert [each.query(target).text for each in kind.content] == list(case["content"])
     found = zip(kind.content, case["content"].values(), strict=True)
     assert [each.name(row) for each, rows in found for row in rows if each.is_blocking(row)] == case["keeps"]
@@ -205,14 +207,14 @@ def test_every_case_file_belongs_to_a_kind() -> None:
 
 
 @pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if kind.content], ids=lambda kind: kind.name)
-def test_what_is_looked_for_before_a_drop_can_be_asked(kind: Kind) -> None:
+def test_drop_blocker_queries_parse(kind: Kind) -> None:
     target = kind.target(("A", "B", "C")[: kind.level.value])
     for content in kind.content:
         parse(content.query(target).text, TYPES)
 
 
 @pytest.mark.parametrize("kind", [kind for kind in KINDS.values() if not kind.slots], ids=lambda kind: kind.name)
-def test_the_pages_of_a_scope_can_be_asked_for(kind: Kind) -> None:
+def test_paginated_show_queries_parse(kind: Kind) -> None:
     scope = enclosing_scope(kind, kind.target(("A", "B", "C")[: kind.level.value]))
     for after in (None, "LAST"):
         parse(scope.page_query(after).text, TYPES)

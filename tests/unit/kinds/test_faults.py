@@ -1,4 +1,4 @@
-"""What admission refuses in specs of single kinds, or warns of: limits of Snowflake that no field tells by itself."""
+"""Kind-specific validation errors and warnings for Snowflake limits that the field schemas cannot express."""
 
 from __future__ import annotations
 
@@ -148,9 +148,7 @@ FAULTS = [
 
 
 @pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS, ids=str)
-def test_what_snowflake_would_refuse_is_told_with_field_and_value(
-    kind: str, fields: dict[str, Any], fault: str | None
-) -> None:
+def test_validation_error_names_field_and_value(kind: str, fields: dict[str, Any], fault: str | None) -> None:
     declared = KINDS[kind]
     found = validate_spec(declared, declared.spec.model_validate(BASES[kind] | fields))
     assert [each.startswith(fault or "") for each in found] == ([True] if fault else []), found
@@ -198,7 +196,7 @@ ADVICE = [
 
 
 @pytest.mark.parametrize(("kind", "fields", "advice"), ADVICE, ids=str)
-def test_what_is_likely_wrong_is_warned_of(kind: str, fields: dict[str, Any], advice: str | None) -> None:
+def test_likely_mistake_produces_warning(kind: str, fields: dict[str, Any], advice: str | None) -> None:
     declared = KINDS[kind]
     spec = declared.spec.model_validate(BASES[kind] | fields)
     assert validate_spec(declared, spec) == ()

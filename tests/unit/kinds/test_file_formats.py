@@ -1,4 +1,4 @@
-"""Options of file formats: their spellings, what they can't be, and how they come back."""
+"""File format options: escape sequences, validation and round trips through the emulator."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def found(**options: Any) -> tuple[str, ...]:
         ("|", "|"),
     ],
 )
-def test_a_text_spells_characters_as_they_are_or_by_their_values(text: str, spelled: str) -> None:
+def test_escape_sequences_are_decoded(text: str, spelled: str) -> None:
     assert decode_escapes(text) == spelled
 
 
@@ -56,17 +56,17 @@ def test_a_text_spells_characters_as_they_are_or_by_their_values(text: str, spel
         ({"fieldDelimiter": "||", "recordDelimiter": "|"}, "fieldDelimiter '||' and recordDelimiter '|'"),
     ],
 )
-def test_what_no_statement_can_hold_is_told(options: dict[str, str], fault: str) -> None:
+def test_invalid_option_is_rejected(options: dict[str, str], fault: str) -> None:
     (told,) = found(**options)
     assert told.startswith(fault)
 
 
 @pytest.mark.parametrize("options", [{"fieldDelimiter": "none"}, {"escape": r"\134"}, {"fieldDelimiter": "ab"}])
-def test_words_values_and_several_characters_are_sound(options: dict[str, str]) -> None:
+def test_keywords_escapes_and_multi_character_delimiters_are_valid(options: dict[str, str]) -> None:
     assert found(**options) == ()
 
 
-# --- as Snowflake tells them -----------------------------------------------------------------------------------------
+# --- Round trips ---
 
 hostile = st.text(
     st.one_of(
@@ -97,7 +97,7 @@ def account() -> InProcess:
 
 
 def left(account: InProcess, kind: Kind, spec: dict[str, Any]) -> list[str]:
-    """The fields that differ still once an object was made by a spec and looked at."""
+    """Create and observe an object, and return the fields that still differ from the spec."""
     wanted = kind.spec.model_validate(NAME | spec)
     assume(validate_spec(kind, wanted) == ())
     target = kind.target(("D", "PUBLIC", "X"))
@@ -115,7 +115,7 @@ def left(account: InProcess, kind: Kind, spec: dict[str, Any]) -> list[str]:
 @example({"fileExtension": "0x41"})
 @example({"nullIf": ['"', "\\", r"\n", "\n", "a, b"]})
 @example({"recordDelimiter": '"', "fieldDelimiter": "\\", "escape": "\x01", "dateFormat": r"\q"})
-def test_options_are_seen_as_they_were_set_whatever_they_hold(account: InProcess, options: dict[str, Any]) -> None:
+def test_options_round_trip_with_any_characters(account: InProcess, options: dict[str, Any]) -> None:
     assert left(account, FILE_FORMAT, {"type": "CSV", **options}) == []
     assert left(account, KINDS["InternalStage"], {"fileFormat": {"options": {"type": "CSV", **options}}}) == []
 
@@ -123,7 +123,7 @@ def test_options_are_seen_as_they_were_set_whatever_they_hold(account: InProcess
 @given(hostile.filter(bool))
 @example('a"b')
 @example("a\\")
-def test_a_stage_names_its_file_format_whatever_the_name(account: InProcess, name: str) -> None:
+def test_stage_references_file_format_with_any_name(account: InProcess, name: str) -> None:
     quoted = '"{}"'.format(name.replace('"', '""'))
     account.sql(f"CREATE FILE FORMAT D.PUBLIC.{quoted}", OURS)
     assert (

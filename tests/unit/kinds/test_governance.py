@@ -1,4 +1,4 @@
-"""What tags and network policies may say beyond what single fields tell: the rules of Snowflake that span fields."""
+"""Cross-field validation of tags, table constraints, masking policy applications and network policies."""
 
 from __future__ import annotations
 
@@ -51,16 +51,14 @@ FAULTS = [
 
 
 @pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS, ids=str)
-def test_what_no_statement_can_hold_is_told_with_its_field(
-    kind: str, fields: dict[str, Any], fault: str | None
-) -> None:
+def test_validation_error_names_field(kind: str, fields: dict[str, Any], fault: str | None) -> None:
     declared = KINDS[kind]
     found = validate_spec(declared, declared.spec.model_validate({**BASES[kind], **fields}))
     assert [each.startswith(fault or "") for each in found] == ([True] if fault else [])
 
 
 @pytest.mark.parametrize(("allowed", "warned"), [([], True), (["192.0.2.1"], False)])
-def test_a_policy_that_lets_nobody_in_earns_a_warning(allowed: list[str], warned: bool) -> None:
+def test_network_policy_that_allows_no_address_produces_warning(allowed: list[str], warned: bool) -> None:
     kind = KINDS["NetworkPolicy"]
     spec = kind.spec.model_validate({**POLICY, "allowedIPList": allowed})
     assert bool(planning.spec_warnings(kind, spec)) is warned

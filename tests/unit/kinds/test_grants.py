@@ -1,4 +1,4 @@
-"""What a grant's manifest names, and which row of SHOW GRANTS is which grant."""
+"""Grant kinds: the bindings of a spec, validation, and matching of SHOW GRANTS rows."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ FUTURE_ROW = {"created_on": AT, "privilege": "SELECT", "grant_on": "TABLE", "gra
         ),
     ],
 )
-def test_a_row_is_a_grant_if_all_of_it_is_the_same(slot: Binding, row: dict[str, Any], same: bool) -> None:
+def test_row_matches_grant_only_if_all_parts_match(slot: Binding, row: dict[str, Any], same: bool) -> None:
     found = KIND.find_row(KIND.target_for(slot), [row])
     assert (found is not None) is same
 
@@ -82,15 +82,15 @@ def test_a_row_is_a_grant_if_all_of_it_is_the_same(slot: Binding, row: dict[str,
         (slots.object_part("SHARE", "S"), "ACCOUNT.OTHER", False),
     ],
 )
-def test_a_holder_is_known_by_whatever_an_account_prints(holder: slots.BindingPart, shown: str, same: bool) -> None:
+def test_grantee_matches_in_every_printed_form(holder: slots.BindingPart, shown: str, same: bool) -> None:
     kind = KINDS["AccountRoleAssignment"]
     row = {"created_on": AT, "granted_to": holder[0], "grantee_name": shown}
     slot = slots.assignment(ROLE, holder)
     assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
 
 
-def test_of_several_grantors_the_first_one_counts() -> None:
-    """What somebody else has granted later doesn't turn our grant into another one."""
+def test_earliest_grant_is_used_when_there_are_several_grantors() -> None:
+    """A later grant by another role must not make our grant appear recreated."""
     first = {**ROW, "granted_by": "OWNER"}
     later = {**ROW, "created_on": datetime(2026, 2, 1, tzinfo=UTC), "granted_by": "LEAD"}
     target = KIND.target_for(slots.grant("SELECT", TABLE, ROLE))
@@ -98,7 +98,7 @@ def test_of_several_grantors_the_first_one_counts() -> None:
 
 
 def named(kind: str, spec: dict[str, Any]) -> list[str]:
-    """What a spec without references stands for."""
+    """Return the bindings of a spec that has no references."""
     computation = KINDS[kind].resolve_names(KINDS[kind].spec.model_validate(spec), "n", KINDS)
     try:
         next(computation)
@@ -125,7 +125,7 @@ def on_function(name: str) -> dict[str, Any]:
         ("D.S.F(vector(float,3), double  precision)", "(VECTOR(FLOAT, 3), FLOAT)"),
     ],
 )
-def test_a_function_is_the_same_however_its_arguments_are_spelt(spelt: str, arguments: str) -> None:
+def test_function_argument_types_are_normalized(spelt: str, arguments: str) -> None:
     slot = f'USAGE ON FUNCTION "D"."S"."F"{arguments} TO ROLE "R"'
     assert named("GrantPrivilegesToAccountRole", on_function(spelt)) == [slot]
 
@@ -156,7 +156,7 @@ def to_role(**securable: Any) -> dict[str, Any]:
         ("DatabaseRoleAssignment", {"databaseRole": "D.R", "toDatabaseRole": "E.X"}),
     ],
 )
-def test_what_names_nothing_or_what_the_session_decides_is_refused(kind: str, spec: dict[str, Any]) -> None:
+def test_incomplete_or_session_dependent_name_is_rejected(kind: str, spec: dict[str, Any]) -> None:
     with pytest.raises(InvalidName):
         named(kind, spec)
 
@@ -176,7 +176,7 @@ def test_what_names_nothing_or_what_the_session_decides_is_refused(kind: str, sp
         ("SELECT ON TABLE", True),
     ],
 )
-def test_only_single_privileges_are_granted_which_can_be_taken_back(privilege: str, refused: bool) -> None:
+def test_only_single_revocable_privileges_are_accepted(privilege: str, refused: bool) -> None:
     on_table = {"objectType": "TABLE", "objectName": "D.S.T"}
     spec = KIND.spec.model_validate({"accountRole": "R", "privileges": [privilege], "onSchemaObject": on_table})
     assert bool(validation.validate_spec(KIND, spec)) is refused
@@ -215,12 +215,12 @@ ON_DATABASE = {"onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
         ),
     ],
 )
-def test_a_privilege_that_can_not_be_granted_so_is_refused_with_its_place(spec: dict[str, Any], says: str) -> None:
+def test_invalid_privilege_is_rejected_with_field_path(spec: dict[str, Any], says: str) -> None:
     (fault,) = validation.validate_spec(KIND, KIND.spec.model_validate({"accountRole": "R", **spec}))
     assert says in fault
 
 
-def test_no_database_role_has_imported_privileges() -> None:
+def test_imported_privileges_are_rejected_for_database_role() -> None:
     kind = KINDS["GrantPrivilegesToDatabaseRole"]
     spec = {"databaseRole": "D.R", "onDatabase": "D", "privileges": ["IMPORTED PRIVILEGES"]}
     (fault,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
@@ -239,13 +239,13 @@ def test_no_database_role_has_imported_privileges() -> None:
         ("SNAPSHOT POLICIES", "SNAPSHOT_POLICY", True),
     ],
 )
-def test_future_grants_are_told_apart_by_what_show_grants_calls_each_type(plural: str, shown: str, same: bool) -> None:
+def test_future_grants_match_by_type_name_in_show_grants(plural: str, shown: str, same: bool) -> None:
     slot = slots.grant("USAGE", slots.future_in(plural, IN_SCHEMA), ROLE)
     row = {"created_on": AT, "privilege": "USAGE", "grant_on": shown, "grant_to": "ROLE", "grantee_name": "R"}
     assert (KIND.find_row(KIND.target_for(slot), [row]) is not None) is same
 
 
-def test_a_function_that_measures_data_is_named_with_the_columns_it_takes() -> None:
+def test_data_metric_function_name_includes_table_argument() -> None:
     (name,) = named(
         "GrantPrivilegesToAccountRole",
         to_role(
@@ -289,7 +289,7 @@ SHARED_ROW = {
         ),
     ],
 )
-def test_a_row_of_a_share_is_a_grant_if_all_of_it_is_the_same(slot: Binding, row: dict[str, Any], same: bool) -> None:
+def test_row_matches_share_grant_only_if_all_parts_match(slot: Binding, row: dict[str, Any], same: bool) -> None:
     kind = KINDS["GrantPrivilegesToShare"]
     assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
 
@@ -305,13 +305,13 @@ def test_a_row_of_a_share_is_a_grant_if_all_of_it_is_the_same(slot: Binding, row
         ({"onFunction": "D.S.F()", "privileges": ["SELECT"]}, "but USAGE can"),
     ],
 )
-def test_what_can_not_be_in_a_share_is_refused(spec: dict[str, Any], says: str) -> None:
+def test_privilege_that_cannot_be_shared_is_rejected(spec: dict[str, Any], says: str) -> None:
     kind = KINDS["GrantPrivilegesToShare"]
     (fault,) = validation.validate_spec(kind, kind.spec.model_validate({"share": "S", **spec}))
     assert says in fault
 
 
-def test_shares_of_other_accounts_are_no_shares_of_ours() -> None:
+def test_inbound_shares_are_ignored() -> None:
     kind = KINDS["Share"]
     inbound = {"name": "S", "kind": "INBOUND", "owner_account": "ACME.PARTNER"}
     outbound = {**inbound, "kind": "OUTBOUND", "owner_account": "FREEHOLD.DEVSTACK"}
@@ -330,7 +330,7 @@ def test_inherited_grants_have_no_grant_option(option: bool) -> None:
     assert fault.startswith("spec.withGrantOption: an inherited grant")
 
 
-# seen: mlorek/frostlake GrantAllPrivilegesTest
+# Source: GrantAllPrivilegesTest in mlorek/frostlake.
 ALL_OF = {
     "DATABASE": "APPLYBUDGET, CREATE DATABASE ROLE, CREATE SCHEMA, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE",
     "TABLE": "APPLYBUDGET, DELETE, DELETE ERROR TABLE, EVOLVE SCHEMA, INSERT, REBUILD, REFERENCES, SELECT, "
@@ -342,11 +342,11 @@ ALL_OF = {
 
 
 @pytest.mark.parametrize("object_type", ALL_OF)
-def test_all_privileges_are_those_that_snowflake_grants_for_all(object_type: str) -> None:
+def test_all_privileges_match_snowflakes_expansion_of_all(object_type: str) -> None:
     assert ", ".join(expand_all_privileges(object_type)) == ALL_OF[object_type]
 
 
-def test_all_privileges_are_single_grants_each_with_a_claim_of_its_own() -> None:
+def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
     on_task = {"onSchemaObject": {"objectType": "TASK", "objectName": "D.S.T"}}
     spec = {"accountRole": "R", "allPrivileges": True, **on_task}
     assert named("GrantPrivilegesToAccountRole", spec) == [
@@ -370,7 +370,7 @@ def test_all_privileges_are_single_grants_each_with_a_claim_of_its_own() -> None
         ({"onSchemaObject": {"objectType": "MODEL MONITOR", "objectName": "D.S.X"}}, "isn't known"),
     ],
 )
-def test_all_privileges_are_refused_where_nobody_can_tell_which_they_are(on: dict[str, Any], says: str) -> None:
+def test_all_privileges_are_rejected_when_expansion_is_unknown(on: dict[str, Any], says: str) -> None:
     spec = {"accountRole": "R", "allPrivileges": True, **on}
     (fault,) = validation.validate_spec(KIND, KIND.spec.model_validate(spec))
     assert fault.startswith("spec.allPrivileges: ")
@@ -390,7 +390,7 @@ def test_all_privileges_are_refused_where_nobody_can_tell_which_they_are(on: dic
         ),
     ],
 )
-def test_what_is_listed_twice_is_refused_by_its_name(kind: str, spec: dict[str, Any], says: str) -> None:
+def test_duplicate_list_entry_is_rejected_by_name(kind: str, spec: dict[str, Any], says: str) -> None:
     (fault,) = validation.validate_spec(KINDS[kind], KINDS[kind].spec.model_validate(spec))
     assert says in fault
 
@@ -422,7 +422,7 @@ FUTURE_OWNED = {
         (slots.ownership(slots.future_in("TABLES", IN_SCHEMA)), {**FUTURE_OWNED, "privilege": "SELECT"}, False),
     ],
 )
-def test_whoever_owns_it_is_in_the_slot_of_ownership(slot: Binding, row: dict[str, Any], same: bool) -> None:
+def test_ownership_binding_matches_any_owner(slot: Binding, row: dict[str, Any], same: bool) -> None:
     kind = KINDS["GrantOwnership"]
     assert (kind.find_row(kind.target_for(slot), [row]) is not None) is same
 
@@ -439,26 +439,26 @@ def test_whoever_owns_it_is_in_the_slot_of_ownership(slot: Binding, row: dict[st
         {"future": {"objectTypePlural": "TABLES", "inDatabase": "D"}, "databaseRole": "E.R"},
     ],
 )
-def test_ownership_of_nothing_or_by_a_role_of_elsewhere_is_refused(spec: dict[str, Any]) -> None:
+def test_ownership_with_invalid_name_or_role_of_other_database_is_rejected(spec: dict[str, Any]) -> None:
     with pytest.raises(InvalidName):
         named("GrantOwnership", spec)
 
 
-def test_an_object_has_one_owner_whoever_is_to_be_it() -> None:
+def test_ownership_binding_does_not_depend_on_new_owner() -> None:
     spec = {"objectType": "TABLE", "objectName": "D.S.T"}
     mine, theirs = (named("GrantOwnership", {**spec, "accountRole": role}) for role in ("MINE", "THEIRS"))
     assert mine == theirs == ['OWNERSHIP ON TABLE "D"."S"."T"']
 
 
-def test_a_function_whose_owner_is_declared_is_named_with_its_argument_types() -> None:
+def test_function_ownership_binding_includes_argument_types() -> None:
     kind = KINDS["GrantOwnership"]
     spec = {"objectType": "FUNCTION", "objectName": 'D.S."f(x)"(NUMBER)', "accountRole": "R"}
     assert not validation.validate_spec(kind, kind.spec.model_validate(spec))
     assert named("GrantOwnership", spec) == ['OWNERSHIP ON FUNCTION "D"."S"."f(x)"(NUMBER)']
 
 
-def test_a_name_of_thousands_of_quotes_is_refused_at_once() -> None:
-    """Each pair may be one escaped quote or two names side by side: trying all ways takes for ever."""
+def test_name_with_many_quotes_is_rejected_quickly() -> None:
+    """Each pair is either an escaped quote or two adjacent names, so backtracking would take exponential time."""
     with pytest.raises(InvalidName):
         parse_object_name("FUNCTION", '"' * 1023)
 
@@ -473,7 +473,7 @@ def test_a_name_of_thousands_of_quotes_is_refused_at_once() -> None:
         ({"onSchema": {"schemaName": "D.S"}, "privileges": ["EXECUTE AUTO CLASSIFICATION"]}, False),
     ],
 )
-def test_what_only_accountadmin_grants_is_warned_of(spec: dict[str, Any], *, warned: bool) -> None:
+def test_accountadmin_only_privilege_produces_warning(spec: dict[str, Any], *, warned: bool) -> None:
     found = KIND.advice(KIND.spec.model_validate({"accountRole": "R", **spec}))
     assert bool(found) is warned
     if warned:
@@ -491,7 +491,7 @@ def test_what_only_accountadmin_grants_is_warned_of(spec: dict[str, Any], *, war
         ({"inSchemaRef": {"name": "s"}}, False),
     ],
 )
-def test_what_eclipses_future_grants_of_a_database_is_warned_of(future: dict[str, Any], *, warned: bool) -> None:
+def test_future_grant_in_database_warns_that_schemas_can_override_it(future: dict[str, Any], *, warned: bool) -> None:
     future = {"objectTypePlural": "TABLES", **future}
     spec = {"accountRole": "R", "privileges": ["SELECT"], "onSchemaObject": {"future": future}}
     for kind, given in ((KIND, spec), (KINDS["GrantOwnership"], {"accountRole": "R", "future": future})):
@@ -503,7 +503,7 @@ def test_what_eclipses_future_grants_of_a_database_is_warned_of(future: dict[str
 @pytest.mark.parametrize(
     ("object_type", "told"), [("TASK", "suspended for the transfer"), ("PIPE", "pause it"), ("VIEW", "")]
 )
-def test_what_else_a_transfer_of_ownership_does_is_told(object_type: str, told: str) -> None:
+def test_side_effects_of_ownership_transfer_produce_warning(object_type: str, told: str) -> None:
     kind = KINDS["GrantOwnership"]
     spec = {"objectType": object_type, "objectName": "D.S.X", "accountRole": "R"}
     found = kind.advice(kind.spec.model_validate(spec))

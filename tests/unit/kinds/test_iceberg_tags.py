@@ -1,4 +1,4 @@
-"""Tags on Iceberg tables. They aren't among the golden cases, since the endpoint has no such tables."""
+"""Tags on Iceberg tables. They have no golden cases because the emulator does not support Iceberg tables."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from freehold.kinds.registry import KINDS
 
 
 @pytest.mark.parametrize(("column", "clause", "domain"), [(None, "", "TABLE"), ("C", ' MODIFY COLUMN "C"', "COLUMN")])
-def test_they_are_set_by_alter_iceberg_table(column: str | None, clause: str, domain: str) -> None:
+def test_tags_are_set_with_alter_iceberg_table(column: str | None, clause: str, domain: str) -> None:
     kind = KINDS["TagAssociation"]
     on = {"objectType": "ICEBERG TABLE", "objectName": "D.S.I", "columnName": column}
     spec = kind.spec.model_validate({"tagName": "D.S.T", "tagValue": "v", **on})

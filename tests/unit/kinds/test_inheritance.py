@@ -1,4 +1,4 @@
-"""What is inherited reaches into databases and schemas that it doesn't name."""
+"""Allowlist checks for inherited tags and grants, which affect databases and schemas that they do not name."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from freehold.kinds.registry import KINDS
     ("lists", "reason"),
     [({}, None), ({"allowedDatabases": ["DB"]}, "DatabaseNotAllowed"), ({"allowedSchemas": ["S"]}, "SchemaNotAllowed")],
 )
-def test_a_tag_on_the_account_takes_leave_for_every_database_and_schema(
+def test_account_tag_requires_access_to_all_databases_and_schemas(
     lists: dict[str, list[str]], reason: str | None
 ) -> None:
     provider = ProviderConfigSpec.model_validate({"account": "O-A", "authenticationType": "KeyPair", **lists})
@@ -24,7 +24,7 @@ def test_a_tag_on_the_account_takes_leave_for_every_database_and_schema(
 
 
 @pytest.mark.parametrize(("container", "allowed"), [(("DATABASE", "DB"), False), (("SCHEMA", "DB", "S"), True)])
-def test_an_inherited_grant_stays_in_allowed_schemas(container: tuple[str, ...], allowed: bool) -> None:
+def test_inherited_grant_is_limited_to_allowed_schemas(container: tuple[str, ...], allowed: bool) -> None:
     config = {"account": "O-A", "authenticationType": "KeyPair", "allowedSchemas": ["S"]}
     slot = slots.grant(
         "SELECT", slots.inherited_in("TABLES", slots.object_part(*container)), slots.object_part("ROLE", "R")

@@ -1,4 +1,4 @@
-"""References are found wherever a spec has them, and stand for the name in the form that the raw field takes."""
+"""Discovery of references in a spec, and their resolution to the format of the corresponding name field."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def test_references_are_found_at_any_depth(spec: SheetSpec, found: tuple[Resourc
     assert find_references(spec, "team") == found
 
 
-def test_a_reference_stands_for_a_bare_or_a_qualified_name_as_its_field_says() -> None:
+def test_reference_resolves_to_bare_or_qualified_name() -> None:
     named = with_resolved_names(EVERYWHERE, {FOUND[0].field: ("D",), FOUND[1].field: ("D", "S", 'a"b')})
     assert named.database_name == "D"
     assert named.columns is not None
@@ -72,7 +72,7 @@ def test_a_reference_stands_for_a_bare_or_a_qualified_name_as_its_field_says() -
     assert named.default == EVERYWHERE.default
 
 
-def test_a_list_of_references_stands_for_a_list_of_names_once_all_are_known() -> None:
+def test_reference_list_resolves_only_when_all_names_are_known() -> None:
     first, second = FOUND[3].field, FOUND[4].field
     assert with_resolved_names(EVERYWHERE, {first: ("D", "S", "P")}).policies is None
     assert with_resolved_names(EVERYWHERE, {first: ("D", "S", "P"), second: ("D", "S", "q")}).policies == [
@@ -83,8 +83,8 @@ def test_a_list_of_references_stands_for_a_list_of_names_once_all_are_known() ->
 
 
 @pytest.mark.parametrize("kind", KINDS.values(), ids=lambda kind: kind.name)
-def test_what_lies_elsewhere_is_referred_to_by_its_qualified_name(kind: Kind) -> None:
-    # What is taken from several fields, with the object's own containers among them, lies beside it.
+def test_reference_to_other_container_resolves_to_qualified_name(kind: Kind) -> None:
+    # A derived field is built from several fields, including the object's own database and schema.
     beside = {each.attribute for each in kind.fields if each.property.derived}
     for each in kind.fields:
         target = KINDS.get(each.property.reference or "")
@@ -95,7 +95,7 @@ def test_what_lies_elsewhere_is_referred_to_by_its_qualified_name(kind: Kind) ->
             assert each.property.qualified or len(each.property.container_fields) == containers, each.name
 
 
-def test_a_reference_may_stand_for_the_names_of_what_contains_it_too() -> None:
+def test_reference_can_also_resolve_database_and_schema_names() -> None:
     stream = KINDS["StreamOnTable"].spec.model_validate({"name": "S", "databaseName": "D", "tableRef": {"name": "t"}})
     named = with_resolved_names(stream, {"tableRef": ("D2", "S 2", "T")})
     names = {key: value for key, value in named.model_dump(by_alias=True, exclude_none=True).items() if "Name" in key}

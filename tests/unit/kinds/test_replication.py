@@ -1,4 +1,4 @@
-"""Which row of SHOW REPLICATION DATABASES is a database's own, and what follows from it."""
+"""Selection of a database's own row in SHOW REPLICATION DATABASES, and the checks based on it."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ def _seen(*rows: dict[str, Any]) -> Observation:
     [_row(True, locator="FH1"), _row(True, region="AWS_US_WEST_2"), _row(True, name="db")],
     ids=["account", "region", "name"],
 )
-def test_a_row_of_another_account_or_region_or_name_is_not_the_own_one(theirs: dict[str, Any]) -> None:
+def test_row_of_other_account_region_or_name_is_ignored(theirs: dict[str, Any]) -> None:
     assert find_local_row(_seen(theirs)) is None
     assert find_local_row(_seen(theirs, _row(False))) == _row(False)
 
 
-def test_what_was_not_asked_is_not_known() -> None:
+def test_own_row_is_unknown_without_detail_queries() -> None:
     assert find_local_row(Observation({"name": "DB"})) is UNKNOWN
     assert find_local_row(Observation({"name": "DB"}, {}, {"replication": (_row(False),)})) is UNKNOWN
 
@@ -53,7 +53,7 @@ def test_what_was_not_asked_is_not_known() -> None:
     ],
     ids=["a replica", "promoted", "replicated elsewhere alone", "not replicated"],
 )
-def test_a_replica_is_ours_until_it_is_promoted_and_nothing_else_is_adopted_or_dropped(
+def test_only_unpromoted_replica_is_adopted_or_dropped(
     rows: tuple[dict[str, Any], ...], disowned: bool, replica: bool
 ) -> None:
     assert SECONDARY.disowned is not None
@@ -63,12 +63,12 @@ def test_a_replica_is_ours_until_it_is_promoted_and_nothing_else_is_adopted_or_d
     assert (SECONDARY.spared(_seen(*rows)) is None) is replica
 
 
-def test_what_was_not_asked_spares_it() -> None:
+def test_drop_is_vetoed_without_detail_queries() -> None:
     assert SECONDARY.spared is not None
     assert SECONDARY.spared(Observation({"name": "DB"})) is not None
 
 
-def test_a_name_that_is_not_the_primarys_is_warned_of() -> None:
+def test_name_that_differs_from_primary_produces_warning() -> None:
     for name, warned in (("DB", False), ("COPY", True)):
         spec = SECONDARY.spec.model_validate({"name": name, "asReplicaOf": "ORG.ACC1.DB"})
         assert any("won't find" in each for each in SECONDARY.advice(spec)) is warned

@@ -1,4 +1,4 @@
-"""Functions and procedures: sources that end nothing, rows of overloads, what can't be said."""
+"""Functions and procedures: quoting of source code, overload matching, return types and validation."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ sources = st.text(st.one_of(st.characters(exclude_categories=["Cs"], exclude_cha
 @example("'$$\\")
 @example("$$ $$ '")
 @example("\\$$")
-def test_a_source_is_one_string_and_nothing_else_whatever_it_holds(text: str) -> None:
+def test_source_is_quoted_as_one_string_literal(text: str) -> None:
     parser = Parser(tokenize(sql.source_literal(text).text))
     assert parser.string() == text
     parser.expect_end()
 
 
-def test_a_source_is_shown_to_nobody() -> None:
+def test_source_is_redacted_in_statement() -> None:
     statement = sql.sql("CREATE FUNCTION F() AS {source}", source=sql.source_literal("canary"))
     assert "canary" not in f"{statement} {statement!r}"
 
@@ -47,7 +47,7 @@ def _spec(kind: Any = FUNCTION, **fields: Any) -> Any:
     return kind.spec.model_validate({**base, **fields})
 
 
-def test_neither_differences_nor_reprs_show_a_source() -> None:
+def test_source_is_redacted_in_diffs_and_repr() -> None:
     spec = _spec(body="canary")
     body = next(each for each in FUNCTION.fields if each.name == "body")
     assert "canary" not in repr(spec)
@@ -55,7 +55,7 @@ def test_neither_differences_nor_reprs_show_a_source() -> None:
 
 
 ROWS = [
-    # name, what SHOW prints, types of the object that it is
+    # Name, `arguments` column of SHOW, argument types.
     ("F", "F() RETURN FLOAT", ()),
     ("F", "F(NUMBER, VARCHAR) RETURN FLOAT", ("NUMBER", "VARCHAR")),
     ("F", "F(NUMBER(36,2), VARCHAR(16777216)) RETURN TABLE (A NUMBER, B VARCHAR)", ("NUMBER", "VARCHAR")),
@@ -68,9 +68,7 @@ ROWS = [
 
 
 @pytest.mark.parametrize(("name", "arguments", "types"), ROWS)
-def test_a_row_is_of_the_overload_whose_argument_types_it_prints(
-    name: str, arguments: str, types: tuple[str, ...]
-) -> None:
+def test_row_matches_overload_by_argument_types(name: str, arguments: str, types: tuple[str, ...]) -> None:
     target = FUNCTION.target_for(Name(("D", "S", name), types))
     row: Row = {"name": name, "arguments": arguments, "schema_name": '"S"', "catalog_name": "D"}
     others: list[Row] = [
@@ -85,21 +83,21 @@ def test_a_row_is_of_the_overload_whose_argument_types_it_prints(
     assert FUNCTION.find_row(target, others) is None
 
 
-def test_functions_and_procedures_are_asked_for_where_they_lie() -> None:
+def test_show_statements_are_scoped_to_schema() -> None:
     function, procedure = (each.target_for(Name(("D", "S", "F"), ("FLOAT",))) for each in (FUNCTION, PROCEDURE))
     assert FUNCTION.build_show(function).text == 'SHOW USER FUNCTIONS LIKE \'F\' IN SCHEMA "D"."S"'
     assert PROCEDURE.build_show(procedure).text == 'SHOW PROCEDURES LIKE \'F\' IN SCHEMA "D"."S"'
     assert FUNCTION.build_show_parameters(function).text == 'SHOW PARAMETERS IN FUNCTION "D"."S"."F"(FLOAT)'
 
 
-def test_functions_of_all_languages_share_their_names_and_procedures_have_their_own() -> None:
+def test_functions_share_namespace_separate_from_procedures() -> None:
     languages = [KINDS[f"Function{each}"] for each in ("SQL", "Python", "Javascript")]
     assert {each.object_class for each in languages} == {"FUNCTION"}
     assert PROCEDURE.object_class == "PROCEDURE"
 
 
 RETURNED = [
-    # written, printed, whether they are the same
+    # Type in the spec, type returned by Snowflake, whether they match.
     ("INT", "NUMBER(38,0)", True),
     ("VARCHAR", "VARCHAR", True),
     ("VARCHAR", "VARCHAR(134217728)", True),
@@ -115,21 +113,21 @@ RETURNED = [
 
 
 @pytest.mark.parametrize(("written", "printed", "same"), RETURNED)
-def test_what_is_returned_is_compared_by_what_it_means(written: str, printed: str, same: bool) -> None:
+def test_return_types_are_compared_semantically(written: str, printed: str, same: bool) -> None:
     live = returned.parse_observed(printed)
     assert live is not None
     assert returned.matches(returned.parse(written), live) is same
 
 
 @pytest.mark.parametrize("text", ["", "TIMESTAMP", "TABLE (INT)", "TABLE (A INT,)", "TABLE (A.B INT)", "INT NOT NULL"])
-def test_what_is_no_return_type_is_refused(text: str) -> None:
+def test_invalid_return_type_is_rejected(text: str) -> None:
     with pytest.raises(InvalidDataType):
         returned.parse(text)
 
 
 X = {"name": "X", "type": "FLOAT"}
 FAULTS = [
-    # kind, fields, what is wrong
+    # Kind, fields, expected error.
     (FUNCTION, {"arguments": [X, {**X, "name": "x"}]}, "spec.arguments[1].name: x is another argument's name, too"),
     (
         FUNCTION,
@@ -172,16 +170,16 @@ FAULTS = [
 
 
 @pytest.mark.parametrize(("kind", "fields", "fault"), FAULTS)
-def test_what_snowflake_would_refuse_is_told_before(kind: Any, fields: dict[str, Any], fault: str) -> None:
+def test_invalid_routine_is_rejected(kind: Any, fields: dict[str, Any], fault: str) -> None:
     assert fault in "; ".join(validation.validate_spec(kind, _spec(kind, **fields)))
 
 
 @pytest.mark.parametrize("body", ["BEGIN RETURN 1; END;", "CASE WHEN 1 = 1 THEN ';' END", "SELECT 1"])
-def test_bodies_that_may_end_so_pass(body: str) -> None:
+def test_body_with_valid_semicolons_is_accepted(body: str) -> None:
     assert not validation.validate_spec(FUNCTION, _spec(body=body))
 
 
-def test_a_secret_that_no_integration_lets_through_is_warned_of() -> None:
+def test_secret_without_external_access_integration_produces_warning() -> None:
     use = {"secrets": [{"variableName": "a", "secretName": "D.S.X"}], "handler": "h", "runtimeVersion": "3.12"}
     assert any(each.startswith("spec.secrets:") for each in planning.spec_warnings(PYTHON, _spec(PYTHON, **use)))
     assert not planning.spec_warnings(PYTHON, _spec(PYTHON, externalAccessIntegrations=["A"], **use))

@@ -1,4 +1,4 @@
-"""What people write credentials into, or take from Secrets: it is sent and compared, and shown to nobody."""
+"""Fields that may contain credentials or come from Secrets are sent and compared, but never displayed."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def _spec(kind: str, **given: Any) -> Any:
         ({"sqlStatement": "SELECT 1"}, {"definition": "SELECT 1", "config": CONFIG}),
     ],
 )
-def test_what_a_task_runs_with_is_shown_to_nobody(given: dict[str, Any], row: dict[str, Any]) -> None:
+def test_task_statement_and_config_are_redacted(given: dict[str, Any], row: dict[str, Any]) -> None:
     kind, spec = KINDS["Task"], _spec("Task", **given)
     target = kind.target(("D", "S", "X"))
     seen = Observation({"name": "X", "state": "suspended", "predecessors": "[]", **row}, {}, {"graph": ()})
@@ -49,13 +49,13 @@ def test_what_a_task_runs_with_is_shown_to_nobody(given: dict[str, Any], row: di
 @pytest.mark.parametrize(
     "text", [f"SELECT 1; '{CANARY}'", f"BEGIN SELECT 1; END '{CANARY}'", f"'{CANARY}' ; ;", f"'{CANARY}"]
 )
-def test_what_is_wrong_with_a_statement_quotes_no_string(text: str) -> None:
+def test_statement_validation_error_omits_string_literals(text: str) -> None:
     faults = validation.validate_spec(KINDS["Task"], _spec("Task", sqlStatement=text))
     assert faults
     assert CANARY not in str(faults)
 
 
-def test_a_value_of_a_secret_in_a_group_counts_by_its_version_and_is_shown_to_nobody() -> None:
+def test_secret_value_in_field_group_is_tracked_by_version_and_redacted() -> None:
     kind = KINDS["ExternalStage"]
     key = {"name": "aws", "key": "k"}
     spec = _spec("ExternalStage", url="s3://b/", credentials={"awsKeyId": key, "awsSecretKey": key})

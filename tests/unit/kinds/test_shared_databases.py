@@ -1,4 +1,4 @@
-"""What no database from a share can be made from."""
+"""Validation of the share name of a SharedDatabase."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from freehold.kinds.account.shareddatabase import SHARED_DATABASE
 
 
 @pytest.mark.parametrize("share", ["ORG.ACC.S", 'org.acc."s; --"', "AB12345.S"])
-def test_a_share_is_named_with_its_account(share: str) -> None:
+def test_share_name_with_account_is_accepted(share: str) -> None:
     assert not _faults(share)
 
 
 @pytest.mark.parametrize("share", ["S", "A.B.C.S", '"o r g".ACC.S', 'ORG."a;c".S'])
-def test_what_names_no_account_is_told(share: str) -> None:
+def test_share_name_without_valid_account_is_rejected(share: str) -> None:
     assert _faults(share)[0].startswith("spec.fromShare: ")
 
 

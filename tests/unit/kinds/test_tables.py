@@ -1,4 +1,4 @@
-"""What no table can be, told from a spec alone."""
+"""Table validation, warnings and hashes that depend only on the spec."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def faults(*columns: dict[str, Any], **spec: Any) -> tuple[str, ...]:
 
 
 def a(type_: str = "INT", **attributes: Any) -> dict[str, Any]:
-    """A column."""
+    """Return a column named A."""
     return {"name": "A", "type": type_, **attributes}
 
 
@@ -36,14 +36,14 @@ def a(type_: str = "INT", **attributes: Any) -> dict[str, Any]:
         ),
     ],
 )
-def test_a_key_names_no_column_twice(constraint: dict[str, Any], place: str) -> None:
+def test_key_with_duplicate_column_is_rejected(constraint: dict[str, Any], place: str) -> None:
     columns_ = ({"name": "A", "type": "INT"}, {"name": "B", "type": "INT"})
     (found,) = faults(*columns_, constraints=[{"name": "K", **constraint}])
     assert found.startswith(f"spec.{place}: column ")
     assert "listed twice" in found
 
 
-def test_a_constraint_of_its_own_names_no_column_twice() -> None:
+def test_table_constraint_with_duplicate_column_is_rejected() -> None:
     kind = KINDS["TableConstraint"]
     spec = {"name": "K", "type": "UNIQUE", "tableName": "D.S.T", "columns": ["A", "A"]}
     (found,) = validation.validate_spec(kind, kind.spec.model_validate(spec))
@@ -61,7 +61,7 @@ def test_a_constraint_of_its_own_names_no_column_twice() -> None:
         ([a()], {"droppedColumns": ["A", "B"]}),
     ],
 )
-def test_a_sound_table_has_no_faults(columns: list[dict[str, Any]], spec: dict[str, Any]) -> None:
+def test_valid_table_has_no_errors(columns: list[dict[str, Any]], spec: dict[str, Any]) -> None:
     assert faults(*columns, **spec) == ()
 
 
@@ -87,14 +87,14 @@ def test_a_sound_table_has_no_faults(columns: list[dict[str, Any]], spec: dict[s
         ([a()], {"rowAccessPolicy": {**POLICY, "columns": ["B"]}}, "spec.rowAccessPolicy.columns: spec.columns has no"),
     ],
 )
-def test_what_no_table_can_be_is_told_with_its_place(
+def test_invalid_table_is_rejected_with_field_path(
     columns: list[dict[str, Any]], spec: dict[str, Any], fault: str
 ) -> None:
     (found,) = faults(*columns, **spec)
     assert found.startswith(fault)
 
 
-def test_references_to_kinds_to_come_are_refused_by_their_place() -> None:
+def test_unsupported_fields_and_references_are_rejected_with_field_path() -> None:
     reference = {"name": "x"}
     spec = {
         "databaseName": "D",
@@ -126,16 +126,14 @@ def spec(*declared: Any) -> Any:
         (("A",), (a("TIME"),), "columns[A].type is "),
     ],
 )
-def test_what_a_change_will_not_bring_about_is_told_when_it_is_made(
-    old: tuple[Any, ...], new: tuple[Any, ...], told: str
-) -> None:
+def test_change_without_effect_produces_warning(old: tuple[Any, ...], new: tuple[Any, ...], told: str) -> None:
     found = planning.no_op_changes(TABLE, spec(*old), spec(*new))
     assert len(found) == bool(told)
     assert all(each.startswith(told) for each in found)
 
 
 @pytest.mark.parametrize(("table", "same"), [("D.S.T", True), ("D.S.OTHER", False)])
-def test_a_key_follows_columns_that_are_renamed_in_its_own_table_alone(table: str, same: bool) -> None:
+def test_foreign_key_follows_column_renames_only_in_own_table(table: str, same: bool) -> None:
     def keyed(*columns: Any, key: str, referenced: str) -> Any:
         target = {"table": table, "columns": [referenced]}
         constraint = {"name": "K", "type": "ForeignKey", "columns": [key], "foreignKey": target}
@@ -146,13 +144,13 @@ def test_a_key_follows_columns_that_are_renamed_in_its_own_table_alone(table: st
     assert bool(planning.changes_requiring_recreate(TABLE, old, new)) != same
 
 
-def test_a_column_that_comes_again_after_it_was_given_up_is_no_riddle() -> None:
+def test_dropped_column_that_reappears_is_reported_with_remedy() -> None:
     given_up = spec("A").model_copy(update={"dropped_columns": ["B"]})
     (found,) = evolution.diff_dropped_columns(given_up, columns.ColumnsCodec().canonical(spec("A", "B").columns), ())
     assert "drop it yourself, or declare it" in found.remedy
 
 
-def test_what_was_put_on_a_table_and_its_columns_is_remembered_by_its_name() -> None:
+def test_attached_policies_are_tracked_by_name() -> None:
     spec = TABLE.spec.model_validate(
         {
             "databaseName": "DB",

@@ -1,4 +1,4 @@
-"""Task graphs: what is suspended and resumed around a change, and when a task is resumed at all."""
+"""Tasks: suspension of the graph around a change, resumption and validation."""
 
 from __future__ import annotations
 
@@ -34,9 +34,7 @@ FINALIZER: Row = {
         ((), []),
     ],
 )
-def test_a_root_that_runs_stands_still_while_a_task_of_its_graph_is_dropped(
-    rows: tuple[Row, ...], around: list[str]
-) -> None:
+def test_running_root_is_suspended_while_task_in_its_graph_is_dropped(rows: tuple[Row, ...], around: list[str]) -> None:
     steps = around_drop(Target("TASK", ("D", "S", "T")), rows)
     assert [each.statement.text for each in steps] == around
     assert [each.resumes is not None for each in steps] == [text.endswith("RESUME") for text in around]
@@ -51,7 +49,7 @@ def test_a_root_that_runs_stands_still_while_a_task_of_its_graph_is_dropped(
         ("SUSPENDED_DUE_TO_ERRORS", None, None),
     ],
 )
-def test_a_task_that_failed_is_resumed_only_when_its_user_asks(
+def test_task_suspended_by_errors_is_resumed_only_on_request(
     reason: str, suspend: bool | None, change: Change | None
 ) -> None:
     spec = TASK.spec.model_validate({**SPEC, "suspend": suspend})
@@ -72,11 +70,11 @@ def test_a_task_that_failed_is_resumed_only_when_its_user_asks(
         ({"when": "TRUE AS SELECT 1;"}, "spec.when: ; in line 1 ends an expression"),
     ],
 )
-def test_what_no_statement_can_hold_is_told(fields: dict[str, Any], fault: str) -> None:
+def test_invalid_task_is_rejected(fields: dict[str, Any], fault: str) -> None:
     (told,) = validate_spec(TASK, TASK.spec.model_validate({**SPEC, **fields}))
     assert told.startswith(fault)
 
 
-def test_a_block_with_several_statements_is_one() -> None:
+def test_block_counts_as_one_statement() -> None:
     block = {"sqlStatement": "BEGIN SELECT 1; /* a; */ SELECT $$;$$; END"}
     assert validate_spec(TASK, TASK.spec.model_validate({**SPEC, **block})) == ()

@@ -1,4 +1,4 @@
-"""SQL that Snowflake keeps and prints back: what counts as the same, and how it gets into statements."""
+"""Fields that hold SQL text: comparison with the text that Snowflake returns, and rendering in statements."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def _facts(field: object) -> Property:
         ("BEGIN DELETE FROM t; END;", "BEGIN\n  DELETE FROM T;\nEND"),
     ],
 )
-def test_what_means_the_same_is_the_same(written: str, printed: str) -> None:
+def test_equivalent_sql_matches(written: str, printed: str) -> None:
     assert SqlFragment().matches(SqlFragment().canonical(written), SqlFragment().read(printed))
 
 
@@ -45,11 +45,11 @@ def test_what_means_the_same_is_the_same(written: str, printed: str) -> None:
         ("SELECT '", "SELECT ''"),
     ],
 )
-def test_what_means_something_else_is_not(written: str, printed: str) -> None:
+def test_different_sql_does_not_match(written: str, printed: str) -> None:
     assert not SqlFragment().matches(SqlFragment().canonical(written), SqlFragment().read(printed))
 
 
-def test_an_empty_text_is_none_only_where_there_may_be_none() -> None:
+def test_empty_string_reads_as_none_only_for_optional_field() -> None:
     assert (SqlFragment().read(""), SqlFragment().read(None)) == (UNKNOWN, None)
     assert (OptionalSqlFragment().read(""), OptionalSqlFragment().read(None)) == (None, None)
 
@@ -69,23 +69,23 @@ def test_an_empty_text_is_none_only_where_there_may_be_none() -> None:
         ("CREATE VIEW v ROW ACCESS POLICY p ON (a) COPY GRANTS\nAS\n  SELECT 1;", "SELECT 1;"),
     ],
 )
-def test_the_body_of_a_create_follows_the_as_that_ends_its_header(create: str, body: str) -> None:
+def test_body_starts_after_as_keyword_of_create_header(create: str, body: str) -> None:
     assert ddl_body("text")(Observation({"text": create})) == body
 
 
 @pytest.mark.parametrize("create", ["", None, "CREATE VIEW v (a)", "CREATE VIEW v AS SELECT '"])
-def test_a_create_that_tells_no_body_tells_nothing(create: str | None) -> None:
+def test_body_is_unknown_if_create_has_none(create: str | None) -> None:
     assert ddl_body("text")(Observation({"text": create})) is UNKNOWN
 
 
-def test_a_detail_is_known_once_it_was_asked_for() -> None:
+def test_detail_is_unknown_until_query_returns_it() -> None:
     read = detail_column("describe", "body")
     assert read(Observation({})) is UNKNOWN
     assert read(Observation({}, details={"describe": ()})) is UNKNOWN
     assert read(Observation({}, details={"describe": ({"body": "TRUE"},)})) == "TRUE"
 
 
-def test_a_text_is_changed_and_taken_away_in_the_words_of_its_declaration() -> None:
+def test_alter_and_remove_use_declared_keywords() -> None:
     facts = _facts(
         sql_fragment(
             "WHEN",
@@ -104,7 +104,7 @@ def test_a_text_is_changed_and_taken_away_in_the_words_of_its_declaration() -> N
     assert facts.alter(TARGET, None, None) == ()
 
 
-def test_a_text_that_nothing_takes_away_stays_when_it_leaves_the_spec() -> None:
+def test_field_without_remove_clause_is_kept_when_unset() -> None:
     facts = _facts(
         sql_fragment(
             "AS",

@@ -1,10 +1,11 @@
-"""Golden cases of the kinds that stand for no object.
+"""Golden cases of the custom kinds, which manage no Snowflake object.
 
-Of a SQLStatement: `rows` is what its observe shows, `effect` what that shows while its execute is the last to have run;
-`last` the fields in which a spec was another that was applied before; `deleted` and `forceNew` what the user has done
-since; `sends` the statements from then on, and `stops` the reason where it stops.
+SQLStatement: `rows` is the result of the observe query, and `effect` is its result while the execute statement is the
+last one that ran. `last` holds the fields that differed in a previously applied spec. `deleted` and `forceNew` are the
+user's actions since then. `sends` lists the statements expected from that point, and `stops` is the reason if the
+reconcile is blocked.
 
-Of a FieldExport: the `status` of its source with the text that it `writes`, or how it is `refused`.
+FieldExport: `status` is the status of the source. `writes` is the exported string, or `refused` is the expected error.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ def _cases(kind: str) -> pytest.MarkDecorator:
 
 
 @_cases("sqlstatement")
-async def test_statements_are_as_recorded(case: dict[str, Any]) -> None:
+async def test_sql_statements_match_golden_cases(case: dict[str, Any]) -> None:
     spec = case["spec"]
     place = Place(**spec | case.get("last", {}))
     ran = place.snowflake.ran
@@ -46,7 +47,7 @@ async def test_statements_are_as_recorded(case: dict[str, Any]) -> None:
 
 
 @_cases("fieldexport")
-def test_exports_are_as_recorded(case: dict[str, Any]) -> None:
+def test_field_exports_match_golden_cases(case: dict[str, Any]) -> None:
     spec = FieldExportSpec.model_validate(case["spec"])
     faults = FIELD_EXPORT.validate(spec)
     if "refused" in case:

@@ -22,7 +22,7 @@ async def kube(script: Script) -> AsyncIterator[KubeClient]:
 
 @pytest.fixture
 def no_waiting(monkeypatch: pytest.MonkeyPatch) -> list[float]:
-    """Delays between attempts take no time; answers with those that were asked for."""
+    """Skip retry delays, and return the list of requested delays in seconds."""
     asked: list[float] = []
     sleep = asyncio.sleep
 

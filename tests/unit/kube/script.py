@@ -1,4 +1,4 @@
-"""An API server that answers what a test tells it to, and a tiny one that stores objects with compare-and-set."""
+"""Fake API servers: one with scripted responses, and a minimal object store with compare-and-set."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def listed(*objects: Mapping[str, Any], version: str, more: str = "") -> Answer:
 
 
 def watched(*events: tuple[str, Mapping[str, Any]], tail: bytes = b"", hold: bool = False) -> Answer:
-    """Send events, then `tail`, and end the watch; or hold it open in silence."""
+    """Send the events and then `tail`. End the watch, or keep it open and idle if `hold` is set."""
 
     async def answer(request: web.Request) -> web.StreamResponse:
         response = web.StreamResponse()
@@ -61,7 +61,7 @@ def watched(*events: tuple[str, Mapping[str, Any]], tail: bytes = b"", hold: boo
 
 
 async def cut(request: web.Request) -> web.StreamResponse:
-    """Cut the connection without an answer."""
+    """Abort the connection without a response."""
     assert request.transport is not None
     request.transport.abort()
     return web.Response()
@@ -69,7 +69,7 @@ async def cut(request: web.Request) -> web.StreamResponse:
 
 @dataclass
 class Script:
-    """What the server answers, in order, and what it was asked. When all is said it holds watches in silence."""
+    """Queued responses and recorded requests. Once the queue is empty, requests are held open like idle watches."""
 
     answers: deque[Answer] = field(default_factory=deque)
     requests: list[web.Request] = field(default_factory=list)
@@ -79,7 +79,7 @@ class Script:
 
     @property
     def asked(self) -> list[str]:
-        """LIST, WATCH or method of each request."""
+        """LIST, WATCH or the HTTP method of each request."""
         return [_verb(request) for request in self.requests]
 
     async def handle(self, request: web.Request) -> web.StreamResponse:
@@ -96,9 +96,9 @@ def _verb(request: web.Request) -> str:
 
 
 async def until(condition: Callable[[], bool], within: float = 10.0) -> None:
-    """Wait until a condition holds, for no more than so many seconds."""
+    """Wait until the condition is true, for at most `within` seconds."""
     async with asyncio.timeout(within):
-        while not condition():  # noqa: ASYNC110  # any condition
+        while not condition():  # noqa: ASYNC110  # The condition is arbitrary.
             await asyncio.sleep(0.005)
 
 
@@ -113,7 +113,7 @@ async def client_of(handle: Answer, load: Callable[[Configuration], None] | None
             load(configuration)
 
     server = TestServer(app)
-    # A watch that is held open must not hold up the end of the test.
+    # An open watch must not delay the end of the test.
     await server.start_server(shutdown_timeout=1)
     try:
         async with KubeClient(configure) as kube:
@@ -124,7 +124,7 @@ async def client_of(handle: Answer, load: Callable[[Configuration], None] | None
 
 @dataclass
 class Store:
-    """Objects by name, whatever their type and namespace."""
+    """Object store keyed by name only, regardless of type and namespace."""
 
     objects: dict[str, dict[str, Any]] = field(default_factory=dict)
     version: int = 0

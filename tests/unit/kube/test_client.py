@@ -1,4 +1,4 @@
-"""The client: what is repeated and what isn't, errors, credentials, the server's clock."""
+"""Kubernetes client: retries, errors, credentials and server time."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from tests.unit.kube.script import Answer, Script, client_of, cut, listed, refus
 pytestmark = pytest.mark.usefixtures("no_waiting")
 
 
-async def test_objects_of_a_list_say_what_they_are(kube: KubeClient, script: Script) -> None:
+async def test_list_paginates_and_sets_kind_on_items(kube: KubeClient, script: Script) -> None:
     script.then(listed(secret("a", "1"), version="5", more="token"), listed(secret("b", "2"), version="5"))
     pages = [page async for page in kube.list(SECRETS, label_selector="x=y")]
     assert [str(each.key) for page in pages for each in page.objects] == ["Secret n/a", "Secret n/b"]
@@ -42,7 +42,7 @@ async def test_objects_of_a_list_say_what_they_are(kube: KubeClient, script: Scr
         (ResourceType("g.dev", "v1", "things", "Thing"), "n", "/apis/g.dev/v1/namespaces/n/things/a%3Fb"),
     ],
 )
-async def test_paths_follow_the_api(
+async def test_request_paths_follow_api_conventions(
     kube: KubeClient, script: Script, path: ResourceType, namespace: str | None, expected: str
 ) -> None:
     script.then(reply(secret("a", "1")))
@@ -51,9 +51,7 @@ async def test_paths_follow_the_api(
 
 
 @pytest.mark.parametrize(("name", "namespace"), [("a/", "n"), ("a/status", "n"), (".", "n"), ("a", ".."), ("a", "n/")])
-async def test_no_object_is_reached_by_a_name_that_is_a_path(
-    kube: KubeClient, script: Script, name: str, namespace: str
-) -> None:
+async def test_name_that_is_a_path_is_not_found(kube: KubeClient, script: Script, name: str, namespace: str) -> None:
     script.then(reply(secret("a", "1")))
     with pytest.raises(errors.NotFound):
         await kube.get(SECRETS, name, namespace)
@@ -61,7 +59,7 @@ async def test_no_object_is_reached_by_a_name_that_is_a_path(
     assert len(script.requests) == 1
 
 
-async def test_writes_carry_their_options(kube: KubeClient, script: Script) -> None:
+async def test_writes_send_their_options(kube: KubeClient, script: Script) -> None:
     script.then(*[reply(secret("a", "1"))] * 5)
     await kube.create(SECRETS, secret("a", "1"), "n", dry_run=True, field_manager="me")
     await kube.replace(SECRETS, secret("a", "1"))
@@ -84,7 +82,7 @@ async def test_writes_carry_their_options(kube: KubeClient, script: Script) -> N
     assert options["preconditions"] == {"uid": "u", "resourceVersion": "1"}
 
 
-async def test_a_replacement_without_a_version_is_refused(kube: KubeClient) -> None:
+async def test_replace_without_resource_version_is_rejected(kube: KubeClient) -> None:
     with pytest.raises(ValueError, match="resourceVersion"):
         await kube.replace(SECRETS, {"metadata": {"name": "a", "namespace": "n"}})
 
@@ -106,17 +104,17 @@ async def test_a_replacement_without_a_version_is_refused(kube: KubeClient) -> N
         (watched(tail=b"<html>Down for maintenance</html>"), errors.Unavailable),
     ],
 )
-async def test_each_refusal_is_its_own_error(
+async def test_each_failure_raises_its_own_error_class(
     kube: KubeClient, script: Script, answer: Answer, expected: type[errors.ApiError]
 ) -> None:
-    # aiohttp itself repeats what may be repeated, once, when a connection is cut.
+    # aiohttp itself retries an idempotent request once after a disconnect.
     script.then(*[answer] * 2 * MAX_REQUEST_ATTEMPTS)
     with pytest.raises(errors.ApiError) as caught:
         await kube.get(SECRETS, "a", "n")
     assert type(caught.value) is expected
 
 
-async def test_what_was_not_handled_is_asked_again_after_the_time_that_the_server_names(
+async def test_unhandled_request_is_retried_after_retry_after_delay(
     kube: KubeClient, script: Script, no_waiting: list[float]
 ) -> None:
     busy = {"Retry-After": "7"}
@@ -125,7 +123,7 @@ async def test_what_was_not_handled_is_asked_again_after_the_time_that_the_serve
     assert no_waiting == [7.0, 7.0]
 
 
-async def test_a_server_that_asks_for_minutes_is_the_callers_to_wait_for(kube: KubeClient, script: Script) -> None:
+async def test_long_retry_after_is_raised_to_caller(kube: KubeClient, script: Script) -> None:
     script.then(refuse(429, "TooManyRequests", {"Retry-After": "120"}))
     with pytest.raises(errors.TooManyRequests) as caught:
         await kube.get(SECRETS, "a", "n")
@@ -133,7 +131,7 @@ async def test_a_server_that_asks_for_minutes_is_the_callers_to_wait_for(kube: K
 
 
 @pytest.mark.parametrize("answer", [cut, refuse(500, "InternalError")])
-async def test_a_read_is_repeated_and_a_write_of_unknown_outcome_is_not(
+async def test_read_is_retried_but_write_with_unknown_outcome_is_not(
     kube: KubeClient, script: Script, answer: Answer
 ) -> None:
     script.then(answer)
@@ -144,7 +142,7 @@ async def test_a_read_is_repeated_and_a_write_of_unknown_outcome_is_not(
     assert script.asked == ["POST", "GET", "GET"]
 
 
-async def test_a_refused_connection_is_tried_again_even_for_writes(unused_tcp_port: int) -> None:
+async def test_refused_connection_is_retried_even_for_writes(unused_tcp_port: int) -> None:
     async def nowhere(configuration: Configuration) -> None:
         configuration.host = f"http://127.0.0.1:{unused_tcp_port}"
 
@@ -154,7 +152,7 @@ async def test_a_refused_connection_is_tried_again_even_for_writes(unused_tcp_po
     assert caught.value.unsent
 
 
-async def test_a_rotated_token_is_read_again_after_one_refusal() -> None:
+async def test_rotated_token_is_reloaded_after_one_401() -> None:
     tokens = ["Bearer old", "Bearer new"]
     seen: list[str] = []
 
@@ -172,7 +170,7 @@ async def test_a_rotated_token_is_read_again_after_one_refusal() -> None:
     assert seen == ["Bearer old"] + ["Bearer new"] * 6
 
 
-async def test_what_netrc_says_of_a_host_is_not_our_token(
+async def test_netrc_does_not_override_bearer_token(
     script: Script, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / ".netrc").write_text("default login somebody password secret")
@@ -196,7 +194,7 @@ async def test_what_netrc_says_of_a_host_is_not_our_token(
         ("http://kubeconfig.invalid", "example.com", "http://kubeconfig.invalid"),
     ],
 )
-def test_the_proxy_is_the_kubeconfigs_else_the_environments(
+def test_kubeconfig_proxy_takes_precedence_over_environment(
     monkeypatch: pytest.MonkeyPatch, configured: str | None, bypass: str, expected: str | None
 ) -> None:
     monkeypatch.setenv("https_proxy", "http://environment.invalid")
@@ -217,9 +215,7 @@ async def test_requests_go_through_the_proxy(script: Script) -> None:
     assert script.requests[0].headers["Host"] == "api.invalid"
 
 
-async def test_a_kubeconfig_that_is_not_there_is_an_error_and_nothing_else(
-    tmp_path: Path, caplog: pytest.LogCaptureFixture
-) -> None:
+async def test_missing_kubeconfig_raises_without_logging(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     missing = f"{tmp_path / 'a'}{os.pathsep}{tmp_path / 'b'}"
     with pytest.raises(ConfigException, match=re.escape(f"there is no kubeconfig {missing}")):
         async with KubeClient.from_kubeconfig(missing):
@@ -227,7 +223,7 @@ async def test_a_kubeconfig_that_is_not_there_is_an_error_and_nothing_else(
     assert not caplog.records
 
 
-async def test_credentials_that_are_missing_for_a_moment_are_read_again(no_waiting: list[float]) -> None:
+async def test_temporarily_missing_credentials_are_reloaded(no_waiting: list[float]) -> None:
     loads = 0
 
     def load(configuration: Configuration) -> None:
@@ -246,7 +242,7 @@ async def test_credentials_that_are_missing_for_a_moment_are_read_again(no_waiti
     assert (loads, len(no_waiting)) == (3, 1)
 
 
-async def test_the_servers_clock_is_read_off_its_answers(kube: KubeClient, script: Script) -> None:
+async def test_server_time_is_read_from_date_header(kube: KubeClient, script: Script) -> None:
     with pytest.raises(RuntimeError):
         _ = kube.server_time
     script.then(reply(secret("a", "1"), headers={"Date": "Tue, 01 Jan 2030 00:00:00 GMT"}))
@@ -255,15 +251,13 @@ async def test_the_servers_clock_is_read_off_its_answers(kube: KubeClient, scrip
     assert 0 <= passed.total_seconds() < 10
 
 
-async def test_warnings_of_the_server_are_logged(
-    kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture
-) -> None:
+async def test_server_warnings_are_logged(kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture) -> None:
     script.then(reply(secret("a", "1"), headers={"Warning": '299 - "unknown field \\"status.x\\""'}))
     await kube.patch(SECRETS, "a", "n", {})
     assert "unknown field" in caplog.text
 
 
-async def test_a_watch_yields_events_until_the_server_ends_it(kube: KubeClient, script: Script) -> None:
+async def test_watch_yields_events_until_server_ends_it(kube: KubeClient, script: Script) -> None:
     script.then(watched(("ADDED", secret("a", "1")), ("BOOKMARK", secret("", "9")), ("NOVELTY", secret("a", "10"))))
     events = [event async for event in kube.watch(SECRETS, resource_version="0")]
     assert [(each.type, each.object.resource_version) for each in events] == [
@@ -284,7 +278,7 @@ async def test_a_watch_yields_events_until_the_server_ends_it(kube: KubeClient, 
     ],
     ids=["ERROR event", "HTTP 410", "torn line", "silence", "cut"],
 )
-async def test_a_broken_watch_is_an_error(
+async def test_broken_watch_raises_error(
     kube: KubeClient, script: Script, answer: Answer, expected: type[errors.ApiError]
 ) -> None:
     script.then(answer)
@@ -294,7 +288,7 @@ async def test_a_broken_watch_is_an_error(
     assert type(caught.value) is expected
 
 
-def test_an_object_without_optional_parts_reads_as_empty() -> None:
+def test_missing_optional_fields_read_as_empty() -> None:
     bare = Object({"kind": "Thing", "metadata": {"name": "a"}})
     assert (bare.namespace, bare.generation, bare.labels, bare.finalizers, bare.status) == ("", 0, {}, (), {})
     assert bare.created is None
@@ -302,15 +296,13 @@ def test_an_object_without_optional_parts_reads_as_empty() -> None:
     assert str(bare.key) == "Thing a"
 
 
-def test_times_of_an_object_are_aware() -> None:
+def test_timestamps_are_timezone_aware() -> None:
     assert Object({"metadata": {"creationTimestamp": "2030-01-01T00:00:00Z"}}).created == datetime(
         2030, 1, 1, tzinfo=UTC
     )
 
 
-async def test_the_fence_stops_the_repetition_of_a_write_of_a_pass_and_nothing_else(
-    kube: KubeClient, script: Script
-) -> None:
+async def test_fence_blocks_only_write_retries_within_reconcile(kube: KubeClient, script: Script) -> None:
     def fence() -> None:
         if script.requests:
             raise RuntimeError("lost")

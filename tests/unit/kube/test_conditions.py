@@ -14,7 +14,7 @@ NOON = datetime(2030, 1, 1, 12, 0, 0, 5, tzinfo=UTC)
 LATER = NOON + timedelta(hours=1)
 
 
-def test_the_transition_time_moves_with_the_status_alone() -> None:
+def test_transition_time_changes_only_with_status() -> None:
     first = build_condition("Ready", "True", "Available", "made", generation=1, previous=(), now=NOON)
     same = build_condition("Ready", "True", "Adopted", "other", generation=2, previous=(first,), now=LATER)
     changed = build_condition("Ready", "False", "Drift", "", generation=2, previous=(first,), now=LATER)
@@ -23,14 +23,14 @@ def test_the_transition_time_moves_with_the_status_alone() -> None:
     assert changed.last_transition_time == LATER.replace(microsecond=0)
 
 
-def test_conditions_survive_the_way_through_the_api() -> None:
+def test_conditions_round_trip_through_json() -> None:
     made = build_condition("Ready", "True", "Available", "made", generation=1, previous=(), now=NOON)
     raw = made.model_dump(mode="json", by_alias=True)
     assert raw["lastTransitionTime"] == "2030-01-01T12:00:00Z"
     assert get_conditions(Object({"status": {"conditions": [raw, {"type": "Forged"}]}})) == (made,)
 
 
-def test_a_long_message_keeps_its_beginning_and_its_query_id() -> None:
+def test_long_message_keeps_prefix_and_query_id() -> None:
     text = "SQL compilation error: " + "x" * 40_000 + " (query 01b2-3)"
     message = build_condition("Ready", "False", "Error", text, generation=1, previous=(), now=NOON).message
     assert len(message.encode()) <= MAX_MESSAGE_BYTES
@@ -39,7 +39,7 @@ def test_a_long_message_keeps_its_beginning_and_its_query_id() -> None:
 
 
 @pytest.mark.parametrize("text", ["short", "x" * 40_000])
-def test_what_is_told_is_known_to_be_told_however_long(text: str) -> None:
+def test_has_condition_matches_truncated_message(text: str) -> None:
     told = build_condition("Ready", "False", "Error", text, generation=1, previous=(), now=NOON)
     resource = Object({"status": {"conditions": [told.model_dump(mode="json", by_alias=True)]}})
     assert has_condition(resource, text, reason="Error")
@@ -48,11 +48,11 @@ def test_what_is_told_is_known_to_be_told_however_long(text: str) -> None:
 
 
 @given(st.text(max_size=2000), st.integers(512, 1024))
-def test_a_shortened_text_fits_whatever_its_characters(text: str, limit: int) -> None:
+def test_truncated_string_fits_byte_limit(text: str, limit: int) -> None:
     assert len(truncate_middle(text, limit).encode()) <= limit
     if len(text.encode()) <= limit:
         assert truncate_middle(text, limit) == text
 
 
-def test_micro_times_have_six_digits_in_utc() -> None:
+def test_micro_time_has_six_digits_in_utc() -> None:
     assert micro_time(NOON) == "2030-01-01T12:00:00.000005Z"

@@ -1,4 +1,4 @@
-"""A connection that is cut without a word is noticed, by the kernel."""
+"""The kernel detects a connection that is dropped silently."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from freehold.kube.objects import SECRETS
 from tests.unit.kube.script import Script, secret, watched
 
 IP_MINTTL = 21
-"""Option of Linux: a socket drops packets whose time to live is less."""
+"""Linux socket option that drops packets with a lower time to live."""
 
 
-async def test_a_watch_that_is_cut_off_ends_and_one_that_is_only_quiet_does_not(
+async def test_disconnected_watch_fails_while_idle_watch_stays_open(
     kube: KubeClient, script: Script, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("freehold.kube.connection.TCP_TIMEOUT_SECONDS", 2)

@@ -1,4 +1,4 @@
-"""Events: bounded in size and number, and never in the way."""
+"""Events are limited in size and number, and failures to write them do not affect the caller."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ async def bodies(script: Script) -> list[dict[str, Any]]:
     return [json.loads(await each.text()) for each in script.requests]
 
 
-async def test_an_event_says_who_did_what_to_what(kube: KubeClient, script: Script) -> None:
+async def test_event_includes_reporter_reason_and_object(kube: KubeClient, script: Script) -> None:
     script.then(reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(RESOURCE, "Normal", "Created", "made it")
@@ -61,14 +61,14 @@ async def test_an_event_says_who_did_what_to_what(kube: KubeClient, script: Scri
     assert body["eventTime"] == "2030-01-01T00:00:00.000000Z"
 
 
-async def test_an_event_about_a_cluster_scoped_object_lives_in_default(kube: KubeClient, script: Script) -> None:
+async def test_event_for_cluster_scoped_object_uses_default_namespace(kube: KubeClient, script: Script) -> None:
     script.then(reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(Object({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "x"}}), "Normal", "Seen", "")
     assert script.requests[0].path == "/apis/events.k8s.io/v1/namespaces/default/events"
 
 
-async def test_repetitions_are_counted_up_now_and_then(kube: KubeClient, script: Script) -> None:
+async def test_repeated_event_updates_series_periodically(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(reply({}, 201), reply({}))
     async with recording(kube, clock) as recorder:
@@ -80,7 +80,7 @@ async def test_repetitions_are_counted_up_now_and_then(kube: KubeClient, script:
     assert series == {"count": 11, "lastObservedTime": "2030-01-01T00:02:10.000000Z"}
 
 
-async def test_a_hundred_retries_of_a_long_error_make_few_short_events(kube: KubeClient, script: Script) -> None:
+async def test_many_long_errors_produce_few_truncated_events(kube: KubeClient, script: Script) -> None:
     script.then(*[reply({}, 201)] * 100)
     async with recording(kube, Clock()) as recorder:
         for attempt in range(100):
@@ -92,7 +92,7 @@ async def test_a_hundred_retries_of_a_long_error_make_few_short_events(kube: Kub
     assert written[0]["note"].endswith("(query 0000)")
 
 
-async def test_after_a_quiet_time_the_same_is_news_again(kube: KubeClient, script: Script) -> None:
+async def test_repeat_after_quiet_period_creates_new_event(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(*[reply({}, 201)] * 2)
     async with recording(kube, clock) as recorder:
@@ -102,7 +102,7 @@ async def test_after_a_quiet_time_the_same_is_news_again(kube: KubeClient, scrip
     assert script.asked == ["POST", "POST"]
 
 
-async def test_a_series_whose_event_has_expired_is_written_anew(kube: KubeClient, script: Script) -> None:
+async def test_expired_event_is_recreated_with_its_series(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(reply({}, 201), refuse(404, "NotFound"), reply({}, 201))
     async with recording(kube, clock) as recorder:
@@ -113,7 +113,7 @@ async def test_a_series_whose_event_has_expired_is_written_anew(kube: KubeClient
     assert (await bodies(script))[2]["series"]["count"] == 2
 
 
-async def test_an_event_whose_answer_was_lost_is_counted_up(kube: KubeClient, script: Script) -> None:
+async def test_event_with_lost_response_is_patched_on_repeat(kube: KubeClient, script: Script) -> None:
     clock = Clock()
     script.then(cut, reply({}))
     async with recording(kube, clock) as recorder:
@@ -123,7 +123,7 @@ async def test_an_event_whose_answer_was_lost_is_counted_up(kube: KubeClient, sc
     assert script.asked == ["POST", "PATCH"]
 
 
-async def test_refused_events_are_dropped(kube: KubeClient, script: Script) -> None:
+async def test_rejected_events_are_dropped(kube: KubeClient, script: Script) -> None:
     script.then(refuse(403, "Forbidden"), reply({}, 201))
     async with recording(kube, Clock()) as recorder:
         recorder.record(RESOURCE, "Warning", "Failed", "no")
@@ -131,7 +131,7 @@ async def test_refused_events_are_dropped(kube: KubeClient, script: Script) -> N
     assert script.asked == ["POST", "POST"]
 
 
-async def test_what_is_told_is_logged_once_with_what_it_is_about(
+async def test_event_is_logged_once_with_resource_context(
     kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture
 ) -> None:
     for _ in range(2):
@@ -149,7 +149,7 @@ async def test_what_is_told_is_logged_once_with_what_it_is_about(
 
 
 @pytest.mark.parametrize(("cause", "levels"), [("NamespaceTerminating", []), ("Other", ["WARNING"])])
-async def test_an_event_that_a_namespace_does_not_take_any_more_is_no_trouble(
+async def test_event_rejected_by_terminating_namespace_logs_no_warning(
     kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture, cause: str, levels: list[str]
 ) -> None:
     status = {"kind": "Status", "reason": "Forbidden", "message": "no", "details": {"causes": [{"reason": cause}]}}

@@ -1,4 +1,4 @@
-"""The Lease: how long it lasts, judged by clocks of our own alone."""
+"""Lease renewal and expiry, measured only with local clocks."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ async def mine(leases: KubeClient, clock: Clock) -> Lease:
     return lease
 
 
-async def test_it_lasts_from_before_its_renewal_was_sent(clock: Clock) -> None:
+async def test_expiry_is_measured_from_before_renewal_request(clock: Clock) -> None:
     kube = MemoryKube()
     kube.before = lambda *_: setattr(clock, "now", clock.now + 4)
     mine = Lease(kube, "ns", "member", "a", DURATION, clock=clock)
@@ -58,20 +58,18 @@ async def test_it_lasts_from_before_its_renewal_was_sent(clock: Clock) -> None:
     assert mine.expires == clock.now + 11
 
 
-async def test_the_holder_recreates_its_deleted_lease(mine: Lease, store: Store) -> None:
+async def test_holder_recreates_deleted_lease(mine: Lease, store: Store) -> None:
     store.objects.clear()
     await mine.renew()
     assert store.objects["member"]["spec"]["holderIdentity"] == "a"
 
 
-async def test_it_expires_when_it_has_not_changed_for_its_duration_in_the_observers_eyes(
-    mine: Lease, store: Store, clock: Clock
-) -> None:
+async def test_lease_expires_when_observed_unchanged_for_its_duration(mine: Lease, store: Store, clock: Clock) -> None:
     sightings = LeaseObserver(clock)
     for _ in range(2):
         await mine.renew()
         seen = Object(store.objects["member"])
-        clock.now += 1000  # not looked at in the meantime: that proves nothing
+        clock.now += 1000  # Time before the first observation does not count.
         assert not sightings.expired(seen)
         clock.now += 15
         assert not sightings.expired(seen)
@@ -79,7 +77,7 @@ async def test_it_expires_when_it_has_not_changed_for_its_duration_in_the_observ
         assert sightings.expired(seen)
 
 
-async def test_a_renewal_whose_answer_was_lost_is_recognised(mine: Lease, store: Store, clock: Clock) -> None:
+async def test_renewal_with_lost_response_is_recognized(mine: Lease, store: Store, clock: Clock) -> None:
     store.down = True
     clock.now += 5
     with pytest.raises(Unavailable):
@@ -91,7 +89,7 @@ async def test_a_renewal_whose_answer_was_lost_is_recognised(mine: Lease, store:
     assert mine.expires == clock.now + 15
 
 
-async def test_release_leaves_nothing_behind(mine: Lease, store: Store, clock: Clock) -> None:
+async def test_release_deletes_lease(mine: Lease, store: Store, clock: Clock) -> None:
     await mine.release()
     assert mine.expires < clock.now
     assert not store.objects

@@ -35,7 +35,7 @@ def written(form: logs.Format) -> str:
 
 
 @pytest.mark.usefixtures("root")
-def test_json_records_carry_what_they_are_about() -> None:
+def test_json_records_include_context() -> None:
     first, second = [json.loads(line) for line in written(logs.Format.JSON).splitlines()]
     assert first.pop("time").endswith("Z")
     assert first == {
@@ -50,13 +50,13 @@ def test_json_records_carry_what_they_are_about() -> None:
 
 
 @pytest.mark.usefixtures("root")
-def test_text_records_carry_what_they_are_about() -> None:
+def test_text_records_include_context() -> None:
     first, second = written(logs.Format.TEXT).splitlines()
     assert first.endswith(" INFO    test: done in 3 s rows=2 kind=Database resource=d")
     assert second.endswith(" test: about nothing")
 
 
-async def test_probes_say_what_is_wrong_and_metrics_are_served() -> None:
+async def test_probes_report_problems_and_metrics_are_served() -> None:
     wrong = {"ready": "not listed yet: secrets"}
     (port,) = free_ports(1)
     async with (

@@ -1,4 +1,4 @@
-"""Objects that are kept packed."""
+"""Compressed storage of cached objects."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from freehold.kube.packed import CompressedStore
 TABLE = Object({"spec": {"columns": [{"name": f"COLUMN_{number}", "type": "NUMBER"} for number in range(30)]}})
 
 
-def test_an_object_comes_back_as_it_was_and_takes_less_memory_than_its_text() -> None:
+def test_object_round_trips_and_uses_less_memory_than_its_json() -> None:
     store, places = CompressedStore(), [("n", str(number)) for number in range(1000)]
     tracemalloc.start()
     try:

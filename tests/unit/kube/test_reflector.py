@@ -1,4 +1,4 @@
-"""The reflector under every fault that a list or watch may show."""
+"""Reflector behavior under list and watch failures."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ GONE = {"kind": "Status", "code": 410, "reason": "Expired", "message": "too old 
 
 
 class Seen:
-    """What a reflector tells of."""
+    """Records the changes and failures that a reflector reports."""
 
     def __init__(self) -> None:
         self.changes: list[str] = []
@@ -55,7 +55,7 @@ def names(reflector: Reflector) -> list[str]:
     return sorted(name for _, name in reflector.store)
 
 
-async def test_list_and_watch_become_one_store(kube: KubeClient, script: Script) -> None:
+async def test_list_and_watch_populate_one_store(kube: KubeClient, script: Script) -> None:
     script.then(
         listed(secret("a", "1"), version="3", more="token"),
         listed(secret("b", "2"), secret("c", "3"), version="3"),
@@ -69,7 +69,7 @@ async def test_list_and_watch_become_one_store(kube: KubeClient, script: Script)
     assert seen.changes == ["added a", "added b", "added c", "modified a", "deleted b", "added d"]
 
 
-async def test_a_watch_that_ends_goes_on_from_the_latest_version(kube: KubeClient, script: Script) -> None:
+async def test_ended_watch_resumes_from_latest_version(kube: KubeClient, script: Script) -> None:
     script.then(
         listed(version="1"),
         watched(("ADDED", secret("a", "2"))),
@@ -82,7 +82,7 @@ async def test_a_watch_that_ends_goes_on_from_the_latest_version(kube: KubeClien
     assert {each.query["allowWatchBookmarks"] for each in script.requests[1:]} == {"true"}
 
 
-async def test_what_is_selected_is_selected_by_list_and_watch(kube: KubeClient, script: Script) -> None:
+async def test_selectors_apply_to_list_and_watch(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"))
     async with running(kube, label_selector="!turn", field_selector="metadata.name=a"):
         await until(lambda: len(script.requests) == 2)
@@ -95,7 +95,7 @@ async def test_what_is_selected_is_selected_by_list_and_watch(kube: KubeClient, 
     [watched(("ERROR", GONE)), refuse(410, "Expired")],
     ids=["ERROR event without metadata", "HTTP 410"],
 )
-async def test_an_expired_version_leads_to_a_list_whose_differences_are_told(
+async def test_expired_version_triggers_relist_and_reports_differences(
     kube: KubeClient, script: Script, expired: Answer
 ) -> None:
     script.then(
@@ -116,7 +116,7 @@ async def test_an_expired_version_leads_to_a_list_whose_differences_are_told(
     [watched(tail=b'{"type": "ADDED", "obj'), watched(hold=True), cut, refuse(500, "InternalError")],
     ids=["torn line", "silence", "cut", "500"],
 )
-async def test_a_broken_watch_is_resumed_without_a_list(kube: KubeClient, script: Script, broken: Answer) -> None:
+async def test_broken_watch_resumes_without_relist(kube: KubeClient, script: Script, broken: Answer) -> None:
     script.then(listed(version="1"), broken, watched(("ADDED", secret("a", "2")), hold=True))
     async with running(kube, idle_timeout=0.2) as reflector:
         await until(lambda: names(reflector) == ["a"])
@@ -124,7 +124,7 @@ async def test_a_broken_watch_is_resumed_without_a_list(kube: KubeClient, script
     assert script.asked.count("LIST") == 1
 
 
-async def test_an_idle_watch_without_bookmarks_is_healthy(kube: KubeClient, script: Script) -> None:
+async def test_idle_watch_without_bookmarks_is_healthy(kube: KubeClient, script: Script) -> None:
     async def idle(request: web.Request) -> web.StreamResponse:
         response = await watched()(request)
         await asyncio.sleep(int(request.query["timeoutSeconds"]))
@@ -137,14 +137,14 @@ async def test_an_idle_watch_without_bookmarks_is_healthy(kube: KubeClient, scri
     assert seen.failures == [500, None]
 
 
-async def test_an_unknown_type_of_event_changes_nothing(kube: KubeClient, script: Script) -> None:
+async def test_unknown_event_type_is_ignored(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"), watched(("NOVELTY", secret("x", "2")), ("ADDED", secret("a", "3")), hold=True))
     async with running(kube) as reflector:
         await until(lambda: names(reflector) == ["a"])
 
 
 @pytest.mark.parametrize("status", [403, 404])
-async def test_a_refusal_is_told_once_and_its_end_too(kube: KubeClient, script: Script, status: int) -> None:
+async def test_failure_and_recovery_are_each_reported_once(kube: KubeClient, script: Script, status: int) -> None:
     script.then(*[refuse(status, "No")] * 3, listed(secret("a", "1"), version="1"))
     seen = Seen()
     async with running(kube, seen) as reflector:
@@ -156,7 +156,7 @@ async def test_a_refusal_is_told_once_and_its_end_too(kube: KubeClient, script: 
     assert script.asked[:4] == ["LIST"] * 4
 
 
-async def test_a_refused_watch_ends_with_an_answer_to_a_list(kube: KubeClient, script: Script) -> None:
+async def test_forbidden_watch_recovers_after_successful_list(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"), refuse(403, "Forbidden"), listed(secret("a", "2"), version="2"))
     seen = Seen()
     async with running(kube, seen) as reflector:
@@ -164,7 +164,7 @@ async def test_a_refused_watch_ends_with_an_answer_to_a_list(kube: KubeClient, s
     assert seen.failures == [403, None]
 
 
-async def test_a_server_that_ends_each_watch_at_once_is_not_flooded(kube: KubeClient, script: Script) -> None:
+async def test_watches_that_end_immediately_are_backed_off(kube: KubeClient, script: Script) -> None:
     asked: list[int] = []
 
     def delays(_: Backoff, failures: int) -> float:
@@ -179,7 +179,7 @@ async def test_a_server_that_ends_each_watch_at_once_is_not_flooded(kube: KubeCl
     assert asked == [1, 2, 1]
 
 
-async def test_a_throttled_watch_waits_for_as_long_as_it_is_asked_to(
+async def test_throttled_watch_honors_retry_after(
     kube: KubeClient, script: Script, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pauses: list[float] = []
@@ -195,7 +195,7 @@ async def test_a_throttled_watch_waits_for_as_long_as_it_is_asked_to(
     assert pauses == [7]
 
 
-async def test_a_bug_in_a_listener_doesnt_stop_the_copy(
+async def test_listener_exception_does_not_stop_reflector(
     kube: KubeClient, script: Script, caplog: pytest.LogCaptureFixture
 ) -> None:
     def broken(_before: Object | None, _after: Object | None) -> None:
@@ -210,7 +210,7 @@ async def test_a_bug_in_a_listener_doesnt_stop_the_copy(
     assert "handling a change of Secret n/a failed" in caplog.text
 
 
-async def test_what_nobody_reads_is_not_kept(kube: KubeClient, script: Script) -> None:
+async def test_managed_fields_and_last_applied_annotation_are_stripped(kube: KubeClient, script: Script) -> None:
     annotations = {"kubectl.kubernetes.io/last-applied-configuration": "{}", "kept": "yes"}
     script.then(listed(secret("a", "1", managedFields=[{"manager": "x"}], annotations=annotations), version="1"))
     async with running(kube) as reflector:
@@ -221,7 +221,7 @@ async def test_what_nobody_reads_is_not_kept(kube: KubeClient, script: Script) -
     assert kept.kind == "Secret"
 
 
-async def test_whoever_watches_says_what_is_kept(kube: KubeClient, script: Script) -> None:
+async def test_transform_determines_cached_fields(kube: KubeClient, script: Script) -> None:
     script.then(listed(secret("a", "1", annotations={"x": "y"}), version="1"))
 
     def names_alone(received: Object) -> Object:
@@ -232,7 +232,7 @@ async def test_whoever_watches_says_what_is_kept(kube: KubeClient, script: Scrip
         assert reflector.store["n", "a"].raw == {"metadata": {"name": "a", "namespace": "n", "resourceVersion": "1"}}
 
 
-async def test_one_named_object_is_asked_for_by_field(kube: KubeClient, script: Script) -> None:
+async def test_single_object_is_watched_by_field_selector(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="1"))
     async with running(kube, namespace="n", field_selector="metadata.name=a"):
         await until(lambda: len(script.requests) == 2)
@@ -240,7 +240,7 @@ async def test_one_named_object_is_asked_for_by_field(kube: KubeClient, script: 
     assert {each.path for each in script.requests} == {"/api/v1/namespaces/n/secrets"}
 
 
-async def test_a_server_that_throttles_the_start_is_asked_little_at_a_time_and_all_types_sync(
+async def test_throttled_startup_limits_concurrency_and_syncs_all_types(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(Backoff, "delay", lambda *_: 0.001)
@@ -267,9 +267,7 @@ async def test_a_server_that_throttles_the_start_is_asked_little_at_a_time_and_a
     assert most <= 8
 
 
-async def test_who_hears_that_a_failure_may_be_over_has_it_tried_again_at_once(
-    kube: KubeClient, script: Script
-) -> None:
+async def test_backoff_can_be_interrupted_to_retry_immediately(kube: KubeClient, script: Script) -> None:
     script.then(reply("404 page not found", 404), listed(secret("a", "1"), version="1"), watched(hold=True))
     reflector = Reflector(kube, SECRETS, backoff=Backoff(initial=3600.0, maximum=3600.0))
     task = asyncio.create_task(reflector.run())
@@ -281,7 +279,7 @@ async def test_who_hears_that_a_failure_may_be_over_has_it_tried_again_at_once(
 
 
 @pytest.mark.parametrize("packed", [True, False])
-async def test_other_tasks_go_on_in_the_middle_of_a_page_of_a_type_with_many_objects_alone(
+async def test_only_compressed_store_yields_to_other_tasks_within_page(
     kube: KubeClient, script: Script, packed: bool
 ) -> None:
     script.then(listed(*(secret(f"s{number}", "1") for number in range(100)), version="3"))
@@ -292,7 +290,7 @@ async def test_other_tasks_go_on_in_the_middle_of_a_page_of_a_type_with_many_obj
         assert len(reflector.store) == 100
 
 
-async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: KubeClient, script: Script) -> None:
+async def test_cache_is_incomplete_during_relist(kube: KubeClient, script: Script) -> None:
     complete = []
 
     async def second_list(request: web.Request) -> web.StreamResponse:
@@ -305,7 +303,7 @@ async def test_a_copy_is_not_complete_while_it_is_listed_anew(kube: KubeClient, 
     assert complete == [(True, False)]
 
 
-async def test_a_copy_is_not_complete_while_it_waits_to_be_listed_anew(kube: KubeClient, script: Script) -> None:
+async def test_cache_is_incomplete_while_waiting_to_relist(kube: KubeClient, script: Script) -> None:
     script.then(listed(version="3"), refuse(403, "Forbidden"))
     async with running(kube, backoff=Backoff(initial=3600.0, maximum=3600.0)) as reflector:
         await until(lambda: reflector.failure is not None)

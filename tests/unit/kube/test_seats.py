@@ -1,4 +1,4 @@
-"""Seats: requests that hang, or are many, hold up those of their own tenant and urgency alone."""
+"""Request limiter: hanging or numerous requests delay only requests of the same tenant and priority."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ MANY = 50
 
 
 class Requests:
-    """Requests that get no answer."""
+    """Requests that never get a response."""
 
     def __init__(self) -> None:
         self._seats = RequestLimiter()
@@ -31,7 +31,7 @@ class Requests:
         self.sent = 0
 
     async def make(self, tenant: str, rank: int = 1, path: ResourceType = SECRETS, *, listing: bool = False) -> int:
-        """How many of many go out."""
+        """Start `REQUEST_COUNT` requests and return how many were admitted."""
 
         async def request() -> None:
             async with self._seats.acquire(path, listing=listing):
@@ -54,30 +54,30 @@ async def requests(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Requests]:
         task.cancel()
 
 
-async def test_a_flood_takes_no_seat_from_another_tenant_nor_from_an_edit(requests: Requests) -> None:
+async def test_flood_does_not_block_other_tenant_or_priority(requests: Requests) -> None:
     sent = [await requests.make(*asking) for asking in (("a", 1), ("a", 1), ("b", 1), ("a", 0))]
     assert sent == [MAX_REQUESTS_PER_TENANT, 0, MAX_REQUESTS_PER_TENANT, MAX_REQUESTS_PER_TENANT]
 
 
-async def test_a_request_that_is_cancelled_leaves_its_seat_to_the_next(requests: Requests) -> None:
+async def test_canceled_request_frees_its_seat(requests: Requests) -> None:
     await requests.make("a")
     requests.tasks[0].cancel()
     await asyncio.wait(requests.tasks[:1])
     assert requests.sent == MAX_REQUESTS_PER_TENANT + 1
 
 
-async def test_one_tenants_lists_leave_seats_for_those_of_others_and_for_its_other_requests(requests: Requests) -> None:
+async def test_lists_of_one_tenant_do_not_block_other_lists_or_its_own_requests(requests: Requests) -> None:
     for rank in range(5):
         await requests.make("a", rank, listing=True)
     assert await requests.make("", listing=True) == MAX_LISTS - MAX_LISTS_PER_TENANT > 0
     assert await requests.make("a") == MAX_REQUESTS_PER_TENANT
 
 
-async def test_leases_and_what_is_no_tenants_wait_for_nothing(requests: Requests) -> None:
+async def test_lease_requests_and_requests_without_tenant_are_not_limited(requests: Requests) -> None:
     assert await requests.make("a", path=LEASES, listing=True) == await requests.make("") == MANY
 
 
-def test_requests_that_hang_give_their_seats_up_and_do_so_once() -> None:
+def test_hanging_request_releases_its_seat_exactly_once() -> None:
     requests = Requests()
     with asyncio.Runner(loop_factory=Loop) as runner:
         runner.run(requests.make("a"))

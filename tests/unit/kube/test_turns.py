@@ -1,4 +1,4 @@
-"""Turns by Leases: one process at a time, over the end of one that was killed in its turn."""
+"""Lease-based locks: mutual exclusion between processes, and recovery after the holder is killed."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class Clock:
 
 
 class Process(LeaseLock):
-    """A process that sees the API server's time as a test says."""
+    """A lock client whose API server time is controlled by the test."""
 
     def __init__(self, kube: KubeClient, instance: str, clock: Clock, duration: timedelta = DURATION) -> None:
         super().__init__(kube, "ns", instance, duration)
@@ -60,12 +60,10 @@ def clock() -> Clock:
 
 
 def heedless(_note: str) -> None:
-    """Takes its turn whatever the note says."""
+    """Acquire the lock regardless of its annotation."""
 
 
-async def test_one_process_at_a_time_has_the_turn_and_finds_the_note_of_the_one_before(
-    kube: KubeClient, clock: Clock
-) -> None:
+async def test_lock_is_exclusive_and_passes_annotation_to_next_holder(kube: KubeClient, clock: Clock) -> None:
     at_it: list[str] = []
 
     async def take(process: LeaseLock) -> None:
@@ -82,9 +80,7 @@ async def test_one_process_at_a_time_has_the_turn_and_finds_the_note_of_the_one_
     assert await processes[0].read_annotation("login-x") == "6"
 
 
-async def test_a_note_that_is_heeded_ends_the_wait_and_nothing_is_written(
-    kube: KubeClient, clock: Clock, store: Store
-) -> None:
+async def test_annotation_check_can_abort_wait_without_writes(kube: KubeClient, clock: Clock, store: Store) -> None:
     first, second = Process(kube, "a", clock), Process(kube, "b", clock)
     read = asyncio.Event()
 
@@ -110,7 +106,7 @@ async def test_a_note_that_is_heeded_ends_the_wait_and_nothing_is_written(
     assert store.version == writes
 
 
-async def test_the_turn_of_a_killed_process_is_taken_once_its_lease_has_expired_and_not_before(
+async def test_lock_of_killed_process_is_acquired_only_after_lease_expires(
     kube: KubeClient, clock: Clock, store: Store
 ) -> None:
     killed = Process(kube, "a", clock)
@@ -132,19 +128,19 @@ async def test_the_turn_of_a_killed_process_is_taken_once_its_lease_has_expired_
     clock.now += timedelta(seconds=1)
     await waiting
 
-    # What the killed one would have left, had it lived on, must not end the turn of another.
+    # A late release by the killed process must not release another holder's lock.
     async with Process(kube, "c", clock).lock("login-x", heedless):
         await killed._release("login-x", "late")
         assert store.objects[LEASE]["spec"]["holderIdentity"].startswith("c_")
 
 
-async def test_a_turn_that_lasts_is_renewed(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_held_lock_is_renewed(kube: KubeClient, clock: Clock, store: Store) -> None:
     async with Process(kube, "a", clock, timedelta(seconds=0.03)).lock("login-x", heedless):
         clock.now += timedelta(seconds=60)
         await until(lambda: store.objects[LEASE]["spec"]["renewTime"].startswith("2026-11-30T00:01"))
 
 
-async def test_a_cancelled_turn_is_given_back_at_once(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_canceled_holder_releases_lock_immediately(kube: KubeClient, clock: Clock, store: Store) -> None:
     begun = asyncio.Event()
 
     async def hang() -> None:
@@ -160,7 +156,7 @@ async def test_a_cancelled_turn_is_given_back_at_once(kube: KubeClient, clock: C
     assert store.objects[LEASE]["spec"]["holderIdentity"] == ""
 
 
-async def test_a_turn_that_cannot_be_given_back_ends_by_itself(kube: KubeClient, clock: Clock, store: Store) -> None:
+async def test_lock_expires_if_release_fails(kube: KubeClient, clock: Clock, store: Store) -> None:
     process = Process(kube, "a", clock)
     async with process.lock("login-x", heedless):
         store.down = True
@@ -173,7 +169,7 @@ async def test_a_turn_that_cannot_be_given_back_ends_by_itself(kube: KubeClient,
     assert store.objects[LEASE]["spec"]["holderIdentity"] == ""
 
 
-async def test_a_renewal_that_arrives_late_keeps_no_note_from_the_next_one(
+async def test_late_renewal_does_not_lose_annotation(
     kube: KubeClient, clock: Clock, store: Store, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     read, late = kube.get, iter(["late"])
@@ -192,7 +188,7 @@ async def test_a_renewal_that_arrives_late_keeps_no_note_from_the_next_one(
     assert store.objects[LEASE]["metadata"]["annotations"][LOCK_DATA_ANNOTATION] == "refused"
 
 
-async def test_a_server_that_says_nothing_holds_up_nobody_who_gives_a_turn_back(
+async def test_release_times_out_if_server_does_not_respond(
     kube: KubeClient, clock: Clock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def silence(*_: object) -> None:
@@ -203,7 +199,7 @@ async def test_a_server_that_says_nothing_holds_up_nobody_who_gives_a_turn_back(
 
 
 @pytest.mark.parametrize(("age", "kept"), [(UNUSED_LEASE_TTL, True), (UNUSED_LEASE_TTL + timedelta(seconds=1), False)])
-async def test_a_lease_that_nobody_has_taken_for_a_day_is_swept(
+async def test_lease_unused_for_a_day_is_garbage_collected(
     kube: KubeClient, clock: Clock, store: Store, age: timedelta, kept: bool
 ) -> None:
     process = Process(kube, "a", clock)

@@ -1,4 +1,4 @@
-"""Objects as CloudNativePG leaves them: with what its schema and its webhook add."""
+"""CloudNativePG objects with the defaults that its schema and webhook add."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ DEFAULTS: Mapping[str, Any] = {
 
 
 def merged(target: Any, patch: Any) -> Any:
-    """What a merge patch makes of a value (RFC 7386)."""
+    """Apply a JSON merge patch (RFC 7386)."""
     if not isinstance(patch, Mapping):
         return copied(patch) if isinstance(patch, list) else patch
     result = dict(target) if isinstance(target, Mapping) else {}
@@ -48,7 +48,7 @@ def merged(target: Any, patch: Any) -> Any:
 
 
 def stored(wanted: Mapping[str, Any], **spec: Any) -> Object:
-    """A Cluster that was created so, and has been changed since."""
+    """Return the Cluster as the API server would store it, with `spec` merged in as a later change."""
     body = merged(wanted, {"metadata": {"resourceVersion": "7", "uid": "c-1", "generation": 1}})
     defaults = copied(dict(DEFAULTS))
     if "backup" in body["spec"]:
@@ -63,5 +63,5 @@ def stored(wanted: Mapping[str, Any], **spec: Any) -> Object:
 
 
 def patched(live: Object, patch: Mapping[str, Any]) -> Object:
-    """An object after a patch."""
+    """Return the object with a merge patch applied."""
     return Object(merged(live.raw, patch))

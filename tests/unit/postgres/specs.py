@@ -1,4 +1,4 @@
-"""Specs to begin with, changed as a test says."""
+"""Base PostgreSQL cluster and class specs that tests can override."""
 
 from __future__ import annotations
 
@@ -43,17 +43,17 @@ FULL: dict[str, Any] = {
 
 
 def class_of(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None) -> PostgresClusterClassSpec:
-    """A class with poolers and both sorts of backups set up, neither of them switched on."""
+    """Return a class that configures poolers and both backup methods without enabling them."""
     cnpg = {"connectionPooler": {}, "backup": {"volumeSnapshot": {}, "barmanObjectStore": STORE}, **(cnpg or {})}
     manifest = {"provisioner": "postgresql.cnpg.io", "config": config or {}, "cnpg": cnpg}
     return PostgresClusterClassSpec.model_validate(manifest)
 
 
 def cluster_of(**spec: Any) -> PostgresClusterSpec:
-    """A cluster of the class `standard`."""
+    """Return a cluster spec of the class `standard`."""
     return PostgresClusterSpec.model_validate({"class": "standard", **spec})
 
 
 def effective(config: dict[str, Any] | None = None, cnpg: dict[str, Any] | None = None, **spec: Any) -> EffectiveSpec:
-    """What a cluster of such a class comes to."""
+    """Return the effective settings of a cluster merged with its class."""
     return merge_with_class(class_of(config, cnpg), cluster_of(**spec))

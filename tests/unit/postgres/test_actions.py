@@ -1,4 +1,4 @@
-"""What people ask for once, by annotation."""
+"""One-time operations requested by annotation."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def live(**status: Any) -> Any:
 
 
 @pytest.mark.parametrize("name", OPERATION_ANNOTATIONS)
-def test_what_was_seen_to_isnt_asked_for_before_it_is_taken_away_and_asked_for_again(name: str) -> None:
+def test_handled_request_is_pending_again_only_after_change_or_removal(name: str) -> None:
     found = live()
     assert actions.pending_operations({name: "1"}, found) == {name: "1"}
     found = patched(found, actions.mark_handled(name, "1", found))
@@ -36,7 +36,7 @@ def test_what_was_seen_to_isnt_asked_for_before_it_is_taken_away_and_asked_for_a
     assert actions.pending_operations({name: "1"}, found) == {name: "1"}
 
 
-def test_a_restart_that_is_no_longer_asked_for_restarts_nothing() -> None:
+def test_removing_restart_annotation_does_not_restart() -> None:
     found = live()
     asked = patched(found, actions.mark_handled(RESTART_ANNOTATION, "1", found))
     assert asked.annotations[RESTARTED_AT] == "1"
@@ -52,14 +52,12 @@ def test_a_restart_that_is_no_longer_asked_for_restarts_nothing() -> None:
         ({"phase": "Failing over"}, "orders-2", "waits until the cluster is healthy"),
     ],
 )
-def test_only_a_healthy_server_of_a_healthy_cluster_becomes_the_primary(
-    status: dict[str, Any], server: str, why: str | None
-) -> None:
+def test_switchover_requires_healthy_instance_and_cluster(status: dict[str, Any], server: str, why: str | None) -> None:
     fault = actions.switchover_blocker(live(**status), server)
     assert fault is None if why is None else why in (fault or "")
 
 
-def test_the_primary_isnt_switched_to_itself() -> None:
+def test_switchover_to_current_or_target_primary_is_no_op() -> None:
     assert actions.switchover_patch(live(), "orders-1", NOW) is None
     assert actions.switchover_patch(live(targetPrimary="orders-2"), "orders-2", NOW) is None
     patch = actions.switchover_patch(live(), "orders-2", NOW)
@@ -67,7 +65,7 @@ def test_the_primary_isnt_switched_to_itself() -> None:
     assert (patch["status"]["targetPrimary"], patch["metadata"]["resourceVersion"]) == ("orders-2", "7")
 
 
-def test_a_backup_is_taken_wherever_backups_go_and_goes_with_the_data() -> None:
+def test_backup_uses_every_method_and_is_owned_by_cnpg_cluster() -> None:
     there = effective(backup={"enabled": True, "schedule": "0 2 * * *"})
     found = live()
     taken = actions.build_backups(there, OWNER, found, "before the release")

@@ -1,4 +1,4 @@
-"""The CloudNativePG Cluster: as it is to be, and the least that makes it so."""
+"""The desired CloudNativePG Cluster and the minimal patch that applies it."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ SECRET = "orders-secret"
 
 
 def wanted(live: Object | None = None, **spec: Any) -> dict[str, Any]:
-    """The Cluster of a small PostgresCluster."""
+    """Return the desired Cluster for a minimal PostgresCluster."""
     return cnpg_cluster.build_cluster(effective({"postgresVersion": "17"}, **spec), OWNER, SECRET, live)
 
 
 def full(**spec: Any) -> dict[str, Any]:
-    """The Cluster of a PostgresCluster that sets everything."""
+    """Return the desired Cluster for a PostgresCluster that sets every field."""
     return cnpg_cluster.build_cluster(effective(FULL_CLASS, FULL_CNPG, **{**FULL, **spec}), OWNER, SECRET)
 
 
@@ -35,7 +35,7 @@ def difference(wish: Mapping[str, Any], live: Object) -> Any:
     return spec_of(build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wish, live))
 
 
-def test_a_small_cluster_sets_what_it_must_and_nothing_else() -> None:
+def test_minimal_cluster_sets_only_required_fields() -> None:
     made = wanted()
     assert made["metadata"]["ownerReferences"][0]["uid"] == "u-1"
     assert made["spec"] == {
@@ -49,7 +49,7 @@ def test_a_small_cluster_sets_what_it_must_and_nothing_else() -> None:
     }
 
 
-def test_a_cluster_that_sets_everything_has_everything() -> None:
+def test_full_cluster_maps_every_setting() -> None:
     spec = full()["spec"]
     assert spec["storage"] == {"size": "50Gi", "storageClass": "fast"}
     assert spec["walStorage"] == {"size": "10Gi", "storageClass": "faster"}
@@ -77,13 +77,13 @@ def test_a_cluster_that_sets_everything_has_everything() -> None:
     assert full()["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
 
 
-def test_parameters_are_left_to_their_own_field_manager() -> None:
+def test_parameters_are_left_to_separate_field_manager() -> None:
     assert "parameters" not in full()["spec"]["postgresql"]
     assert difference(full(), stored(full(), postgresql={"parameters": {"work_mem": "1MB"}})) is None
 
 
 @pytest.mark.parametrize("made", [wanted(), full()], ids=["small", "full"])
-def test_defaults_of_others_are_no_difference(made: dict[str, Any]) -> None:
+def test_server_defaults_are_not_drift(made: dict[str, Any]) -> None:
     assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, made, stored(made)) is None
 
 
@@ -118,7 +118,7 @@ CHANGED: Mapping[str, tuple[dict[str, Any], Any]] = {
 
 
 @pytest.mark.parametrize("case", CHANGED)
-def test_a_patch_holds_what_differs_and_no_more(case: str) -> None:
+def test_patch_contains_only_changed_fields(case: str) -> None:
     spec, patch = CHANGED[case]
     live = stored(full())
     assert difference(full(**spec), live) == patch
@@ -126,8 +126,8 @@ def test_a_patch_holds_what_differs_and_no_more(case: str) -> None:
     assert build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(**spec), after) is None
 
 
-def test_one_patch_leads_from_any_of_these_to_any_other() -> None:
-    # But for volumes, which don't shrink.
+def test_one_patch_converges_between_any_two_specs() -> None:
+    # Volumes cannot shrink, so the storage case is excluded.
     specs = [spec for spec, _ in CHANGED.values() if "storage" not in spec]
     for before in specs:
         live = stored(full(**before))
@@ -153,7 +153,7 @@ EDITED: Mapping[str, tuple[dict[str, Any], Any]] = {
 
 
 @pytest.mark.parametrize("case", EDITED)
-def test_edits_by_others_are_taken_back(case: str) -> None:
+def test_external_edits_are_reverted(case: str) -> None:
     edit, patch = EDITED[case]
     assert difference(full(), stored(full(), **edit)) == patch
 
@@ -174,14 +174,14 @@ FOREIGN: Mapping[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("case", FOREIGN)
-def test_what_others_set_is_neither_compared_nor_lost(case: str) -> None:
+def test_unmanaged_fields_are_ignored_and_preserved(case: str) -> None:
     live = stored(full(), **FOREIGN[case])
     assert difference(full(), live) is None
     after = patched(live, build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, full(instances=5, pgHBA=[]), live) or {})
     assert after.spec == merged(live.spec, {"instances": 5, "postgresql": {"pg_hba": None}})
 
 
-def test_a_plugin_of_ours_is_added_to_those_of_others_and_taken_from_among_them() -> None:
+def test_backup_plugin_is_added_and_removed_without_affecting_other_plugins() -> None:
     live = stored(wanted(), plugins=[{"name": "theirs"}])
     with_backups = full()
     added = difference(with_backups, live)["plugins"]
@@ -190,12 +190,12 @@ def test_a_plugin_of_ours_is_added_to_those_of_others_and_taken_from_among_them(
     assert difference(full(backup={"enabled": False}), live)["plugins"] == [{"name": "theirs"}]
 
 
-def test_a_patch_fails_where_the_cluster_has_changed_meanwhile() -> None:
+def test_patch_has_resource_version_precondition() -> None:
     patch = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(instances=2), stored(wanted()))
     assert patch == {"spec": {"instances": 2}, "metadata": {"resourceVersion": "7"}}
 
 
-def test_hibernation_is_switched_by_an_annotation() -> None:
+def test_hibernation_is_controlled_by_annotation() -> None:
     asleep = build_merge_patch(cnpg_cluster.CLUSTER_FIELDS, wanted(hibernated=True), stored(wanted()))
     assert asleep is not None
     assert asleep["metadata"]["annotations"] == {"cnpg.io/hibernation": "on"}
@@ -204,7 +204,7 @@ def test_hibernation_is_switched_by_an_annotation() -> None:
     assert awake["metadata"]["annotations"] == {"cnpg.io/hibernation": None}
 
 
-def test_a_volume_that_is_larger_than_declared_is_left_alone_and_told() -> None:
+def test_volume_larger_than_spec_is_reported_and_not_changed() -> None:
     live = stored(wanted(), storage={"size": "80Gi"}, walStorage={"size": "5Gi", "storageClass": "fast"})
     assert difference(wanted(), live) is None
     told = cnpg_cluster.volume_shrink_errors(wanted(), live)
@@ -212,7 +212,7 @@ def test_a_volume_that_is_larger_than_declared_is_left_alone_and_told() -> None:
     assert cnpg_cluster.volume_shrink_errors(wanted(), stored(wanted())) == ()
 
 
-def test_what_is_empty_and_goes_when_an_operator_writes_it_is_no_difference() -> None:
+def test_empty_values_dropped_by_operator_are_not_drift() -> None:
     tolerations = [{"key": "db", "operator": "Equal", "value": ""}]
     spread = [{"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "matchLabelKeys": []}]
     cnpg = {"affinity": {"tolerations": tolerations}, "topologySpreadConstraints": spread}
@@ -224,24 +224,24 @@ def test_what_is_empty_and_goes_when_an_operator_writes_it_is_no_difference() ->
     )
 
 
-def test_a_volume_for_the_log_can_be_added() -> None:
+def test_wal_volume_can_be_added() -> None:
     assert difference(wanted(walStorage="5Gi"), stored(wanted())) == {"walStorage": {"size": "5Gi"}}
 
 
-def test_a_digest_that_is_declared_counts() -> None:
+def test_declared_image_digest_is_compared() -> None:
     pinned: dict[str, Any] = {"postgresImage": "r/postgres:17.6@sha256:" + "a" * 64}
     assert difference(wanted(**pinned), stored(wanted(**pinned))) is None
     other: dict[str, Any] = {"postgresImage": "r/postgres:17.6@sha256:" + "b" * 64}
     assert difference(wanted(**other), stored(wanted(**pinned))) == {"imageName": other["postgresImage"]}
 
 
-def test_a_digest_that_somebody_has_added_to_a_tag_does_not_count() -> None:
+def test_digest_added_to_tag_externally_is_ignored() -> None:
     image = "ghcr.io/cloudnative-pg/postgresql:17"
     assert difference(wanted(), stored(wanted(), imageName=f"{image}@sha256:{'a' * 64}")) is None
     assert difference(wanted(), stored(wanted(), imageName=f"{image}.6")) == {"imageName": image}
 
 
-def test_a_held_major_version_holds_nothing_else() -> None:
+def test_held_major_upgrade_does_not_block_other_changes() -> None:
     live = stored(wanted())
     live = Object({**live.raw, "status": {"pgDataImageInfo": {"majorVersion": 17}}})
     spec: dict[str, Any] = {"postgresVersion": "18", "instances": 3}
@@ -281,7 +281,7 @@ SOURCES: Mapping[str, tuple[dict[str, Any], dict[str, Any], list[dict[str, Any]]
 
 
 @pytest.mark.parametrize("case", SOURCES)
-def test_a_restored_cluster_gets_no_database_role_or_secret_named_app(case: str) -> None:
+def test_restored_cluster_has_no_default_app_database_role_or_secret(case: str) -> None:
     source, recovery, clusters = SOURCES[case]
     spec = wanted(bootstrapFrom=source)["spec"]
     application = {"database": "postgres", "owner": "postgres", "secret": {"name": SECRET}}
@@ -298,13 +298,13 @@ def test_a_restored_cluster_gets_no_database_role_or_secret_named_app(case: str)
         ({"type": "immediate"}, {"targetImmediate": True}),
     ],
 )
-def test_recovery_stops_where_it_is_to(target: dict[str, Any], written: dict[str, Any]) -> None:
+def test_recovery_target_is_mapped(target: dict[str, Any], written: dict[str, Any]) -> None:
     snapshot = {"storage": "data", "walArchive": {"serverName": "old"}}
     spec = wanted(bootstrapFrom={"volumeSnapshot": snapshot, "recoveryTarget": target})["spec"]
     assert spec["bootstrap"]["recovery"]["recoveryTarget"] == written
 
 
-def test_a_cluster_that_runs_is_copied_by_its_replication_certificate() -> None:
+def test_clone_uses_replication_certificate_of_source() -> None:
     spec = wanted(bootstrapFrom={"cluster": {"name": "old"}})["spec"]
     assert spec["bootstrap"]["pg_basebackup"] == {
         "source": "origin", "database": "postgres", "owner": "postgres", "secret": {"name": SECRET}
@@ -323,7 +323,7 @@ def roles(*items: dict[str, Any]) -> dict[str, Any]:
     return {"spec": {"managed": {"roles": list(items)}}}
 
 
-def test_defaults_that_the_schema_adds_to_roles_are_no_difference() -> None:
+def test_role_schema_defaults_are_not_drift() -> None:
     ours = {"name": "app_rw", "ensure": "present", "login": True, "passwordSecret": {"name": "app-rw"}}
     live = stored(wanted(), managed={"roles": [{**ours, "connectionLimit": -1, "inherit": True}]})
     assert build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles(ours), live) is None
@@ -334,6 +334,6 @@ def test_defaults_that_the_schema_adds_to_roles_are_no_difference() -> None:
     }
 
 
-def test_the_order_of_roles_does_not_count() -> None:
+def test_role_order_is_ignored() -> None:
     live = stored(wanted(), managed={"roles": [{"name": "b"}, {"name": "a"}]})
     assert build_merge_patch(cnpg_cluster.ROLE_FIELDS, roles({"name": "a"}, {"name": "b"}), live) is None

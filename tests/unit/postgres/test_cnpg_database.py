@@ -1,4 +1,4 @@
-"""The CloudNativePG Database of a database, and when it is done."""
+"""The desired CloudNativePG Database and its progress."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def wanted(
 
 
 def stored(declared: DatabaseDefinition, **spec: Any) -> Object:
-    """A Database that was created so, as its schema leaves it, and has been changed since."""
+    """Return the Database as the API server would store it, with `spec` merged in as a later change."""
     body = merged(wanted(declared), {"metadata": {"resourceVersion": "7", "generation": 2}})
     return Object({**body, "spec": merged(body["spec"], spec)})
 
@@ -44,7 +44,7 @@ def done(live: Object, **status: Any) -> Object:
     return Object({**live.raw, "status": {"applied": True, "observedGeneration": live.generation, **status}})
 
 
-def test_a_database_is_asked_for_with_its_owner_and_what_becomes_of_it() -> None:
+def test_desired_database_has_owner_and_reclaim_policy() -> None:
     found = wanted(entry(encoding="UTF8", localeCType="C", connectionLimit=5, deletionPolicy="Retain"))
     assert found["spec"] == {
         "cluster": {"name": "orders"},
@@ -60,7 +60,7 @@ def test_a_database_is_asked_for_with_its_owner_and_what_becomes_of_it() -> None
     assert found["metadata"]["ownerReferences"][0]["uid"] == "d-1"
 
 
-def test_beside_a_cluster_of_another_namespace_a_label_says_whose_it_is() -> None:
+def test_owner_is_recorded_in_label_across_namespaces() -> None:
     metadata = wanted(entry(), cluster_namespace="pg")["metadata"]
     assert (metadata["namespace"], metadata["labels"][OWNER_UID_LABEL]) == ("pg", "d-1")
     assert "ownerReferences" not in metadata
@@ -75,11 +75,11 @@ def test_beside_a_cluster_of_another_namespace_a_label_says_whose_it_is() -> Non
         entry(template="template0", icuLocale="de", localeProvider="icu"),
     ],
 )
-def test_nothing_is_written_when_nothing_differs(declared: DatabaseDefinition) -> None:
+def test_no_patch_without_drift(declared: DatabaseDefinition) -> None:
     assert change(declared, stored(declared)) is None
 
 
-def test_what_isnt_declared_is_left_as_others_have_set_it_in_postgresql() -> None:
+def test_undeclared_setting_is_omitted() -> None:
     assert "isTemplate" not in wanted(entry())["spec"]
 
 
@@ -92,7 +92,7 @@ def test_what_isnt_declared_is_left_as_others_have_set_it_in_postgresql() -> Non
         ("allowConnections", False, True),
     ],
 )
-def test_what_is_no_longer_declared_goes_back_to_postgresqls_default(field: str, value: Any, default: Any) -> None:
+def test_removed_setting_is_reset_to_postgresql_default(field: str, value: Any, default: Any) -> None:
     live = stored(entry(**{field: value}))
     patch = change(entry(), live)
     assert patch is not None
@@ -100,12 +100,12 @@ def test_what_is_no_longer_declared_goes_back_to_postgresqls_default(field: str,
     assert change(entry(), patched(live, patch)) is None
 
 
-def test_a_patch_names_but_what_differs_and_the_version_it_was_made_from() -> None:
+def test_patch_contains_only_changed_fields_and_resource_version() -> None:
     live = stored(entry(), owner="stranger")
     assert change(entry(), live) == {"metadata": {"resourceVersion": "7"}, "spec": {"owner": "kv_admin"}}
 
 
-def test_an_extension_that_is_taken_out_is_dropped_then_forgotten() -> None:
+def test_removed_extension_is_dropped_and_then_unlisted() -> None:
     live = stored(entry(extensions=["pgcrypto", "pg_trgm"]))
     patch = change(entry(extensions=["pg_trgm"]), live)
     assert patch is not None
@@ -122,7 +122,7 @@ def test_an_extension_that_is_taken_out_is_dropped_then_forgotten() -> None:
     assert change(entry(extensions=["pg_trgm"]), patched(gone, forgotten)) is None
 
 
-def test_an_extension_isnt_forgotten_for_what_was_said_of_an_earlier_generation() -> None:
+def test_extension_is_not_unlisted_based_on_stale_status() -> None:
     live = stored(entry(extensions=["pgcrypto"]))
     patch = change(entry(), live)
     assert patch is not None
@@ -130,7 +130,7 @@ def test_an_extension_isnt_forgotten_for_what_was_said_of_an_earlier_generation(
     assert change(entry(), said) is None
 
 
-def test_an_extension_that_somebody_else_has_listed_is_neither_dropped_nor_changed() -> None:
+def test_foreign_extension_is_not_dropped_or_changed() -> None:
     theirs = {"name": "vector", "ensure": "present", "version": "0.8"}
     live = stored(entry(extensions=["pgcrypto"]), extensions=[theirs, {"name": "pgcrypto", "ensure": "present"}])
     found = wanted(entry(), live)["spec"]["extensions"]
@@ -138,18 +138,18 @@ def test_an_extension_that_somebody_else_has_listed_is_neither_dropped_nor_chang
     assert {"name": "pgcrypto", "ensure": "absent"} in found
 
 
-def test_a_schema_that_is_taken_out_is_no_longer_listed_and_stays() -> None:
+def test_removed_schema_is_unlisted_but_not_dropped() -> None:
     live = stored(entry(schemas=["audit", "app"]))
     patch = change(entry(schemas=["app"]), live)
     assert patch is not None
     assert patch["spec"] == {"schemas": [{"name": "app", "ensure": "present", "owner": "kv_admin"}]}
 
 
-def test_what_we_have_listed_is_told_in_the_same_write() -> None:
+def test_managed_extensions_are_recorded_in_annotation() -> None:
     assert wanted(entry(extensions=["b", "a"]))["metadata"]["annotations"] == {EXTENSIONS_ANNOTATION: "a,b"}
 
 
-def test_a_database_is_closed_only_once_its_privileges_are_given() -> None:
+def test_connections_are_disallowed_only_after_privileges_are_granted() -> None:
     declared = entry(allowConnections=False)
     assert "allowConnections" not in wanted(declared, granted=False)["spec"]
     assert wanted(declared)["spec"]["allowConnections"] is False
@@ -173,7 +173,7 @@ def test_a_database_is_closed_only_once_its_privileges_are_given() -> None:
         ),
     ],
 )
-def test_a_database_is_done_when_this_generation_was_applied(
+def test_database_is_done_when_current_generation_is_applied(
     status: dict[str, Any], *, is_done: bool, message: str
 ) -> None:
     found = database_progress(Object({**stored(entry()).raw, "status": status}))
@@ -181,5 +181,5 @@ def test_a_database_is_done_when_this_generation_was_applied(
     assert message in found.message
 
 
-def test_a_database_that_isnt_there_isnt_done() -> None:
+def test_missing_database_is_not_done() -> None:
     assert not database_progress(None).done

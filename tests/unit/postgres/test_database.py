@@ -1,4 +1,4 @@
-"""What a PostgresDatabase may name, and what it stands for."""
+"""Names that a PostgresDatabase may use, and the objects that it claims."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ def spec_of(*databases: Mapping[str, Any]) -> PostgresDatabaseSpec:
     return PostgresDatabaseSpec.model_validate({"clusterRef": {"name": "orders"}, "databases": list(databases)})
 
 
-def test_a_database_has_an_owner_and_a_role_for_applications_and_a_reader_when_asked_for() -> None:
+def test_database_has_admin_and_rw_roles_and_optional_ro_role() -> None:
     (plain, readable) = spec_of({"name": "app"}, {"name": "web", "readOnlyRole": True, "rwRoleName": "Web$"}).databases
     assert plain.role_fields == {"adminRoleName": "app_admin", "rwRoleName": "app_rw"}
     assert readable.role_fields == {"adminRoleName": "web_admin", "rwRoleName": "Web$", "roRoleName": "web_ro"}
 
 
-def test_a_database_and_each_of_its_roles_is_claimed() -> None:
+def test_database_and_each_role_are_claimed() -> None:
     spec = spec_of({"name": "app"}, {"name": "web"})
     claimed = DATABASE.claims(spec, RESOURCE, "dbs/orders/1")
     assert {(each.namespace_class, each.fqn) for each in claimed} == {
@@ -52,9 +52,7 @@ def test_a_database_and_each_of_its_roles_is_claimed() -> None:
         ({"name": "template2", "adminRoleName": "PG_admin"}, []),
     ],
 )
-def test_reserved_names_are_refused_before_they_reach_cloudnativepg(
-    database: dict[str, Any], places: list[str]
-) -> None:
+def test_reserved_names_are_rejected(database: dict[str, Any], places: list[str]) -> None:
     found = DATABASE.validate(spec_of(database))
     assert [each.split(":")[0] for each in found] == [f"spec.databases[0].{place}" for place in places]
 
@@ -67,12 +65,12 @@ def test_reserved_names_are_refused_before_they_reach_cloudnativepg(
         [{"name": "app", "adminRoleName": "team"}, {"name": "web", "adminRoleName": "team"}],
     ],
 )
-def test_a_role_is_named_once(databases: list[dict[str, Any]]) -> None:
+def test_duplicate_role_name_is_rejected(databases: list[dict[str, Any]]) -> None:
     (fault,) = DATABASE.validate(spec_of(*databases))
     assert "too: name another role" in fault
 
 
-def test_two_extensions_in_one_item_are_refused() -> None:
+def test_two_extensions_in_one_item_are_rejected() -> None:
     spec_of({"name": "app", "extensions": ["uuid-ossp", "postgis_raster-3"]})
     with pytest.raises(ValidationError, match="extensions"):
         spec_of({"name": "app", "extensions": ["pgcrypto,citext"]})

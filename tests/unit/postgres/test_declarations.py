@@ -1,4 +1,4 @@
-"""The defaults of the PostgreSQL kinds."""
+"""CRD defaults of the PostgreSQL kinds."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def _fields(kind: CustomKind) -> Mapping[str, Any]:
     return fields
 
 
-def test_defaults_are_those_that_a_class_begins_with() -> None:
+def test_instance_settings_default_only_in_class() -> None:
     assert _fields(CLUSTER_CLASS)["config"]["default"] == {"instances": 1, "storage": "50Gi", "postgresVersion": "18"}
     assert "default" not in _fields(CLUSTER)["instances"]
     assert _fields(CLUSTER)["clusterDeletionPolicy"]["default"] == "Retain"

@@ -1,4 +1,4 @@
-"""Where the reference says that fields end up, they do."""
+"""Each PostgreSQL spec field affects the child object field that the reference documents."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ OURS = {
     *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy", "databases[].monitoring")),
     ("PostgresDatabase", "databases[].deletionPolicy"),
 }
-"""Fields that say what Freehold does, or are refused."""
+"""Fields that only control Freehold's behavior, or that are rejected."""
 
 CLASS: Mapping[str, Any] = {
     "provisioner": "postgresql.cnpg.io",
@@ -127,7 +127,7 @@ def _put(spec: Mapping[str, Any], path: str, value: Any) -> dict[str, Any]:
 
 
 def _objects(kind: str, path: str, value: Any) -> list[Mapping[str, Any]]:
-    """What comes of a spec with one field set otherwise; of the plain one without a path."""
+    """Return the desired objects for the base spec with one field set. An empty path leaves the spec unchanged."""
     if kind == DATABASES.kind:
         entry = _put(ENTRY, path.removeprefix("databases[]."), value) if path.startswith("databases") else dict(ENTRY)
         reference = value if path == "clusterRef" else {"name": "orders"}
@@ -147,7 +147,7 @@ def _objects(kind: str, path: str, value: Any) -> list[Mapping[str, Any]]:
 
 
 def _found(objects: list[Mapping[str, Any]], kind: str, path: str) -> list[Any]:
-    """What is at a place in all objects of a kind."""
+    """Return the value at the path in each object of the kind."""
     found: list[Any] = []
     for each in objects:
         if each["kind"] == kind:
@@ -159,7 +159,7 @@ def _found(objects: list[Mapping[str, Any]], kind: str, path: str) -> list[Any]:
 
 
 @pytest.mark.parametrize(("kind", "path"), CASES)
-def test_a_field_ends_up_where_the_reference_says(kind: str, path: str) -> None:
+def test_field_maps_to_documented_destination(kind: str, path: str) -> None:
     place = DESTINATIONS[kind][path]
     plain, changed = _objects(kind, "", None), _objects(kind, path, VALUES[kind][path])
     assert _found(changed, *place) != _found(plain, *place)
@@ -178,7 +178,7 @@ def _within(leaf: str, place: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", DESTINATIONS)
-def test_every_field_has_a_place_or_says_what_freehold_does(kind: str) -> None:
+def test_every_field_has_destination_or_is_listed_as_unmapped(kind: str) -> None:
     leaves = set(_leaves("", structural_schema(CUSTOM_KINDS[kind].resource.spec)))
     placed = {leaf for leaf in leaves if any(_within(leaf, place) for place in DESTINATIONS[kind])}
     assert {

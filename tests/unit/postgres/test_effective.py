@@ -1,4 +1,4 @@
-"""What a cluster comes to by its class, and what is wrong with that."""
+"""Merging of a cluster with its class, and validation of the effective settings."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ POOLED = {"connectionPooler": {"enabled": True}}
 NIGHTLY = {"backup": {"enabled": True, "schedule": "0 2 * * *"}}
 
 
-def test_a_cluster_that_says_nothing_is_as_its_class_says() -> None:
+def test_unset_fields_are_inherited_from_class() -> None:
     one = effective(
         {"instances": 3, "storage": "1Ti", "postgresqlConfig": {"work_mem": "64MB"}, "pgHBA": ["local all all peer"]}
     )
@@ -27,7 +27,7 @@ def test_a_cluster_that_says_nothing_is_as_its_class_says() -> None:
     assert one.image == "ghcr.io/cloudnative-pg/postgresql:18"
 
 
-def test_an_empty_list_or_map_of_the_cluster_means_that_there_is_none() -> None:
+def test_empty_list_or_map_overrides_class() -> None:
     config = {
         "postgresqlConfig": {"work_mem": "64MB"},
         "pgHBA": ["local all all peer"],
@@ -41,7 +41,7 @@ def test_an_empty_list_or_map_of_the_cluster_means_that_there_is_none() -> None:
     assert one.settings.resources.requests is None
 
 
-def test_parameters_of_the_cluster_take_the_place_of_all_of_the_class() -> None:
+def test_cluster_parameters_replace_all_class_parameters() -> None:
     one = effective({"postgresqlConfig": {"work_mem": "64MB"}}, postgresqlConfig={"jit": "off"})
     assert one.settings.postgresql_config == {"jit": "off"}
 
@@ -58,7 +58,7 @@ def test_parameters_of_the_cluster_take_the_place_of_all_of_the_class() -> None:
         ({"enabled": True}, {}, 1, ("rw",)),
     ],
 )
-def test_switches_of_poolers_are_taken_one_by_one(
+def test_pooler_flags_are_merged_individually(
     class_: dict[str, bool], own: dict[str, bool], instances: int, poolers: tuple[str, ...]
 ) -> None:
     one = effective({"connectionPooler": class_}, connectionPooler=own, instances=instances)
@@ -66,19 +66,19 @@ def test_switches_of_poolers_are_taken_one_by_one(
     assert effective_errors(one, NAME) == ()
 
 
-def test_a_cluster_that_switches_backups_off_takes_none_and_is_asked_for_no_schedule() -> None:
+def test_disabled_backups_require_no_schedule() -> None:
     one = effective({"backup": {"enabled": True}}, {"backup": {}}, backup={"enabled": False})
     assert (one.backup_enabled, one.archive, one.snapshots) == (False, None, None)
     assert effective_errors(one, NAME) == ()
 
 
-def test_a_cluster_may_take_backups_at_another_time_than_its_class() -> None:
+def test_cluster_can_override_backup_schedule() -> None:
     one = effective(NIGHTLY, backup={"schedule": "0 4 * * SUN"})
     assert one.settings.backup is not None
     assert (one.backup_enabled, one.settings.backup.schedule) == (True, "0 4 * * SUN")
 
 
-def test_a_cluster_may_wait_for_nobody_though_its_class_has_it_wait() -> None:
+def test_cluster_can_disable_synchronous_replication() -> None:
     config = {"instances": 2, "synchronousReplication": {"number": 1}}
     waiting, free = effective(config), effective(config, synchronousReplication={"number": 0})
     assert waiting.synchronous is not None
@@ -97,19 +97,19 @@ def test_a_cluster_may_wait_for_nobody_though_its_class_has_it_wait() -> None:
         (["*"], "other", True),
     ],
 )
-def test_a_cluster_says_which_namespaces_may_have_databases_on_it(
+def test_allowed_namespaces_control_database_placement(
     allowed: list[str] | None, namespace: str, admitted: bool
 ) -> None:
     assert allows_namespace(cluster_of(allowedNamespaces=allowed), "dbs", namespace) is admitted
 
 
-def test_metrics_are_the_clusters_to_switch() -> None:
+def test_cluster_can_override_metrics_flags() -> None:
     monitoring = {"postgresqlMetrics": {"enabled": True}, "connectionPoolerMetrics": {"enabled": True}}
     one = effective({"monitoring": monitoring, **POOLED}, monitoring={"connectionPoolerMetrics": False})
     assert (one.postgresql_metrics, one.pooler_metrics) == (True, False)
 
 
-def test_object_storage_is_there_for_those_who_only_read_it() -> None:
+def test_object_store_is_configured_for_restore_without_archiving() -> None:
     one = effective(bootstrapFrom={"objectStorage": {"serverName": "old"}})
     assert one.archive is None
     assert one.object_store is not None
@@ -188,29 +188,29 @@ FAULTY: Mapping[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], str]]
 
 
 @pytest.mark.parametrize("case", FAULTY)
-def test_what_can_not_be_is_told_with_field_and_remedy(case: str) -> None:
+def test_invalid_settings_are_rejected_with_field_and_remedy(case: str) -> None:
     config, cnpg, spec, why = FAULTY[case]
     (fault,) = effective_errors(effective(config, cnpg, **spec), NAME)
     assert why in fault
 
 
-def test_no_cluster_is_named_as_the_poolers_of_another() -> None:
+def test_name_that_collides_with_poolers_of_other_cluster_is_rejected() -> None:
     (fault,) = effective_errors(effective(), "orders-pooler")
     assert "the poolers of a cluster orders" in fault
 
 
-def test_postgresql_17_can_be_had() -> None:
+def test_postgresql_17_is_supported() -> None:
     for one in (effective({"postgresVersion": "17"}), effective({"postgresVersion": "17"}, postgresVersion="17.6")):
         assert effective_errors(one, NAME) == ()
         assert one.image.startswith("ghcr.io/cloudnative-pg/postgresql:17")
 
 
-def test_snapshots_with_a_log_of_their_own_can_be_restored_where_there_is_a_volume_for_it() -> None:
+def test_snapshot_with_wal_can_be_restored_with_wal_volume() -> None:
     source = {"volumeSnapshot": {"storage": "data", "walStorage": "wal"}}
     assert effective_errors(effective(walStorage="10Gi", bootstrapFrom=source), NAME) == ()
 
 
-def test_an_archive_may_be_read_and_another_written() -> None:
+def test_cluster_can_restore_from_one_archive_and_write_another() -> None:
     source = {"objectStorage": {"serverName": "orders-2025"}}
     assert effective_errors(effective(NIGHTLY, bootstrapFrom=source), NAME) == ()
 
@@ -226,14 +226,12 @@ def test_an_archive_may_be_read_and_another_written() -> None:
         ({}, {"walStorage": "10Gi"}, None),
     ],
 )
-def test_volumes_only_grow_whoever_had_set_their_size(
-    before: dict[str, Any], after: dict[str, Any], field: str | None
-) -> None:
+def test_effective_volume_size_cannot_shrink(before: dict[str, Any], after: dict[str, Any], field: str | None) -> None:
     refused = update_errors(effective(**before), effective(**after))
     assert [each.split(":")[0] for each in refused] == ([f"spec.{field}"] if field else [])
 
 
-def test_the_likely_wrong_is_warned_of() -> None:
+def test_likely_mistakes_produce_warnings() -> None:
     snapshots: dict[str, Any] = {"backup": {"volumeSnapshot": {}}}
     spec = {"instances": 2, "synchronousReplication": {"number": 1}, "pgHBA": ["host all all 10.0.0.0/8 trust"]}
     found = effective_warnings(effective(NIGHTLY, snapshots, **spec))

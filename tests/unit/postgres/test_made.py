@@ -1,4 +1,4 @@
-"""What is made beside the CloudNativePG Cluster: poolers, backups, Secrets and the ConfigMap."""
+"""Child objects other than the CloudNativePG Cluster: poolers, backups, Secrets and the ConfigMap."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NIGHTLY = {"backup": {"enabled": True, "schedule": "0 2 * * *"}}
 
 
 def there(wanted: Mapping[str, Any], **spec: Any) -> Object:
-    """An object that was created so, with what others have added."""
+    """Return the object as the API server would store it, with `spec` merged in as external additions."""
     return Object(merged(wanted, {"metadata": {"resourceVersion": "7"}, "spec": spec}))
 
 
@@ -34,7 +34,7 @@ def difference(fields: Struct, wanted: Mapping[str, Any], live: Object) -> Any:
     return (build_merge_patch(fields, wanted, live) or {}).get("spec")
 
 
-def test_there_is_a_pooler_for_each_way_in() -> None:
+def test_poolers_are_created_for_rw_and_ro() -> None:
     primary, standbys = poolers.build_poolers(
         effective(POOLED, {"connectionPooler": {"instances": 2, "mode": "session"}}), OWNER
     )
@@ -45,7 +45,7 @@ def test_there_is_a_pooler_for_each_way_in() -> None:
     assert primary["spec"]["template"] == {"spec": {"containers": [{"name": "pgbouncer"}]}}
 
 
-def test_defaults_that_others_add_to_a_pooler_are_no_difference() -> None:
+def test_pooler_defaults_are_not_drift() -> None:
     (wanted, _) = poolers.build_poolers(effective(POOLED), OWNER)
     live = there(
         wanted, pgbouncer={"paused": False}, template={"spec": {"containers": [{"name": "pgbouncer", "resources": {}}]}}
@@ -80,7 +80,7 @@ def test_defaults_that_others_add_to_a_pooler_are_no_difference() -> None:
         ),
     ],
 )
-def test_a_pooler_is_patched_by_what_differs(config: Any, cnpg: Any, patch: dict[str, Any]) -> None:
+def test_pooler_patch_contains_only_changed_fields(config: Any, cnpg: Any, patch: dict[str, Any]) -> None:
     (before, _), (after, _) = (
         poolers.build_poolers(effective(POOLED | x, y), OWNER) for x, y in (({}, {}), (config, cnpg))
     )
@@ -88,7 +88,7 @@ def test_a_pooler_is_patched_by_what_differs(config: Any, cnpg: Any, patch: dict
     assert build_merge_patch(poolers.POOLER_FIELDS, before, there(after)) is not None
 
 
-def test_backups_are_scheduled_for_each_place_that_they_go_to() -> None:
+def test_backups_are_scheduled_for_each_method() -> None:
     snapshots, archive = backups.build_schedules(effective(NIGHTLY), OWNER)
     assert snapshots["metadata"]["name"] == "orders-backup"
     assert snapshots["spec"] == {
@@ -103,14 +103,14 @@ def test_backups_are_scheduled_for_each_place_that_they_go_to() -> None:
     assert backups.build_schedules(effective(NIGHTLY, backup={"enabled": False}), OWNER) == ()
 
 
-def test_defaults_that_others_add_to_a_schedule_are_no_difference() -> None:
+def test_scheduled_backup_defaults_are_not_drift() -> None:
     for wanted in backups.build_schedules(effective(NIGHTLY), OWNER):
         live = there(wanted, suspend=False, immediate=False, onlineConfiguration={"immediateCheckpoint": True})
         assert build_merge_patch(backups.SCHEDULE_FIELDS, wanted, live) is None
         assert difference(backups.SCHEDULE_FIELDS, wanted, there(wanted, suspend=True)) == {"suspend": None}
 
 
-def test_an_object_store_is_there_while_it_is_written_to_or_read_from() -> None:
+def test_object_store_exists_only_for_archiving_or_restore() -> None:
     store = {"backup": {"barmanObjectStore": {**STORE, "endpointURL": "https://s3.x", "retentionPolicy": "30d"}}}
     made = backups.build_object_store(effective(NIGHTLY, store), OWNER)
     assert made is not None
@@ -131,7 +131,7 @@ def test_an_object_store_is_there_while_it_is_written_to_or_read_from() -> None:
 
 @pytest.mark.parametrize("path", ["s3://b/p", "s3://b/p/"])
 @pytest.mark.parametrize("namespace", ["one", "another"])
-def test_each_namespace_has_a_folder_of_its_own_in_the_object_store(path: str, namespace: str) -> None:
+def test_each_namespace_has_own_path_in_object_store(path: str, namespace: str) -> None:
     store = {"backup": {"barmanObjectStore": {**STORE, "destinationPath": path}}}
     made = backups.build_object_store(effective(NIGHTLY, store), replace(OWNER, namespace=namespace))
     assert made is not None
@@ -139,7 +139,7 @@ def test_each_namespace_has_a_folder_of_its_own_in_the_object_store(path: str, n
 
 
 @pytest.mark.parametrize("name", ["../other/orders", "/other/orders", "a/../../other/orders", ".."])
-def test_no_restore_leads_out_of_the_namespaces_folder(name: str) -> None:
+def test_server_name_cannot_escape_namespace_path(name: str) -> None:
     with pytest.raises(ValidationError, match="serverName"):
         effective(bootstrapFrom={"objectStorage": {"serverName": name}})
 
@@ -154,7 +154,7 @@ def test_passwords_are_long_and_need_no_escaping() -> None:
         assert any(map(str.isupper, password))
 
 
-def test_the_superusers_secret_is_followed_by_cloudnativepg_and_goes_with_the_cluster() -> None:
+def test_superuser_secret_has_reload_label_and_owner_reference() -> None:
     made = credentials.build_password_secret(NAMES.superuser_secret, "postgres", "s3cret", OWNER)
     assert made["data"] == encode_secret_data({"username": "postgres", "password": "s3cret"})
     assert made["metadata"]["labels"]["cnpg.io/reload"] == "true"
@@ -169,7 +169,9 @@ def test_the_superusers_secret_is_followed_by_cloudnativepg_and_goes_with_the_cl
         ({"passwordConfig": {"superuserExternalSecretRef": {"name": "own"}}}, "older-secret", "own"),
     ],
 )
-def test_a_cluster_keeps_the_secret_that_it_has(spec: dict[str, Any], published: str | None, name: str) -> None:
+def test_superuser_secret_name_is_stable_unless_external(
+    spec: dict[str, Any], published: str | None, name: str
+) -> None:
     assert credentials.superuser_secret_name(cluster_of(**spec), published, NAMES) == name
 
 
@@ -188,7 +190,7 @@ GOOD = {"username": "postgres", "password": "p"}
         (GOOD, "true", None),
     ],
 )
-def test_what_a_secret_lacks_is_told_and_nothing_of_what_is_in_it(
+def test_secret_problem_is_reported_without_secret_content(
     data: dict[str, str] | None, label: str, flaw: SecretProblem | None
 ) -> None:
     metadata = {"name": "own", "labels": {"cnpg.io/reload": label}}
@@ -198,7 +200,7 @@ def test_what_a_secret_lacks_is_told_and_nothing_of_what_is_in_it(
     assert "admin" not in str(unusable)
 
 
-def test_a_username_that_is_no_text_is_another_one() -> None:
+def test_undecodable_username_is_invalid() -> None:
     metadata = {"name": "own", "labels": {"cnpg.io/reload": "true"}}
     found = Object({"metadata": metadata, "data": {"username": "/w==", "password": "cA=="}})
     unusable = credentials.check_secret("own", found, "postgres")
@@ -213,7 +215,7 @@ def _running(ready: int, ca: str | None = "orders-ca") -> Object:
     return Object({**live.raw, "status": status})
 
 
-def test_the_read_only_endpoint_leads_to_standbys_alone_and_is_there_with_them() -> None:
+def test_read_only_endpoint_targets_standbys_and_requires_one() -> None:
     one = effective(POOLED)
     data = connection.build_cluster_config_map(one, OWNER, "orders-secret", _running(2))["data"]
     assert data == {
@@ -232,7 +234,7 @@ def test_the_read_only_endpoint_leads_to_standbys_alone_and_is_there_with_them()
     assert alone["SERVER_CA_SECRET_REF"] == ""
 
 
-def test_a_config_map_that_was_edited_is_mended() -> None:
+def test_edited_config_map_is_corrected() -> None:
     wanted = connection.build_cluster_config_map(effective(), OWNER, "orders-secret", _running(1))
     live = Object(
         merged(wanted, {"metadata": {"resourceVersion": "7"}, "data": {"DEFAULT_CLUSTER_PORT": "1", "X": "y"}})
@@ -243,7 +245,7 @@ def test_a_config_map_that_was_edited_is_mended() -> None:
     assert "CLUSTER_POOLER_RW_ENDPOINT" not in wanted["data"]
 
 
-def test_all_that_is_made_for_the_longest_name_can_be_named_so() -> None:
+def test_child_names_are_valid_for_longest_cluster_name() -> None:
     names = ClusterNames("dbs", "o" * MAX_NAME_LENGTH)
     derived = (
         *(names.pooler("ro"), names.service("ro"), names.snapshot_backup, names.archive_backup, names.object_store),
@@ -255,7 +257,7 @@ def test_all_that_is_made_for_the_longest_name_can_be_named_so() -> None:
     assert len(set(derived)) == len(derived)
 
 
-def test_backups_of_the_longest_names_fit_into_labels_and_stay_apart() -> None:
+def test_backup_names_of_longest_clusters_fit_labels_and_are_unique() -> None:
     clusters = [ClusterNames("dbs", "o" * (MAX_NAME_LENGTH - 1) + last) for last in "ab"]
     schedules = {name for each in clusters for name in (each.snapshot_backup, each.archive_backup)}
     assert len(schedules) == 4

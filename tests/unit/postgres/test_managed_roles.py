@@ -1,4 +1,4 @@
-"""Who gets which role of a cluster, and what becomes of those that are let go."""
+"""Merging of managed roles: which PostgresDatabase owns each role, and how roles are released."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def owner(name: str, uid: str | None = None) -> RoleOwner:
 
 
 def claimant(name: str, *intents: RoleIntent | str, age: int = 0, uid: str | None = None) -> RoleRequester:
-    """A PostgresDatabase that asks for roles with Secrets of its own; the higher its age, the older."""
+    """Return a PostgresDatabase that requests roles with its own Secrets. `age` is in days."""
     asked = [each if isinstance(each, RoleIntent) else wants(name, each) for each in intents]
     return RoleRequester(owner(name, uid), START - timedelta(days=age), tuple(asked))
 
@@ -45,7 +45,7 @@ def absent(role: str) -> dict[str, Any]:
 
 
 def cluster(items: Iterable[Mapping[str, Any]] = (), **roles: Any) -> Object:
-    """A Cluster with roles, to which its schema has added defaults."""
+    """Return a Cluster with managed roles, including the schema defaults."""
     listed = [{"connectionLimit": -1, "inherit": True, **each} for each in items]
     return Object(
         {
@@ -64,13 +64,13 @@ def owners(found: MergedRoles) -> dict[str, str]:
 A, B = owner("a"), owner("b")
 
 
-def test_a_role_that_one_asks_for_is_listed_as_that_ones() -> None:
+def test_requested_role_is_listed_and_owned_by_requester() -> None:
     found = merge_roles([claimant("a", "x", "w")], RoleState({}))
     assert found.items == (item("a", "w"), item("a", "x"))
     assert owners(found) == {"w": "a", "x": "a"}
 
 
-def test_of_two_that_ask_at_once_the_older_gets_it_in_any_order() -> None:
+def test_oldest_requester_wins_regardless_of_order() -> None:
     asking = [claimant("young", "x"), claimant("old", "x", age=2), claimant("mid", "x", age=1)]
     results = {str(merge_roles(each, RoleState({}))) for each in permutations(asking)}
     assert len(results) == 1
@@ -82,47 +82,47 @@ def test_of_two_that_ask_at_once_the_older_gets_it_in_any_order() -> None:
     ]
 
 
-def test_of_two_of_one_age_the_smaller_uid_gets_it() -> None:
+def test_smaller_uid_wins_between_requesters_of_same_age() -> None:
     asking = [claimant("b", "x", uid="1"), claimant("a", "x", uid="2")]
     assert owners(merge_roles(asking, RoleState({}))) == owners(merge_roles(asking[::-1], RoleState({}))) == {"x": "b"}
 
 
-def test_an_owner_keeps_its_role_from_an_older_resource() -> None:
+def test_owner_keeps_role_against_older_resource() -> None:
     found = merge_roles([claimant("a", "x"), claimant("b", "x", age=9)], RoleState({"x": A}, [item("a", "x")]))
     assert owners(found) == {"x": "a"}
     assert found.items == (item("a", "x"),)
 
 
-def test_a_resource_made_anew_under_the_name_is_another_one() -> None:
+def test_recreated_resource_does_not_inherit_roles() -> None:
     found = merge_roles([claimant("a", "x", uid="a-2")], RoleState({"x": A}, [item("a", "x")]))
     assert found.owners == {"x": A}
     assert [each.attempted_by.uid for each in found.conflicts] == ["a-2"]
 
 
 @pytest.mark.parametrize("heard_of", [[], [claimant("b", "y")]], ids=["empty", "partial"])
-def test_a_cache_that_lacks_the_owner_releases_nothing(heard_of: list[RoleRequester]) -> None:
+def test_owner_missing_from_cache_keeps_roles(heard_of: list[RoleRequester]) -> None:
     found = merge_roles(heard_of, RoleState({"x": A}, [item("a", "x")]))
     assert owners(found)["x"] == "a"
     assert item("a", "x") in found.items
 
 
-def test_an_owner_that_has_said_nothing_yet_keeps_its_roles() -> None:
+def test_owner_without_intents_yet_keeps_roles() -> None:
     silent = RoleRequester(A, START, None)
     found = merge_roles([silent], RoleState({"x": A}, [item("a", "x")]))
     assert (owners(found), found.items) == ({"x": "a"}, (item("a", "x"),))
 
 
-def test_what_a_resource_that_is_gone_had_stays_in_postgresql() -> None:
+def test_roles_of_deleted_resource_are_unlisted_but_not_dropped() -> None:
     found = merge_roles([], RoleState({"x": A}, [item("a", "x")], deleted_uids={"a-1"}))
     assert (found.items, found.owners) == ((), {})
 
 
-def test_a_role_that_is_no_longer_asked_for_is_let_go_and_not_dropped() -> None:
+def test_role_no_longer_requested_is_released_but_not_dropped() -> None:
     found = merge_roles([claimant("a", "y")], RoleState({"x": A, "y": A}, [item("a", "x"), item("a", "y")]))
     assert (found.items, owners(found)) == ((item("a", "y"),), {"y": "a"})
 
 
-def test_what_was_let_go_isnt_taken_over_by_the_next_one() -> None:
+def test_released_role_is_not_taken_over_without_adoption() -> None:
     asking = claimant("b", "x")
     found = merge_roles([asking], RoleState({"x": A}, [item("a", "x")], deleted_uids={"a-1"}))
     assert (found.items, found.owners) == ((), {})
@@ -131,7 +131,7 @@ def test_what_was_let_go_isnt_taken_over_by_the_next_one() -> None:
     assert later.rejected == found.rejected
 
 
-def test_a_role_that_is_there_already_is_taken_over_only_when_its_resource_says_so() -> None:
+def test_existing_role_is_taken_over_only_with_adoption() -> None:
     known = RoleState({}, existing={"x"})
     assert merge_roles([claimant("a", "x")], known).owners == {}
     assert owners(merge_roles([claimant("a", wants("a", "x", adopts=True))], known)) == {"x": "a"}
@@ -139,26 +139,26 @@ def test_a_role_that_is_there_already_is_taken_over_only_when_its_resource_says_
     assert owners(merge_roles(both, known)) == {"x": "new"}
 
 
-def test_an_item_of_somebody_else_stays_as_it_is() -> None:
+def test_foreign_role_entry_is_preserved() -> None:
     theirs = {"name": "auditor", "ensure": "present", "superuser": True}
     found = merge_roles([claimant("a", "auditor", "x")], RoleState({}, [theirs]))
     assert found.items == (theirs, item("a", "x"))
     assert "isn't ours" in found.rejected["auditor"]
 
 
-def test_a_status_that_was_lost_is_made_up_from_the_list() -> None:
+def test_lost_status_is_rebuilt_from_role_list() -> None:
     found = merge_roles(
         [claimant("b", "x", age=5), claimant("a", "x")], RoleState({}, [item("a", "x")], existing={"x"})
     )
     assert owners(found) == {"x": "a"}
 
 
-def test_a_drop_goes_on_after_the_status_was_lost() -> None:
+def test_drop_continues_after_status_is_lost() -> None:
     found = merge_roles([claimant("a", drops("a", "x"))], RoleState({}, [item("a", "x")], existing={"x"}))
     assert (found.items, owners(found)) == ((absent("x"),), {"x": "a"})
 
 
-def test_nobody_drops_a_role_that_isnt_its_own() -> None:
+def test_only_owner_can_drop_role() -> None:
     assert merge_roles([claimant("b", drops("b", "x"))], RoleState({}, existing={"x"})).items == ()
     found = merge_roles([claimant("b", drops("b", "x")), claimant("a", "x")], RoleState({"x": A}, [item("a", "x")]))
     assert (found.items, found.conflicts) == ((item("a", "x"),), ())
@@ -175,28 +175,26 @@ def test_nobody_drops_a_role_that_isnt_its_own() -> None:
         ([], set(), True),
     ],
 )
-def test_a_role_is_told_to_go_until_the_server_is_seen_without_it(
-    listed: list[Any], missing: set[str], *, stays: bool
-) -> None:
+def test_role_is_listed_as_absent_until_observed_missing(listed: list[Any], missing: set[str], *, stays: bool) -> None:
     found = merge_roles([claimant("a", drops("a", "x"))], RoleState({"x": A}, listed, missing=missing))
     assert found.items == ((absent("x"),) if stays else ())
     assert owners(found) == ({"x": "a"} if stays else {})
 
 
-def test_a_role_that_moves_between_databases_of_one_resource_is_not_dropped() -> None:
+def test_role_moved_between_databases_of_one_resource_is_not_dropped() -> None:
     moving = claimant("a", drops("a", "x"), RoleIntent("x", "a-other-x"))
     found = merge_roles([moving], RoleState({"x": A}, [item("a", "x")]))
     assert [each["ensure"] for each in found.items] == ["present"]
 
 
 @pytest.mark.parametrize("role", ["postgres", "pg_admin", "cnpg_admin", "streaming_replica"])
-def test_one_reserved_name_doesnt_poison_the_list(role: str) -> None:
+def test_reserved_role_name_does_not_block_other_roles(role: str) -> None:
     found = merge_roles([claimant("a", role), claimant("b", "y")], RoleState({}))
     assert found.items == (item("b", "y"),)
     assert "reserved" in found.rejected[role] or "own" in found.rejected[role]
 
 
-def test_the_list_is_written_at_its_version_and_only_when_it_differs() -> None:
+def test_role_list_is_patched_with_resource_version_only_if_changed() -> None:
     found = merge_roles([claimant("a", "x")], RoleState({}))
     live = cluster()
     patch = found.build_patch(live)
@@ -207,7 +205,7 @@ def test_the_list_is_written_at_its_version_and_only_when_it_differs() -> None:
     assert merge_roles([], RoleState({})).build_patch(live) is None
 
 
-def test_the_last_role_goes_from_the_list() -> None:
+def test_last_role_is_removed_from_list() -> None:
     live = cluster([item("a", "x")])
     found = merge_roles([], RoleState({"x": A}, live.spec["managed"]["roles"], deleted_uids={"a-1"}))
     patch = found.build_patch(live)
@@ -215,14 +213,14 @@ def test_the_last_role_goes_from_the_list() -> None:
     assert patch["spec"] == {"managed": {"roles": []}}
 
 
-def test_what_cloudnativepg_said_of_roles_that_have_gone_is_left_out() -> None:
+def test_status_omits_roles_that_are_no_longer_listed() -> None:
     found = merge_roles([claimant("a", "x", "y", "z")], RoleState({}))
     said = cluster(byStatus={"reconciled": ["x", "old"]}, cannotReconcile={"y": ["no\n Secret"], "older": ["!"]})
     status = build_roles_status(found, said)
     assert (status.reconciled, status.pending, status.failed) == (["x"], ["z"], {"y": "no Secret"})
 
 
-def test_one_tenants_bad_role_degrades_that_tenant_alone() -> None:
+def test_failing_role_degrades_only_its_owner() -> None:
     asking = [claimant("a", "x"), claimant("b", "y"), claimant("c", "z"), claimant("d", "x")]
     said = cluster(byStatus={"reconciled": ["x"]}, cannotReconcile={"y": ["owns objects"]})
     status = build_roles_status(merge_roles(asking, RoleState({"x": A})), said)
@@ -239,7 +237,7 @@ def test_one_tenants_bad_role_degrades_that_tenant_alone() -> None:
     assert reasons["d"].message == "role x belongs to PostgresDatabase dbs/a: choose another name"
 
 
-def test_a_role_of_which_nothing_is_known_yet_isnt_ready() -> None:
+def test_role_without_status_is_not_ready() -> None:
     assert role_readiness(A, ["x"], None).reason == "WaitingForCNPG"
     assert (
         role_readiness(

@@ -1,4 +1,4 @@
-"""Whose a database or role is: one PostgresDatabase's on each cluster, across namespaces."""
+"""On each cluster, a database or role belongs to one PostgresDatabase across all namespaces."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.harness.memory import MemoryKube
 
 @pytest.fixture
 def kube() -> MemoryKube:
-    """The clusters dbs/orders and dbs/ledger, open to all namespaces."""
+    """An API server with the clusters dbs/orders and dbs/ledger, both open to all namespaces."""
     kube = MemoryKube()
     spec = {"class": "standard", "allowedNamespaces": ["*"]}
     for name in ("orders", "ledger"):
@@ -39,7 +39,7 @@ def _spec(*databases: str | Mapping[str, Any], cluster: str = "orders") -> dict[
 async def ask(
     kube: MemoryKube, namespace: str, name: str, spec: dict[str, Any], old: dict[str, Any] | None = None
 ) -> AdmissionResult:
-    """What admission says of a PostgresDatabase; of an update when there is an old spec."""
+    """Return the admission result for a PostgresDatabase. With `old`, the request is an update."""
     utilities = CustomKindValidator(ClaimStore(kube), OwnerDetail.FULL, ScriptPolicy(), frozenset())
     asker = Holder(group=POSTGRES_GROUP, kind=DATABASE.name, namespace=namespace, name=name, uid=f"{namespace}-{name}")
     metadata = {"name": name, "namespace": namespace}
@@ -50,26 +50,26 @@ async def ask(
     return await utilities.decide(DATABASE, new, before, asker, dry_run=False)
 
 
-async def test_a_database_has_one_owner_across_namespaces(kube: MemoryKube) -> None:
+async def test_database_has_one_owner_across_namespaces(kube: MemoryKube) -> None:
     assert (await ask(kube, "a", "first", _spec("app"))).outcome is Outcome.ALLOWED
     verdict = await ask(kube, "b", "second", _spec("app"))
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.CONFLICT)
     assert "is owned by PostgresDatabase a/first" in verdict.message
 
 
-async def test_a_role_has_one_owner_whatever_database_it_is_of(kube: MemoryKube) -> None:
+async def test_role_has_one_owner_across_databases(kube: MemoryKube) -> None:
     await ask(kube, "a", "first", _spec("app"))
     verdict = await ask(kube, "b", "second", _spec({"name": "other", "rwRoleName": "app_admin"}))
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.CONFLICT)
     assert '"app_admin"' in verdict.message
 
 
-async def test_clusters_have_nothing_to_do_with_one_another(kube: MemoryKube) -> None:
+async def test_claims_on_different_clusters_are_independent(kube: MemoryKube) -> None:
     await ask(kube, "a", "first", _spec("app"))
     assert (await ask(kube, "b", "second", _spec("app", cluster="ledger"))).outcome is Outcome.ALLOWED
 
 
-async def test_a_cluster_that_was_made_anew_is_another_account(kube: MemoryKube) -> None:
+async def test_recreated_cluster_has_new_account_key(kube: MemoryKube) -> None:
     spec = PostgresDatabaseSpec.model_validate(_spec("app"))
     before = await resolve_account(DATABASE, spec, "a", live_getter(kube))
     kube.put(CLUSTERS, "orders", "dbs", metadata={"uid": "orders-2"}, spec={"class": "standard"})
@@ -80,7 +80,7 @@ async def test_a_cluster_that_was_made_anew_is_another_account(kube: MemoryKube)
     assert before.name == after.name == "dbs/orders"
 
 
-async def test_a_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -> None:
+async def test_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -> None:
     verdict = await ask(kube, "a", "first", _spec("app", cluster="missing"))
     assert verdict.outcome is Outcome.UNDECIDED
     assert "PostgresCluster dbs/missing in spec.clusterRef doesn't exist" in verdict.message
@@ -88,7 +88,7 @@ async def test_a_database_without_cluster_claims_nothing_yet(kube: MemoryKube) -
     assert isinstance(await resolve_account(DATABASE, spec, "a", live_getter(kube)), Unresolved)
 
 
-async def test_a_change_that_claims_nothing_needs_no_cluster(kube: MemoryKube) -> None:
+async def test_update_without_new_claims_needs_no_cluster(kube: MemoryKube) -> None:
     old = _spec("app", cluster="missing")
     verdict = await ask(kube, "a", "first", {**old, "paused": True}, old)
     assert (verdict.outcome, verdict.warnings) == (Outcome.ALLOWED, ())
@@ -96,14 +96,14 @@ async def test_a_change_that_claims_nothing_needs_no_cluster(kube: MemoryKube) -
     assert added.outcome is Outcome.UNDECIDED
 
 
-async def test_a_database_more_is_all_that_an_update_claims(kube: MemoryKube) -> None:
+async def test_update_claims_only_added_database_and_roles(kube: MemoryKube) -> None:
     await ask(kube, "a", "first", _spec("app"))
     written = len(kube.writes)
     assert (await ask(kube, "a", "first", _spec("app", "web"), _spec("app"))).outcome is Outcome.ALLOWED
     assert len(kube.writes) - written == 3
 
 
-async def test_what_lies_in_kubernetes_needs_no_resource_for_its_account(kube: MemoryKube) -> None:
+async def test_kubernetes_account_resolves_without_resource(kube: MemoryKube) -> None:
     source = {"resource": {"kind": "Warehouse", "name": "wh"}, "path": ".status.account"}
     spec = FieldExportSpec.model_validate({"from": source, "to": {"kind": "Secret", "name": "x", "key": "y"}})
     account = await resolve_account(FIELD_EXPORT, spec, "a", live_getter(kube))

@@ -1,4 +1,4 @@
-"""Parameters of PostgreSQL in a map that has several writers."""
+"""PostgreSQL parameters in a map that is shared with other field managers."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def _fields(names: list[str]) -> dict[str, Any]:
 
 
 def _live(found: Mapping[str, str], **managers: list[str]) -> Object:
-    """A Cluster whose parameters were set by these field managers: `ours`, or `name__Operation`."""
+    """Return a Cluster whose parameters are owned by the given field managers, named `ours` or `name__Operation`."""
     fields = []
     for key, names in managers.items():
         manager, _, operation = key.partition("__")
@@ -38,7 +38,7 @@ def _live(found: Mapping[str, str], **managers: list[str]) -> Object:
     )
 
 
-def test_nothing_is_applied_when_nothing_differs() -> None:
+def test_nothing_is_applied_without_drift() -> None:
     live = _live({**CNPG, "work_mem": "64MB"}, ours=["work_mem"], freehold_postgres__Update=[*CNPG])
     assert plan_parameters({"work_mem": "64MB"}, live).apply is None
     assert plan_parameters({}, _live(CNPG, freehold_postgres__Update=[*CNPG])).apply is None
@@ -54,34 +54,34 @@ def test_nothing_is_applied_when_nothing_differs() -> None:
     ],
     ids=["new", "changed", "taken out", "a default that becomes ours"],
 )
-def test_what_differs_is_applied(wanted: dict[str, str], live: Object) -> None:
+def test_differing_parameters_are_applied(wanted: dict[str, str], live: Object) -> None:
     assert plan_parameters(wanted, live) == parameters.ParameterPlan(wanted, ())
 
 
 @pytest.mark.parametrize("manager", ["freehold_postgres__Update", "manager__Update"])
-def test_a_default_of_cloudnativepg_gives_way(manager: str) -> None:
+def test_cnpg_default_is_overridden(manager: str) -> None:
     live = _live(CNPG, **{manager: [*CNPG]})
     assert plan_parameters({"wal_level": "replica"}, live).apply == {"wal_level": "replica"}
 
 
-def test_what_somebody_else_has_set_is_left_to_them_and_told_by_key() -> None:
+def test_parameter_of_other_manager_is_reported_and_not_overwritten() -> None:
     live = _live({**CNPG, "work_mem": "1MB", "jit": "on"}, kubectl_edit__Update=["work_mem"], ours=["jit"])
     found = plan_parameters({"work_mem": "64MB", "jit": "off"}, live)
     assert found.apply == {"jit": "off"}
     (contested,) = found.conflicts
     assert (contested.name, contested.actual, contested.manager) == ("work_mem", "1MB", "kubectl-edit")
     assert "take it out there, or have postgresqlConfig say the same" in str(contested)
-    # Once the rest is as it is to be, nothing more is sent, however long it is contested.
+    # Once the other parameters match, nothing more is sent, even if the conflict persists.
     live = _live({"work_mem": "1MB", "jit": "off"}, kubectl_edit__Update=["work_mem"], ours=["jit"])
     assert plan_parameters({"work_mem": "64MB", "jit": "off"}, live).apply is None
 
 
-def test_who_says_the_same_is_no_rival() -> None:
+def test_other_manager_with_same_value_is_no_conflict() -> None:
     live = _live({"work_mem": "64MB"}, argocd__Apply=["work_mem"], ours=["work_mem"])
     assert plan_parameters({"work_mem": "64MB"}, live) == parameters.ParameterPlan(None, ())
 
 
-def test_what_is_applied_holds_our_parameters_and_fails_where_others_have_changed_any() -> None:
+def test_apply_body_has_only_our_parameters_and_resource_version() -> None:
     assert parameters.build_apply_body({"work_mem": "64MB"}, _live(CNPG)) == {
         "apiVersion": "postgresql.cnpg.io/v1",
         "kind": "Cluster",

@@ -1,4 +1,4 @@
-"""What CloudNativePG's phases mean: whether a database can be used, and when Healthy is believed."""
+"""Mapping of CloudNativePG phases to availability, and detection of a stale healthy phase."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ LITERALS = ("Not enough disk space", "Instance Status Extraction Error: HTTP com
 
 
 def cluster(phase: str = HEALTHY_PHASE, *, generation: int = 3, ready: int = 3, **status: Any) -> Object:
-    """A Cluster of three servers, of which the first is the primary."""
+    """Return a Cluster with three instances. The first is the primary."""
     found = {
         "phase": phase,
         "instances": 3,
@@ -67,25 +67,25 @@ def look(live: Object, written: LastWrite | None = None) -> ClusterHealth:
     return cluster_health(live, 3, written, NOW)
 
 
-def test_every_phase_of_cloudnativepg_has_a_meaning() -> None:
+def test_every_cnpg_phase_is_mapped() -> None:
     assert set(PHASE_MAPPINGS) == {"", *CONSTANTS, *LITERALS}
     assert len(CONSTANTS) == 22
 
 
 @pytest.mark.parametrize("phase", ["Invalid cluster definition", *LITERALS[:1], "Waiting for user action"])
-def test_a_phase_that_needs_people_is_a_failure_that_says_so(phase: str) -> None:
+def test_phase_that_requires_user_action_is_failure(phase: str) -> None:
     found = look(cluster(phase, phaseReason="the disk\n is full"))
     assert (found.phase, found.severity) == (Phase.FAILED, PhaseSeverity.ERROR)
     assert found.message == f"CloudNativePG says: {phase}: the disk is full"
 
 
-def test_a_phase_of_a_newer_cloudnativepg_is_told_and_taken_for_no_failure() -> None:
+def test_unknown_phase_is_reported_but_not_failure() -> None:
     found = look(cluster("Dreaming"))
     assert (found.phase, found.reason, found.available) == (Phase.PENDING, "CNPGPhaseUnknown", True)
     assert "Dreaming" in found.message
 
 
-def test_a_failover_differs_from_a_cluster_that_was_never_made() -> None:
+def test_failover_differs_from_cluster_not_yet_created() -> None:
     assert look(cluster("Failing over")).reason != look(cluster("")).reason
     assert look(cluster("Failing over")).phase is not look(cluster("")).phase
 
@@ -107,12 +107,12 @@ def test_a_failover_differs_from_a_cluster_that_was_never_made() -> None:
         (cluster(conditions=[{"type": "cnpg.io/hibernation", "status": "True"}]), False),
     ],
 )
-def test_a_database_is_available_while_its_primary_is_healthy(live: Object, expected: bool) -> None:
+def test_cluster_is_available_while_primary_is_healthy(live: Object, expected: bool) -> None:
     assert is_available(live) is expected
     assert look(live).available is expected
 
 
-def test_a_cluster_that_waits_for_a_server_it_had_recovers() -> None:
+def test_waiting_for_existing_instance_is_reported_as_recovery() -> None:
     waiting = "Waiting for the instances to become active"
     assert look(cluster(waiting, ready=2)).reason == "CNPGClusterRecovery"
     assert look(cluster(waiting, instances=2)).reason == "CNPGClusterProvisioning"
@@ -127,12 +127,12 @@ def test_a_cluster_that_waits_for_a_server_it_had_recovers() -> None:
         (cluster(resizingPVC=["orders-2", "orders-1"]), "volumes grow: orders-1, orders-2"),
     ],
 )
-def test_healthy_isnt_ready_while_servers_or_volumes_differ(live: Object, message: str) -> None:
+def test_healthy_phase_is_not_ready_while_instances_or_volumes_differ(live: Object, message: str) -> None:
     found = look(live)
     assert (found.phase, found.settled, found.message) == (Phase.PROVISIONING, False, message)
 
 
-def test_healthy_right_after_our_own_write_isnt_believed() -> None:
+def test_healthy_phase_is_not_trusted_right_after_write() -> None:
     written = LastWrite(3, NOW)
     assert not look(cluster(), written).settled
     assert look(cluster(), written).requeue_after == SETTLE_DELAY
@@ -140,31 +140,31 @@ def test_healthy_right_after_our_own_write_isnt_believed() -> None:
     assert cluster_health(cluster(), 3, written, NOW + SETTLE_DELAY).settled
 
 
-def test_healthy_is_believed_once_cloudnativepg_has_answered() -> None:
+def test_healthy_phase_is_trusted_after_cnpg_acknowledges_write() -> None:
     written = LastWrite(3, NOW).after_observing(cluster("Applying configuration"))
     assert look(cluster(), written).settled
 
 
 @pytest.mark.parametrize("phase", [HEALTHY_PHASE, ""])
-def test_no_change_of_phase_is_no_answer(phase: str) -> None:
+def test_healthy_or_empty_phase_does_not_acknowledge_write(phase: str) -> None:
     assert not LastWrite(3, NOW).after_observing(cluster(phase)).acknowledged
 
 
-def test_what_cloudnativepg_was_doing_before_our_write_is_no_answer() -> None:
+def test_phase_from_before_write_does_not_acknowledge_it() -> None:
     assert not LastWrite(3, NOW, phase="Upgrading cluster").after_observing(cluster("Upgrading cluster")).acknowledged
 
 
-def test_a_phase_of_an_earlier_generation_is_no_answer() -> None:
+def test_phase_of_earlier_generation_does_not_acknowledge_write() -> None:
     assert not LastWrite(4, NOW).after_observing(cluster("Upgrading cluster", generation=3)).acknowledged
 
 
-def test_a_cluster_as_it_was_before_our_write_is_never_believed() -> None:
+def test_cluster_from_before_write_is_never_trusted() -> None:
     later = NOW + timedelta(hours=1)
     found = cluster_health(cluster(generation=2), 3, LastWrite(3, NOW, acknowledged=True), later)
     assert (found.settled, found.requeue_after) == (False, None)
 
 
-def test_a_hibernated_cluster_is_settled_and_can_t_be_used() -> None:
+def test_hibernated_cluster_is_settled_and_unavailable() -> None:
     asleep = cluster(conditions=[{"type": "cnpg.io/hibernation", "status": "True"}], ready=0)
     found = look(patched(asleep, {"metadata": {"annotations": {"cnpg.io/hibernation": "on"}}}))
     assert (found.phase, found.settled, found.available) == (Phase.HIBERNATED, True, False)

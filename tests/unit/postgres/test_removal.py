@@ -1,4 +1,4 @@
-"""What is waited for when a database goes, and how what stays is left behind."""
+"""Database deletion: roles to wait for, and retention of child objects."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def _status(**owners: str) -> ManagedRolesStatus:
         (_status(kv_rw="d-1", kv_admin="other", more="d-1"), {"kv_rw"}),
     ],
 )
-def test_roles_are_waited_for_while_the_cluster_says_that_they_are_ours(
+def test_deletion_waits_for_roles_that_cluster_status_assigns_to_us(
     status: ManagedRolesStatus | None, expected: set[str]
 ) -> None:
     owner = RoleOwner(namespace="dbs", name="app", uid="d-1")
@@ -57,7 +57,7 @@ def test_roles_are_waited_for_while_the_cluster_says_that_they_are_ours(
 
 
 @pytest.mark.parametrize("owner", [OWNER, ELSEWHERE], ids=["same-namespace", "another-namespace"])
-def test_what_was_left_behind_returns_to_a_resource_of_the_same_name(owner: ChildOwner) -> None:
+def test_retained_object_is_reclaimed_by_resource_of_same_name(owner: ChildOwner) -> None:
     live = thing("Database", "app-kv", owner=owner)
     assert is_owned_by(live, owner)
     left = patched(live, retain_patch(live, owner) or {})
@@ -71,6 +71,6 @@ def test_what_was_left_behind_returns_to_a_resource_of_the_same_name(owner: Chil
     assert RETAINED_FROM_ANNOTATION not in back.annotations
 
 
-def test_what_somebody_else_controls_is_never_left_behind() -> None:
+def test_object_of_other_owner_is_not_marked_as_retained() -> None:
     assert retain_patch(thing("Secret", "x", owner=ELSEWHERE), OWNER) is None
     assert retain_patch(thing("Secret", "x", owner=None), OWNER) is None

@@ -1,4 +1,4 @@
-"""What applications log in with, in the cluster's namespace and in others."""
+"""Role Secrets and ConfigMaps for applications, in the cluster's namespace and in other namespaces."""
 
 from __future__ import annotations
 
@@ -44,14 +44,14 @@ def decoded(body: Any, key: str) -> str:
     return base64.b64decode(body["data"][key]).decode()
 
 
-def test_a_secret_holds_the_role_and_its_password_and_is_followed_by_cloudnativepg() -> None:
+def test_secret_has_username_password_and_reload_label() -> None:
     found = build_role_secret(NEAR, "rw", "kv_rw", "s3cret", OWNER)
     assert (decoded(found, "username"), decoded(found, "password")) == ("kv_rw", "s3cret")
     assert found["metadata"]["labels"]["cnpg.io/reload"] == "true"
     assert found["metadata"]["name"] == "app-kv-rw"
 
 
-def test_in_another_namespace_applications_have_a_copy_that_is_kept_equal() -> None:
+def test_application_in_other_namespace_gets_synced_copy() -> None:
     source = stored(build_role_secret(FAR, "rw", "kv_rw", "s3cret", OWNER))
     assert source.namespace == "pg"
     assert source.labels[OWNER_UID_LABEL] == "d-1"
@@ -66,26 +66,24 @@ def test_in_another_namespace_applications_have_a_copy_that_is_kept_equal() -> N
 
 
 @pytest.mark.parametrize(("names", "name"), [(NEAR, "mine-rw"), (FAR, FAR.role_secret("rw"))])
-def test_a_secret_that_people_bring_is_read_where_it_is_or_copied_beside_the_cluster(
-    names: DatabaseNames, name: str
-) -> None:
+def test_external_secret_is_used_directly_or_copied_to_cluster_namespace(names: DatabaseNames, name: str) -> None:
     assert cnpg_secret_name(entry(passwordConfig=BROUGHT), names, "rw") == name
 
 
-def test_a_role_that_only_reads_has_a_generated_password_where_none_is_brought() -> None:
+def test_read_only_role_without_external_secret_gets_generated_password() -> None:
     declared = entry(passwordConfig=BROUGHT, readOnlyRole=True)
     assert roles_by_type(declared) == {"admin": "kv_admin", "rw": "kv_rw", "ro": "kv_ro"}
     assert cnpg_secret_name(declared, NEAR, "ro") == "app-kv-ro"
 
 
-def test_a_copy_for_the_server_has_but_what_it_needs() -> None:
+def test_copy_for_server_has_only_required_keys() -> None:
     source = stored({"metadata": {"name": "mine", "namespace": "team"}, "data": {"username": "eA==", "other": "eA=="}})
     found = build_cnpg_copy(source, FAR, "rw", OWNER)
     assert found["data"] == {"username": "eA=="}
     assert found["metadata"]["labels"]["cnpg.io/reload"] == "true"
 
 
-def test_a_password_is_made_anew_once_for_each_request() -> None:
+def test_password_is_rotated_once_per_request() -> None:
     live = stored(build_role_secret(NEAR, "rw", "kv_rw", "s3cret", OWNER))
     assert not is_rotation_due(live, None)
     assert is_rotation_due(live, "1")
@@ -96,11 +94,11 @@ def test_a_password_is_made_anew_once_for_each_request() -> None:
     assert is_rotation_due(rotated, "2")
 
 
-def test_a_new_secret_has_answered_the_request() -> None:
+def test_new_secret_satisfies_rotation_request() -> None:
     assert not is_rotation_due(stored(build_role_secret(NEAR, "rw", "kv_rw", "s3cret", OWNER, rotation_token="1")), "1")
 
 
-def test_a_config_map_names_the_database_and_its_roles() -> None:
+def test_config_map_has_database_and_role_names() -> None:
     found = build_database_config_map(entry(readOnlyRole=True), FAR, {"CLUSTER_RW_ENDPOINT": "orders-rw.pg"}, OWNER)
     assert found["metadata"]["namespace"] == "team"
     assert found["data"] == {

@@ -1,4 +1,4 @@
-"""Which keys a change of an object wakes."""
+"""Mapping of watch events to the keys that they enqueue."""
 
 from __future__ import annotations
 
@@ -45,32 +45,32 @@ def woken(router: EventMapper, path: ResourceType, found: Object, *, gone: bool 
     ],
     ids=lambda each: each.kind if isinstance(each, Object) else "",
 )
-def test_what_belongs_to_a_cluster_wakes_it(path: ResourceType, found: Object) -> None:
+def test_child_or_database_enqueues_its_cluster(path: ResourceType, found: Object) -> None:
     assert woken(EventMapper(DependencyTracker()), path, found) == {ORDERS}
     assert woken(EventMapper(DependencyTracker()), path, found, gone=True) == {ORDERS}
 
 
-def test_a_cluster_wakes_itself_and_its_class_which_counts_it() -> None:
+def test_cluster_enqueues_itself_and_its_class() -> None:
     found = seen(CLUSTERS, "orders", spec={"class": "standard"})
     router = EventMapper(DependencyTracker())
     assert woken(router, CLUSTERS, found) == {ORDERS, STANDARD}
     assert woken(router, CLUSTERS, found, gone=True) == {ORDERS, STANDARD}
 
 
-def test_a_class_wakes_all_its_clusters() -> None:
+def test_class_enqueues_its_clusters() -> None:
     following = DependencyTracker()
     following.track(ORDERS, STANDARD)
     assert woken(EventMapper(following), CLUSTER_CLASSES, seen(CLUSTER_CLASSES, "standard")) == {STANDARD, ORDERS}
 
 
-def test_a_secret_that_people_bring_wakes_who_has_looked_for_it() -> None:
+def test_external_secret_enqueues_its_dependents() -> None:
     following = DependencyTracker()
     following.track(ORDERS, Key("Secret", "dbs", "superuser"))
     assert woken(EventMapper(following), SECRETS, seen(SECRETS, "superuser")) == {ORDERS}
     assert woken(EventMapper(following), SECRETS, seen(SECRETS, "another")) == set()
 
 
-def test_a_status_wakes_nobody_and_a_wish_does_at_once() -> None:
+def test_spec_or_annotation_change_enqueues_but_status_change_does_not() -> None:
     router, cluster = EventMapper(DependencyTracker()), {"class": "standard"}
     (first, _) = router.map_event(CLUSTERS, seen(CLUSTERS, "orders", spec=cluster), deleted=False)
     assert first == (ORDERS, Priority.CREATION)
@@ -90,7 +90,9 @@ def test_a_status_wakes_nobody_and_a_wish_does_at_once() -> None:
         (SECRETS, seen(SECRETS, "orders-secret", {"ownerReferences": [OWNER.reference]}), {ORDERS}),
     ],
 )
-def test_what_a_list_of_its_type_and_namespace_lacks_is_gone(path: ResourceType, found: Object, keys: set[Key]) -> None:
+def test_object_missing_from_list_of_its_type_and_namespace_counts_as_deleted(
+    path: ResourceType, found: Object, keys: set[Key]
+) -> None:
     router = EventMapper(DependencyTracker())
     woken(router, path, found)
     assert not [

@@ -1,4 +1,4 @@
-"""Quantities, versions, images, lines of pg_hba.conf, and what a class may say of poolers."""
+"""Parsing and validation of quantities, versions, images, pg_hba.conf rules and class settings."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from tests.unit.postgres.specs import class_of
         *((".5", Decimal("0.5")), ("1.", 1), ("100n", Decimal("1e-7")), ("1e-3", Decimal("0.001"))),
     ],
 )
-def test_quantities_have_a_value(text: str, value: Decimal | int) -> None:
+def test_quantity_is_parsed(text: str, value: Decimal | int) -> None:
     assert quantities.parse_quantity(text) == value
 
 
 @pytest.mark.parametrize("text", ["", "Gi", "1 Gi", "-1", "1gi", "1Kib", "1e", "1.2.3", "٣"])
-def test_other_texts_are_no_quantities(text: str) -> None:
+def test_invalid_quantity_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="is no quantity: write a number with a suffix"):
         quantities.parse_quantity(text)
 
@@ -34,7 +34,7 @@ def test_other_texts_are_no_quantities(text: str) -> None:
 @pytest.mark.parametrize(
     ("text", "bytes_"), [("128", 128 * 1024**2), ("128MB", 128 * 1024**2), ("1 GB", 1024**3), ("8kB", 8192), ("7B", 7)]
 )
-def test_sizes_of_postgresql_have_a_value(text: str, bytes_: int) -> None:
+def test_postgresql_size_is_parsed(text: str, bytes_: int) -> None:
     assert quantities.parse_postgres_size(text) == bytes_
 
 
@@ -49,7 +49,7 @@ def test_sizes_of_postgresql_have_a_value(text: str, bytes_: int) -> None:
         ("postgres:17beta1", "17beta1", 17),
     ],
 )
-def test_an_image_tells_its_version(image: str, tag: str, major: int | None) -> None:
+def test_tag_and_major_version_are_read_from_image(image: str, tag: str, major: int | None) -> None:
     assert (images.image_tag(image), images.image_major_version(image)) == (tag, major)
 
 
@@ -62,7 +62,7 @@ def test_an_image_tells_its_version(image: str, tag: str, major: int | None) -> 
         (18, 17, True, UpgradeBlocker.DOWNGRADE),
     ],
 )
-def test_a_major_version_is_changed_upwards_one_at_a_time_and_when_allowed(
+def test_major_upgrade_requires_permission_and_next_version(
     live: int, wanted: int, allowed: bool, hold: UpgradeBlocker | None
 ) -> None:
     upgrade = versions.plan_upgrade(live, wanted, allowed=allowed)
@@ -71,7 +71,7 @@ def test_a_major_version_is_changed_upwards_one_at_a_time_and_when_allowed(
     assert ("stays at" in str(upgrade)) is (hold is not None)
 
 
-def test_there_is_no_upgrade_of_the_same_version_or_of_nothing() -> None:
+def test_no_upgrade_for_same_or_unknown_version() -> None:
     assert versions.plan_upgrade(17, 17, allowed=True) is None
     assert versions.plan_upgrade(None, 17, allowed=True) is None
 
@@ -94,7 +94,7 @@ def test_there_is_no_upgrade_of_the_same_version_or_of_nothing() -> None:
         "hostgssenc all all all gss include_realm=0",
     ],
 )
-def test_rules_that_postgresql_reads_are_taken(line: str) -> None:
+def test_valid_hba_rule_is_accepted(line: str) -> None:
     assert hba.hba_line_error(line) is None
 
 
@@ -115,11 +115,11 @@ def test_rules_that_postgresql_reads_are_taken(line: str) -> None:
         ("", "holds no rule"),
     ],
 )
-def test_rules_that_postgresql_does_not_read_are_told_with_the_remedy(line: str, why: str) -> None:
+def test_invalid_hba_rule_is_rejected_with_remedy(line: str, why: str) -> None:
     assert why in (hba.hba_line_error(line) or "")
 
 
-def test_a_class_that_sets_what_cloudnativepg_refuses_is_refused_itself() -> None:
+def test_class_with_parameters_reserved_by_cnpg_is_rejected() -> None:
     spec = class_of(
         {"postgresqlConfig": {"log_destination": "csvlog", "logging_collector": "on"}},
         {"connectionPooler": {"config": {"max_client_conn": "500", "admin_users": "me"}}},
@@ -141,5 +141,5 @@ def test_a_class_that_sets_what_cloudnativepg_refuses_is_refused_itself() -> Non
         ("2026-09-30t02:15:00.5+02:00", "2026-09-30 02:15:00.500000+02:00"),
     ],
 )
-def test_times_are_written_as_postgresql_reads_them(value: str, written: str) -> None:
+def test_recovery_time_is_converted_to_postgresql_format(value: str, written: str) -> None:
     assert RecoveryTarget(type="time", value=value).postgres_value == written

@@ -1,4 +1,4 @@
-"""What PostgreSQL's errors ask of us."""
+"""Classification of PostgreSQL errors by SQLSTATE."""
 
 from __future__ import annotations
 
@@ -32,18 +32,18 @@ from freehold.postgres.sqlstates import SqlRemedy, classify_sqlstate
         ("P0001", SqlRemedy.RETRY),
     ],
 )
-def test_each_error_is_retried_or_told_to_people(sqlstate: str | None, remedy: SqlRemedy) -> None:
+def test_each_error_is_retried_or_requires_user_action(sqlstate: str | None, remedy: SqlRemedy) -> None:
     assert classify_sqlstate(sqlstate, password_pending=False).remedy is remedy
 
 
 @pytest.mark.parametrize("sqlstate", ["28P01", "28000"])
-def test_a_refused_log_in_while_a_password_is_being_applied_is_no_failure(sqlstate: str) -> None:
+def test_login_failure_is_expected_while_password_is_being_applied(sqlstate: str) -> None:
     assert classify_sqlstate(sqlstate, password_pending=True).remedy is SqlRemedy.CREDENTIALS
 
 
-def test_rights_that_lack_are_told_even_while_a_password_is_being_applied() -> None:
+def test_insufficient_privilege_is_reported_while_password_is_being_applied() -> None:
     assert classify_sqlstate("42501", password_pending=True).remedy is SqlRemedy.USER_ACTION
 
 
-def test_people_are_told_the_code_to_look_up() -> None:
+def test_message_includes_sqlstate() -> None:
     assert classify_sqlstate("42501", password_pending=False).message.endswith("(SQLSTATE 42501)")

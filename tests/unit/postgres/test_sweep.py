@@ -1,4 +1,4 @@
-"""Which clusters are swept, and when."""
+"""Conditions for disabling the logins that a restored cluster inherits from its source."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from freehold.postgres.sweep import completed_sweep, is_sweep_due
     ],
     ids=["never-restored", "restored", "cut-off", "swept", "made-anew"],
 )
-def test_a_cluster_is_swept_once_and_only_where_data_was_restored(
+def test_inherited_logins_are_disabled_once_and_only_after_restore(
     marker: CredentialSweep | None, *, expected: bool
 ) -> None:
     assert is_sweep_due(marker, "c-1") is expected

@@ -1,4 +1,4 @@
-"""Whose an object is that a cluster needs, and how that changes."""
+"""Ownership checks, adoption and release of a cluster's child objects."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def there(*references: dict[str, Any]) -> Object:
         (there({**OTHER, "controller": True}), ADOPTS, "c-1", Ownership.FOREIGN, "belongs to ConfigMap x"),
     ],
 )
-def test_only_what_is_proven_to_be_ours_or_is_to_be_adopted_is_taken(
+def test_object_is_taken_over_only_with_proof_or_adoption(
     live: Object, wish: dict[str, bool], evidence: str | None, ownership: Ownership, why: str
 ) -> None:
     judgement = check_cluster_ownership(live, OWNER, evidence, **wish)
@@ -58,13 +58,13 @@ def test_only_what_is_proven_to_be_ours_or_is_to_be_adopted_is_taken(
 
 
 @pytest.mark.parametrize("adopt", [True, False])
-def test_old_data_is_never_served_in_place_of_a_restore(adopts: bool) -> None:
+def test_existing_data_is_never_used_instead_of_restore(adopts: bool) -> None:
     judgement = check_cluster_ownership(there(), OWNER, "c-1", adopt=adopts, restore_pending=True)
     assert judgement.ownership is Ownership.FOREIGN
     assert "spec.bootstrapFrom would not replace" in judgement.message
 
 
-def test_what_is_let_go_keeps_its_other_owners_and_can_come_back() -> None:
+def test_released_object_keeps_other_owners_and_can_be_reclaimed() -> None:
     ours = there(OTHER, OWNER.reference)
     patch = remove_owner_patch(ours, OWNER)
     assert patch == {"metadata": {"uid": "c-1", "resourceVersion": "7", "ownerReferences": [OTHER]}}
@@ -88,7 +88,7 @@ BESIDE: dict[str, Any] = {"kind": "Pooler", "metadata": {"name": "orders-pooler-
         ({"labels": {placing.OWNER_UID_LABEL: "u-9"}}, True, Ownership.FOREIGN),
     ],
 )
-def test_what_lies_beside_a_cluster_is_ours_by_its_owner_or_as_what_we_left_behind(
+def test_child_is_ours_by_owner_or_retention_annotation(
     metadata: dict[str, Any], adopts: bool, ownership: Ownership
 ) -> None:
     live = Object({**BESIDE, "metadata": {**BESIDE["metadata"], **metadata}})
@@ -101,7 +101,7 @@ CLAIM = {"apiVersion": "freehold.dev/v1alpha1", "kind": "Claim", "name": "hash",
 HOLDER = replace(OWNER, claim=CLAIM)
 
 
-def test_the_claim_is_a_second_owner_so_that_nothing_goes_before_its_holder_is_heard() -> None:
+def test_claim_is_second_owner_to_prevent_early_garbage_collection() -> None:
     assert repair_owner_patch(there(OWNER.reference), OWNER) is None
     ours = there(OTHER, OWNER.reference)
     patch = repair_owner_patch(ours, HOLDER)
@@ -114,7 +114,7 @@ def test_the_claim_is_a_second_owner_so_that_nothing_goes_before_its_holder_is_h
     assert patched(both, freed).metadata["ownerReferences"] == [OTHER]
 
 
-def test_what_has_our_claim_alone_is_ours_and_says_so_again() -> None:
+def test_object_owned_only_by_our_claim_regains_owner_reference() -> None:
     alone = there(CLAIM)
     assert placing.is_owned_by(alone, HOLDER)
     assert not placing.is_owned_by(alone, OWNER)

@@ -1,4 +1,4 @@
-"""What a status tells of upgrades to other major versions."""
+"""Major upgrade history in the cluster status."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ HELD = MajorVersionChange(17, 18, UpgradeBlocker.NOT_ALLOWED)
 GOING = MajorVersionChange(17, 18, None)
 
 
-def test_an_upgrade_is_held_then_goes_on_and_is_completed_by_the_data_alone() -> None:
+def test_upgrade_goes_from_held_to_upgrading_and_completes_with_data_version() -> None:
     (held,) = update_upgrade_history((), HELD, 17, NOW)
     assert (held.phase, held.source_pg_version, held.target_pg_version) == ("Held", "17", "18")
     assert update_upgrade_history((held,), HELD, 17, LATER) == (held,)
@@ -26,11 +26,11 @@ def test_an_upgrade_is_held_then_goes_on_and_is_completed_by_the_data_alone() ->
     assert update_upgrade_history((done,), None, 18, LATER) == (done,)
 
 
-def test_what_is_no_longer_wanted_isnt_told() -> None:
+def test_withdrawn_upgrade_is_removed_from_history() -> None:
     assert update_upgrade_history(update_upgrade_history((), HELD, 17, NOW), None, 17, LATER) == ()
 
 
-def test_earlier_upgrades_are_remembered_but_not_for_ever() -> None:
+def test_history_keeps_limited_number_of_upgrades() -> None:
     told = update_upgrade_history((), MajorVersionChange(14, 15, None), 14, NOW)
     told = update_upgrade_history(
         update_upgrade_history(told, None, 15, NOW), MajorVersionChange(15, 16, None), 15, NOW

@@ -1,4 +1,4 @@
-"""kopf may end; the watching doesn't."""
+"""Supervision of kopf: watches continue after it crashes or hangs."""
 
 import asyncio
 import ssl
@@ -24,7 +24,7 @@ from freehold_controllers.reconciler.following import DependencyTracker
 from tests.chaos.waiting import until
 
 
-async def test_a_kopf_that_has_died_is_started_anew_and_shows_in_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_crashed_kopf_is_restarted_and_fails_readiness(monkeypatch: pytest.MonkeyPatch) -> None:
     loop, starts = asyncio.get_running_loop(), asyncio.Semaphore(0)
 
     async def dying(**_: Any) -> None:
@@ -42,7 +42,7 @@ async def test_a_kopf_that_has_died_is_started_anew_and_shows_in_readiness(monke
     assert watching.readiness_error()
 
 
-async def test_a_kopf_that_hangs_after_its_cleanup_is_restarted_and_shows_in_readiness(
+async def test_kopf_that_hangs_after_cleanup_is_restarted_and_fails_readiness(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     loop, starts, released = asyncio.get_running_loop(), asyncio.Semaphore(0), threading.Event()
@@ -65,9 +65,7 @@ async def test_a_kopf_that_hangs_after_its_cleanup_is_restarted_and_shows_in_rea
 
 
 @pytest.mark.parametrize("stuck", [False, True], ids=["dying", "stuck"])
-async def test_liveness_fails_for_as_long_as_no_kopf_keeps_running(
-    monkeypatch: pytest.MonkeyPatch, stuck: bool
-) -> None:
+async def test_liveness_fails_until_kopf_keeps_running(monkeypatch: pytest.MonkeyPatch, stuck: bool) -> None:
     mended = threading.Event()
 
     async def operator(*, stop_flag: threading.Event, **_: Any) -> None:
@@ -88,7 +86,7 @@ async def test_liveness_fails_for_as_long_as_no_kopf_keeps_running(
         running.cancel()
 
 
-async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_no_type_counts_as_missed_before_first_discovery_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "_DISCOVERY_GRACE_SECONDS", 0)
     watching, insights = KopfWatcher(EventMapper(DependencyTracker()), ()), Insights()
     watching.set_served(CNPG_CLUSTERS, served=True)
@@ -101,7 +99,7 @@ async def test_a_kopf_has_overlooked_nothing_before_its_first_search_has_ended(m
 
 
 @pytest.mark.parametrize(("version", "served", "expected"), [("v1", True, 1), ("v1", False, 0), ("v2", True, 0)])
-def test_kopf_is_not_expected_to_find_a_type_whose_definition_does_not_serve_our_version(
+def test_kopf_is_not_expected_to_find_crd_that_does_not_serve_our_version(
     version: str, served: bool, expected: int
 ) -> None:
     watching = KopfWatcher(EventMapper(DependencyTracker()), ())
@@ -113,11 +111,11 @@ def test_kopf_is_not_expected_to_find_a_type_whose_definition_does_not_serve_our
     assert len(watching._served) == expected
 
 
-async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_ca(
+async def test_api_server_is_verified_without_strict_x509_checks(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     strict = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    strict.verify_flags |= ssl.VERIFY_X509_STRICT  # the default from Python 3.13 on
+    strict.verify_flags |= ssl.VERIFY_X509_STRICT  # Default since Python 3.13.
     monkeypatch.setattr(ssl, "create_default_context", lambda **_: strict)
     monkeypatch.setattr(kopf, "login_with_kubeconfig", lambda: kopf.ConnectionInfo(server="https://api", token="ours"))
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
@@ -131,9 +129,7 @@ async def test_the_api_server_is_verified_without_asking_for_extensions_in_its_c
 
 
 @pytest.mark.parametrize(("status", "counted"), [(403, 1), (410, 0), (200, 0)], ids=["refused", "expired", "served"])
-async def test_watches_of_kopf_that_fail_are_counted(
-    monkeypatch: pytest.MonkeyPatch, status: int, counted: int
-) -> None:
+async def test_failed_kopf_watches_are_counted(monkeypatch: pytest.MonkeyPatch, status: int, counted: int) -> None:
     def failures() -> float:
         labels = {"resource": CNPG_CLUSTERS.plural, "status": str(status)}
         return REGISTRY.get_sample_value("freehold_watch_failures_total", labels) or 0

@@ -1,4 +1,4 @@
-"""What has no time of its own: in a slot, only what we have put there is ours, whoever else sets or takes away."""
+"""Tests for bindings without a creation time, whose ownership is proved by the hash of the bound value."""
 
 from __future__ import annotations
 
@@ -59,14 +59,14 @@ def seen(policy: str, level: str = "USER") -> Observation | Absence:
 
 
 def ours(*policies: str) -> ClaimSpec:
-    """The claim of a slot that we have filled, one policy after the other."""
+    """Return a claim that records these policies as bound by Freehold, in order."""
     holds = [put(each) for each in policies]
     evidence = OwnershipProof(how="created", created_on=NO_TIMESTAMP, role="R", time=EARLY, holds=holds)
     return ASKED.model_copy(update={"evidence": evidence})
 
 
 def tried(*policies: str) -> ClaimSpec:
-    """The claim while nobody knows what became of attempts to put these there."""
+    """Return a claim with attempts of unknown outcome to bind these policies."""
     mark = CreateAttempt(
         attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent", holds=[put(each) for each in policies]
     )
@@ -85,66 +85,66 @@ def reason(decision: object) -> Reason:
     return decision.reason
 
 
-def test_a_slot_is_looked_at_before_it_is_filled() -> None:
+def test_binding_is_observed_before_create() -> None:
     assert isinstance(decide(subject(ASKED), None), Observe)
 
 
-def test_an_empty_slot_is_filled() -> None:
+def test_empty_binding_is_created() -> None:
     assert isinstance(decide(subject(ASKED), seen("")), Create)
 
 
-def test_what_is_inherited_is_in_no_slot() -> None:
+def test_inherited_policy_does_not_count_as_bound() -> None:
     assert isinstance(decide(subject(ASKED), seen("OURS", level="ACCOUNT")), Create)
 
 
 @pytest.mark.parametrize("policy", ["OURS", "OTHER"])
-def test_what_was_there_before_is_left_alone(policy: str) -> None:
+def test_existing_binding_is_not_overwritten(policy: str) -> None:
     assert reason(decide(subject(ASKED), seen(policy))) is Reason.RESOURCE_ALREADY_EXISTS
 
 
-def test_what_was_there_before_is_adopted_where_that_is_wanted() -> None:
+def test_existing_binding_is_adopted_with_adopt_policy() -> None:
     assert decide(subject(ASKED, adopt=True), seen("OTHER")) == RecordOwnership("adopted")
 
 
-def test_what_we_have_put_there_is_ours() -> None:
+def test_recorded_value_is_owned() -> None:
     assert isinstance(decide(subject(ours("OURS")), seen("OURS")), InSync)
     assert isinstance(decide_deletion(subject(ours("OURS")), seen("OURS")), Drop)
 
 
-def test_what_somebody_else_has_put_in_its_place_is_neither_changed_nor_taken_away() -> None:
+def test_externally_replaced_value_is_neither_updated_nor_unbound() -> None:
     assert reason(decide(subject(ours("OURS")), seen("OTHER"))) is Reason.REPLACED
     assert isinstance(decide_deletion(subject(ours("OURS")), seen("OTHER")), Release)
 
 
-def test_a_user_may_want_something_else_in_the_slot() -> None:
+def test_changed_policy_updates_binding() -> None:
     assert isinstance(decide(subject(ours("OURS"), "NEW"), seen("OURS")), UpdateDecision)
 
 
 @pytest.mark.parametrize("there", ["OURS", "NEW"], ids=["not sent", "sent"])
-def test_after_a_crash_around_a_change_both_are_ours(there: str) -> None:
+def test_old_and_new_value_are_owned_after_crash_during_rebind(there: str) -> None:
     claim = ours("OURS", "NEW")
     assert not isinstance(decide(subject(claim, "NEWEST"), seen(there)), Blocked)
     assert isinstance(decide_deletion(subject(claim), seen(there)), Drop)
 
 
-def test_after_a_crash_around_the_first_statement_what_it_has_put_there_is_ours() -> None:
+def test_attempted_value_is_owned_after_crash_during_create() -> None:
     assert decide(subject(tried("OURS")), seen("OURS")) == RecordOwnership("created")
     assert decide_deletion(subject(tried("OURS")), seen("OURS")) == RecordOwnership("created")
     assert decide(subject(tried("OURS", "NEW"), "NEW"), seen("OURS")) == RecordOwnership("created")
 
 
-def test_after_a_crash_around_the_first_statement_anything_else_is_not() -> None:
+def test_other_value_is_not_owned_after_crash_during_create() -> None:
     assert reason(decide(subject(tried("OURS")), seen("OTHER"))) is Reason.RESOURCE_ALREADY_EXISTS
     assert isinstance(decide_deletion(subject(tried("OURS")), seen("OTHER")), Release)
 
 
-def test_what_is_set_is_the_same_whether_it_is_asked_for_or_printed() -> None:
+def test_desired_and_observed_value_hashes_match() -> None:
     printed = seen('"a b"')
     assert isinstance(printed, Observation)
     assert fingerprint.observed_value_hash(KIND, printed) == put("a b") != put("A B")
 
 
-async def test_a_claim_tells_what_attempts_put_into_a_slot(holding: ClaimHandle) -> None:
+async def test_claim_records_values_of_create_attempts(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN, "a")
     await holding.begin_attempt(EARLY + timedelta(minutes=1), WITHIN, "b")
     assert holding.spec.mark is not None
@@ -153,7 +153,7 @@ async def test_a_claim_tells_what_attempts_put_into_a_slot(holding: ClaimHandle)
     assert holding.spec.mark.holds is None
 
 
-async def test_a_claim_tells_of_a_change_before_it_is_made_and_once(holding: ClaimHandle) -> None:
+async def test_rebind_is_recorded_once_before_it_is_sent(holding: ClaimHandle) -> None:
     there = seen("OURS")
     assert isinstance(there, Observation)
     await holding.record_ownership("created", there, "R", EARLY, value_hash="a")
@@ -168,7 +168,7 @@ async def test_a_claim_tells_of_a_change_before_it_is_made_and_once(holding: Cla
 
 
 @pytest.mark.parametrize("holds", ["a", "b"], ids=["refused", "carried out"])
-async def test_after_a_change_only_what_a_slot_holds_is_ours(holding: ClaimHandle, holds: str) -> None:
+async def test_only_current_value_is_owned_after_rebind(holding: ClaimHandle, holds: str) -> None:
     there = seen("OURS")
     assert isinstance(there, Observation)
     await holding.record_ownership("created", there, "R", EARLY, value_hash="a")

@@ -1,4 +1,4 @@
-"""A resync goes by live copies, which may be behind: enough to find that all is well, never to do anything."""
+"""Tests that a resync reads from informer caches and confirms them with the API server before any write."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.unit.reconciler.world import Copies, Fuse, World, services
 
 
 class Behind:
-    """A process whose live copies stay as the world is now."""
+    """A controller whose informer caches are frozen at the current state."""
 
     def __init__(self, world: World) -> None:
         self._world = world
@@ -80,7 +80,7 @@ def vanish(world: World) -> None:
     del world.snowflake.rows["W"]
 
 
-async def test_a_resync_that_finds_all_well_asks_the_api_server_nothing_and_follows_its_claim(world: World) -> None:
+async def test_clean_resync_makes_no_api_requests_and_watches_its_claim(world: World) -> None:
     process, looks = Behind(world), world.snowflake.looks
     before = deepcopy(world.kube.objects)
     await process.reconcile()
@@ -91,13 +91,13 @@ async def test_a_resync_that_finds_all_well_asks_the_api_server_nothing_and_foll
 
 
 @pytest.mark.parametrize("priority", [each for each in Priority if each is not Priority.RESYNC])
-async def test_whatever_has_a_reason_reads_live(world: World, priority: Priority) -> None:
+async def test_other_priorities_read_from_api_server(world: World, priority: Priority) -> None:
     process = Behind(world)
     await process.reconcile(priority)
     assert process.requests == [("get", "warehouses"), ("get", "claims")]
 
 
-async def test_drift_is_mended_once_the_copies_are_confirmed(world: World) -> None:
+async def test_drift_is_corrected_after_cache_is_confirmed(world: World) -> None:
     process = Behind(world)
     drift(world)
     await process.reconcile()
@@ -107,7 +107,7 @@ async def test_drift_is_mended_once_the_copies_are_confirmed(world: World) -> No
 
 @pytest.mark.parametrize("unseen", [paused, taken, gone])
 @pytest.mark.parametrize("outside", [drift, vanish])
-async def test_nothing_is_sent_by_a_copy_that_is_behind(
+async def test_stale_cache_sends_no_statement(
     world: World, unseen: Callable[[World], None], outside: Callable[[World], None]
 ) -> None:
     process = Behind(world)
@@ -117,7 +117,7 @@ async def test_nothing_is_sent_by_a_copy_that_is_behind(
     assert not world.written
 
 
-async def test_a_pass_whose_copy_was_behind_goes_on_with_what_is_declared_now(world: World) -> None:
+async def test_stale_cache_restarts_reconcile_with_current_spec(world: World) -> None:
     process = Behind(world)
     edited(world, comment="new")
     drift(world)
@@ -125,7 +125,7 @@ async def test_a_pass_whose_copy_was_behind_goes_on_with_what_is_declared_now(wo
     assert (world.snowflake.rows["W"]["comment"], world.answers("ALTER")) == ("new", ["ok"])
 
 
-async def test_nothing_is_sent_while_the_copies_can_not_be_confirmed(world: World) -> None:
+async def test_no_statement_is_sent_while_cache_cannot_be_confirmed(world: World) -> None:
     def down(*_: str) -> None:
         raise Unavailable(503, "", "down")
 
@@ -137,7 +137,7 @@ async def test_nothing_is_sent_while_the_copies_can_not_be_confirmed(world: Worl
     assert not world.written
 
 
-async def test_no_stop_is_told_of_that_only_a_copy_calls_for(world: World) -> None:
+async def test_stale_paused_spec_is_not_reported(world: World) -> None:
     paused(world)
     process = Behind(world)
     edited(world, paused=False)
@@ -145,7 +145,7 @@ async def test_no_stop_is_told_of_that_only_a_copy_calls_for(world: World) -> No
     assert (world.events, world.reason) == ([], "Available")
 
 
-async def test_no_claim_is_given_up_by_a_copy_that_only_observes(world: World) -> None:
+async def test_stale_observe_only_spec_does_not_release_claim(world: World) -> None:
     edited(world, managementPolicies={"observeOnly": True})
     process = Behind(world)
     edited(world, managementPolicies={})
@@ -153,7 +153,7 @@ async def test_no_claim_is_given_up_by_a_copy_that_only_observes(world: World) -
     assert world.claims[0]["evidence"]["how"] == "created"
 
 
-async def test_no_claim_is_made_for_a_resource_that_is_gone_but_for_its_copy(world: World) -> None:
+async def test_deleted_resource_in_cache_creates_no_claim(world: World) -> None:
     (claim,) = world.stored_claims
     world.kube.remove(CLAIM.path, claim.name, "")
     process = Behind(world)
@@ -162,13 +162,13 @@ async def test_no_claim_is_made_for_a_resource_that_is_gone_but_for_its_copy(wor
     assert not world.claims
 
 
-async def test_a_resync_puts_back_a_finalizer_that_somebody_has_removed(world: World) -> None:
+async def test_resync_restores_removed_finalizer(world: World) -> None:
     world.kube.objects[world.place]["metadata"]["finalizers"] = []
     await Behind(world).reconcile()
     assert Object(world.kube.objects[world.place]).finalizers
 
 
-async def test_a_claim_that_tells_of_unfinished_work_is_read_live(world: World) -> None:
+async def test_claim_with_unfinished_work_is_read_from_api_server(world: World) -> None:
     (claim,) = world.stored_claims
     _rewrite(world, CLAIM.path, claim, suspended=['"W"'])
     process = Behind(world)
@@ -177,7 +177,7 @@ async def test_a_claim_that_tells_of_unfinished_work_is_read_live(world: World) 
 
 
 @pytest.mark.parametrize(("unseen", "reason"), [(paused, "ReconcilePaused"), (taken, "ConflictDetected")])
-async def test_no_status_is_written_by_a_copy_that_is_behind(
+async def test_status_is_not_written_from_stale_cache(
     world: World, unseen: Callable[[World], None], reason: str
 ) -> None:
     process = Behind(world)
@@ -187,7 +187,7 @@ async def test_no_status_is_written_by_a_copy_that_is_behind(
     assert world.conditions["Synced"]["reason"] == reason
 
 
-async def test_what_only_observes_costs_no_request_either(world: World) -> None:
+async def test_observe_only_resync_makes_no_api_requests(world: World) -> None:
     edited(world, managementPolicies={"observeOnly": True})
     await world.settle()
     process = Behind(world)

@@ -1,4 +1,4 @@
-"""What one resource does to the object of another is warned of, and done."""
+"""Tests for warning events about changes that affect the object of another resource."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def rig() -> Rig:
         ('"', "O.A", False),
     ],
 )
-async def test_a_table_is_warned_when_its_sequence_is_dropped(rig: Rig, named: str, account: str, warned: bool) -> None:
+async def test_dropping_sequence_used_by_table_warns(rig: Rig, named: str, account: str, warned: bool) -> None:
     sequence = rig.apply("Sequence", "ids", {**PLACE, "name": "IDS"})
     table = rig.apply(
         "Table", "t", {**PLACE, "name": "T", "columns": [{"name": "ID", "type": "INT", "sequence": named}]}
@@ -39,7 +39,7 @@ async def test_a_table_is_warned_when_its_sequence_is_dropped(rig: Rig, named: s
 
 
 @pytest.mark.parametrize(("role", "owner", "warnings"), [("R", "HEIR", 1), ("R", "R", 0), (None, "HEIR", 0)])
-async def test_a_transfer_away_from_use_role_is_warned_of_once(
+async def test_ownership_transfer_away_from_use_role_warns_once(
     rig: Rig, role: str | None, owner: str, warnings: int
 ) -> None:
     sequence = rig.apply("Sequence", "ids", {**PLACE, "name": "IDS", "useRole": role})

@@ -1,4 +1,4 @@
-"""A process that dies before or after any of its requests: the next one ends where an undisturbed one would have."""
+"""Tests that the reconciler reaches the same result after a crash before or after any request."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.unit.reconciler.world import KEY, LONGEST, Died, Fuse, World, deleted
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_while_creating_leaves_one_object_that_is_known_to_be_ours(done: bool) -> None:
+async def test_crash_during_create_leaves_one_owned_object(done: bool) -> None:
     async def story(world: World) -> None:
         await world.settle()
         assert world.reason == "Available"
@@ -37,7 +37,7 @@ async def test_a_death_while_creating_leaves_one_object_that_is_known_to_be_ours
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_at_any_time_of_a_whole_life_leaves_nothing_behind(done: bool) -> None:
+async def test_crash_during_create_or_delete_leaves_nothing_behind(done: bool) -> None:
     async def story(world: World) -> None:
         await world.settle()
         world.delete()
@@ -51,7 +51,7 @@ async def test_a_death_at_any_time_of_a_whole_life_leaves_nothing_behind(done: b
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_never_makes_a_strangers_object_ours(done: bool) -> None:
+async def test_crash_never_takes_ownership_of_foreign_object(done: bool) -> None:
     async def story(world: World) -> None:
         world.snowflake.make("W", "theirs")
         await world.settle()
@@ -66,7 +66,7 @@ async def test_a_death_never_makes_a_strangers_object_ours(done: bool) -> None:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_kind_that_goes_and_comes_back_owns_the_same_objects(done: bool) -> None:
+async def test_ownership_survives_crd_reinstall(done: bool) -> None:
     async def story(world: World) -> None:
         await world.settle()
         world.define(deletionTimestamp="2026-11-30T12:30:00Z")
@@ -84,7 +84,7 @@ async def test_a_kind_that_goes_and_comes_back_owns_the_same_objects(done: bool)
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_resource_that_is_deleted_while_its_creation_is_cut_short_leaves_nothing(done: bool) -> None:
+async def test_deletion_after_interrupted_create_leaves_nothing_behind(done: bool) -> None:
     async def story(world: World) -> None:
         with suppress(Died):
             await world.process()(KEY)
@@ -96,7 +96,7 @@ async def test_a_resource_that_is_deleted_while_its_creation_is_cut_short_leaves
     assert await each_death(story, done=done) > 10
 
 
-async def test_an_object_that_a_role_is_given_at_birth_is_left_alone_without_another_creation() -> None:
+async def test_object_given_to_another_role_on_create_is_not_created_again() -> None:
     world = World(Fuse(0, done=False))
     world.snowflake.owner = "OTHER"
     process = world.process()
@@ -108,7 +108,7 @@ async def test_an_object_that_a_role_is_given_at_birth_is_left_alone_without_ano
     assert world.claims == claim
 
 
-async def test_an_attempt_that_was_refused_never_makes_a_later_object_ours() -> None:
+async def test_rejected_create_does_not_prove_ownership_of_later_object() -> None:
     world = World(Fuse(0, done=False))
     world.snowflake.make("W", "theirs")
     await world.settle()
@@ -118,7 +118,7 @@ async def test_an_attempt_that_was_refused_never_makes_a_later_object_ours() -> 
     assert "evidence" not in world.claims[0]
 
 
-async def test_a_value_that_never_settles_is_sent_three_times_and_then_left_alone() -> None:
+async def test_non_converging_value_is_sent_three_times() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.snowflake.make("W", "theirs")
@@ -136,7 +136,7 @@ async def test_a_value_that_never_settles_is_sent_three_times_and_then_left_alon
     assert world.answers("ALTER") == ["ok"] * 3
 
 
-async def test_a_new_databases_empty_public_is_dropped_under_a_claim_of_its_own() -> None:
+async def test_public_schema_is_claimed_while_it_is_dropped() -> None:
     world = World(Fuse(0, done=False), "Database", {"dropPublicSchemaOnCreation": True})
     claimed: list[str] = []
     world.snowflake.before = lambda text: claimed.extend(
@@ -147,7 +147,7 @@ async def test_a_new_databases_empty_public_is_dropped_under_a_claim_of_its_own(
     assert [claim["identity"]["fqn"] for claim in world.claims] == ['"W"']
 
 
-async def test_a_new_databases_public_that_another_resource_claims_is_left_alone() -> None:
+async def test_public_schema_claimed_by_another_resource_is_not_dropped() -> None:
     world = World(Fuse(0, done=False), "Database", {"dropPublicSchemaOnCreation": True})
     other = Holder(group="snowflake.freehold.dev", kind="Schema", namespace="m", name="public", uid="u")
     store = ClaimStore(world.kube)
@@ -158,7 +158,7 @@ async def test_a_new_databases_public_that_another_resource_claims_is_left_alone
 
 
 @pytest.mark.parametrize("unlisted", ["Claim", "Schema"])
-async def test_a_container_is_not_dropped_before_it_is_known_what_lies_inside(unlisted: str) -> None:
+async def test_database_is_not_dropped_until_caches_are_synced(unlisted: str) -> None:
     world = World(Fuse(0, done=False), "Database")
     await world.settle()
     world.kube.objects[world.place]["metadata"]["annotations"] = {"freehold.dev/force-destroy": "true"}
@@ -174,7 +174,7 @@ async def test_a_container_is_not_dropped_before_it_is_known_what_lies_inside(un
 
 
 @pytest.mark.parametrize("number", [709, 695, 390112, 999999])
-async def test_an_object_whose_creation_got_a_vague_answer_is_ours(number: int) -> None:
+async def test_object_is_owned_after_ambiguous_create_error(number: int) -> None:
     world = World(Fuse(0, done=False))
 
     def answer(text: str) -> None:
@@ -192,7 +192,7 @@ async def test_an_object_whose_creation_got_a_vague_answer_is_ours(number: int) 
 
 
 @pytest.mark.parametrize("successor", [None, "theirs"])
-async def test_what_came_in_place_of_an_object_before_its_drop_is_left_alone(successor: str | None) -> None:
+async def test_object_replaced_just_before_drop_is_not_dropped(successor: str | None) -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.delete()
@@ -212,7 +212,7 @@ async def test_what_came_in_place_of_an_object_before_its_drop_is_left_alone(suc
     assert not world.claims
 
 
-async def test_what_is_in_the_way_is_told_without_asking_what_the_role_sees() -> None:
+async def test_drop_blocker_is_reported_without_visibility_check() -> None:
     world = World(Fuse(0, done=False), "Database")
     await world.settle()
     world.snowflake.content = ({"name": "S"},)
@@ -224,7 +224,7 @@ async def test_what_is_in_the_way_is_told_without_asking_what_the_role_sees() ->
     assert world.snowflake.asked_what_it_sees == asked
 
 
-async def test_a_drop_whose_answer_was_lost_is_over_before_the_next_one_is_sent() -> None:
+async def test_drop_is_not_resent_while_earlier_drop_may_be_in_flight() -> None:
     world = await deleted_with_a_lost_answer()
     process = world.process()
     for _ in range(2):
@@ -236,7 +236,7 @@ async def test_a_drop_whose_answer_was_lost_is_over_before_the_next_one_is_sent(
     assert not world.alive
 
 
-async def test_an_object_that_is_gone_after_a_lost_answer_is_released_only_when_the_drop_is_over() -> None:
+async def test_claim_is_not_released_while_drop_may_be_in_flight() -> None:
     world = await deleted_with_a_lost_answer()
     world.snowflake.rows.clear()
     process = world.process()
@@ -248,7 +248,7 @@ async def test_an_object_that_is_gone_after_a_lost_answer_is_released_only_when_
     assert not world.claims
 
 
-async def test_a_drop_that_was_refused_is_sent_again_at_once() -> None:
+async def test_rejected_drop_is_retried_immediately() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.delete()
@@ -267,7 +267,7 @@ async def test_a_drop_that_was_refused_is_sent_again_at_once() -> None:
     assert not world.alive
 
 
-async def test_a_resource_that_is_gone_is_forgotten() -> None:
+async def test_state_of_deleted_resource_is_discarded() -> None:
     world = World(Fuse(0, done=False))
     process = world.process()
     await process(world.key)
@@ -277,7 +277,7 @@ async def test_a_resource_that_is_gone_is_forgotten() -> None:
     assert not process._deps.tracker._by_dependent
 
 
-async def test_an_error_that_repeats_is_written_once_although_its_ids_differ() -> None:
+async def test_repeated_error_with_new_query_id_is_written_once() -> None:
     world = World(Fuse(0, done=False))
     numbers = itertools.count()
 
@@ -297,7 +297,7 @@ async def test_an_error_that_repeats_is_written_once_although_its_ids_differ() -
     assert [reason for reason, _ in world.events] == ["ReconcileError"]
 
 
-async def test_claims_are_listed_for_a_new_resource_only_while_not_all_are_known() -> None:
+async def test_claims_are_listed_only_while_claim_cache_is_not_synced() -> None:
     world = World(Fuse(0, done=False))
     lists: list[str] = []
     world.kube.before = lambda verb, plural, _name: lists.append(plural) if verb == "list" else None
@@ -310,7 +310,7 @@ async def test_claims_are_listed_for_a_new_resource_only_while_not_all_are_known
     assert lists == ["claims"]
 
 
-async def test_who_owns_another_object_under_an_earlier_name_makes_no_second_one() -> None:
+async def test_renamed_resource_creates_no_second_object() -> None:
     world = World(Fuse(0, done=False))
     process = world.process()
     await process(world.key)
@@ -322,7 +322,7 @@ async def test_who_owns_another_object_under_an_earlier_name_makes_no_second_one
     assert set(world.snowflake.rows) == {"W"}
 
 
-async def test_the_labels_of_a_watched_namespace_are_not_asked_for_again() -> None:
+async def test_namespace_labels_are_read_from_cache() -> None:
     world = World(Fuse(0, done=False))
     spec = {"account": "O-A", "authenticationType": "KeyPair", "allowedNamespaces": ["other"]}
     selector = {"allowedNamespaceSelector": {"matchLabels": {"team": "a"}}}

@@ -1,4 +1,4 @@
-"""The reconciler's decisions as a table: claim and view in, decision out."""
+"""Table-driven tests for `decide` and `decide_deletion`."""
 
 from __future__ import annotations
 
@@ -100,7 +100,7 @@ def subject(kind: str, spec: dict[str, Any], claim: dict[str, Any] | None, **kno
 
 
 DECISIONS = [
-    # what is decided, kind, spec, claim, view, expected
+    # id, kind, spec, claim, observed state, expected
     ("paused sends nothing", "Database", PAUSED, CREATED, None, Reason.RECONCILE_PAUSED),
     ("without evidence CREATE decides", "Database", {}, HELD, None, Create),
     ("what an attempt was refused for is looked at before the next one", "Database", {}, REFUSED, None, Observe),
@@ -202,7 +202,7 @@ DELETIONS = [
 ]
 
 HINDRANCES = [
-    # what is decided, kind, content, complete, force, whether something is in the way
+    # id, kind, contents, complete, force, blocked
     ("an empty database", "Database", (), True, False, False),
     ("undeclared content", "Database", ('"S"',), True, False, True),
     ("undeclared content with force", "Database", ('"S"',), True, True, False),
@@ -213,7 +213,7 @@ HINDRANCES = [
 
 
 def verdict(decision: object, expected: object) -> object:
-    """The part of a decision that a row of the table states: its reason, its class, or all of it."""
+    """Return the part of a decision that `expected` specifies: its reason, its class or the whole decision."""
     if isinstance(expected, Reason):
         return decision.reason if isinstance(decision, Blocked) else decision
     return type(decision) if isinstance(expected, type) else decision
@@ -236,15 +236,15 @@ def test_deletion(kind: str, spec: dict[str, Any], claim: dict[str, Any] | None,
 @pytest.mark.parametrize(
     ("kind", "content", "complete", "force", "expected"), [pytest.param(*r[1:], id=r[0]) for r in HINDRANCES]
 )
-def test_hindrance(kind: str, content: tuple[str, ...], complete: bool, force: bool, expected: bool) -> None:
+def test_drop_blocker(kind: str, content: tuple[str, ...], complete: bool, force: bool, expected: bool) -> None:
     looked_for = blockers_to_check(KINDS[kind], force=force)
     found = drop_blocker(subject(kind, {}, CREATED), [(each, content) for each in looked_for], complete=complete)
     assert (found is not None) == expected
-    # Nothing wakes us when it is moved away in Snowflake.
+    # Removing the contents in Snowflake triggers no event, so the drop must be retried.
     assert found is None or found.retryable
 
 
-def test_what_no_annotation_overrides_is_looked_for_all_the_same() -> None:
+def test_unforceable_blocker_applies_despite_force_destroy() -> None:
     fixed = DropBlocker(lambda target: target.name, forceable=False, complete=True, remedy="give it away")
     kind = replace(KINDS["Warehouse"], content=(fixed,))
     assert blockers_to_check(kind, force=True) == (fixed,)
@@ -256,7 +256,7 @@ def test_what_no_annotation_overrides_is_looked_for_all_the_same() -> None:
     assert "force-destroy" not in stop.message
 
 
-def test_declared_children_go_first() -> None:
+def test_deletion_waits_for_managed_children() -> None:
     assert check_children(subject("Database", {}, CREATED), ()) is None
     stop = check_children(subject("Database", {}, CREATED), ("Schema n/a", "Schema n/b"))
     assert stop is not None
@@ -268,7 +268,7 @@ CARRIED_OUT = {"evidence": OwnershipProof(how="created", created_on=BORN, role="
 AILING = replace(KINDS["Warehouse"], ailment=lambda observation: str(observation.row["comment"]) or None)
 
 AILMENTS = [
-    # what is decided, claim, order, what is seen, expected
+    # id, claim, force-new hash, observation, expected
     ("what is well is left alone", CREATED, None, SEEN, InSync),
     ("what can't be used is told", CREATED, None, COMMENTED, Reason.UNUSABLE),
     ("and replaced when ordered", CREATED, "hash", COMMENTED, Recreate),
@@ -280,7 +280,7 @@ AILMENTS = [
 @pytest.mark.parametrize(
     ("claim", "order", "view", "expected"), [pytest.param(*case[1:], id=case[0]) for case in AILMENTS]
 )
-def test_what_is_as_declared_and_useless_is_replaced_only_when_ordered(
+def test_broken_object_is_recreated_only_with_force_new(
     claim: dict[str, Any], order: str | None, view: Observation, expected: Any
 ) -> None:
     asked = replace(subject("Warehouse", {}, claim, force_new_hash=order, spec_hash="hash"), kind=AILING)
@@ -294,7 +294,7 @@ def test_what_is_as_declared_and_useless_is_replaced_only_when_ordered(
 
 
 @pytest.mark.parametrize("order", [None, "hash"])
-def test_what_is_disowned_is_neither_altered_nor_replaced(order: str | None) -> None:
+def test_unmanageable_object_is_neither_altered_nor_recreated(order: str | None) -> None:
     disowning = replace(KINDS["Warehouse"], disowned=lambda observation: f"has comment {observation.row['comment']}")
     asked = subject("Warehouse", {"comment": "ours"}, CREATED, force_new_hash=order, spec_hash="hash")
     decision = decide(replace(asked, kind=disowning), COMMENTED)
@@ -304,7 +304,7 @@ def test_what_is_disowned_is_neither_altered_nor_replaced(order: str | None) -> 
 
 
 @pytest.mark.parametrize("why", [None, "may hold the only copy"])
-def test_what_is_spared_is_not_dropped_although_it_is_ours(why: str | None) -> None:
+def test_drop_veto_blocks_deletion_of_owned_object(why: str | None) -> None:
     sparing = replace(KINDS["Warehouse"], spared=lambda _observation: why)
     decision = decide_deletion(replace(subject("Warehouse", {}, CREATED), kind=sparing), COMMENTED)
     if why is None:
@@ -316,7 +316,7 @@ def test_what_is_spared_is_not_dropped_although_it_is_ours(why: str | None) -> N
 
 
 ORDERS = [
-    # what is decided, spec beside transient, claim, order, fields that the user changed, expected
+    # id, other spec fields, claim, force-new hash, changed fields, expected
     ("a change that no ALTER makes stops", {}, CREATED, None, TRANSIENCE, Reason.IMMUTABLE_FIELD),
     ("it is recreated when ordered", {}, CREATED, "hash", TRANSIENCE, Recreate),
     ("an order for another spec doesn't count", {}, CREATED, "other", TRANSIENCE, Reason.IMMUTABLE_FIELD),
@@ -342,12 +342,12 @@ def test_recreation(
     assert verdict(decide(asked, TRANSIENT), expected) == expected
 
 
-def test_nothing_is_recreated_where_nothing_differs_that_calls_for_it() -> None:
+def test_force_new_is_ignored_without_immutable_change() -> None:
     asked = subject("Database", {"comment": "a"}, CREATED, force_new_hash="hash", changed=COMMENT, spec_hash="hash")
     assert isinstance(decide(asked, COMMENTED), Update)
 
 
-def test_a_refused_change_names_the_order_that_would_have_it_made() -> None:
+def test_immutable_change_message_includes_force_new_hash() -> None:
     asked = subject("Database", {"transient": False}, CREATED, changed=TRANSIENCE, spec_hash="hash")
     stop = decide(asked, TRANSIENT)
     assert isinstance(stop, Blocked)
@@ -356,7 +356,7 @@ def test_a_refused_change_names_the_order_that_would_have_it_made() -> None:
 
 
 @pytest.mark.parametrize("view", [None, SEEN, GONE, UNSEEN])
-def test_a_lost_drop_is_over_before_anything_is_altered_or_made(view: Any) -> None:
+def test_in_flight_drop_blocks_create_and_alter(view: Any) -> None:
     stop = decide(subject("Database", {"comment": "a"}, SPARED, in_flight="DROP"), view)
     assert isinstance(stop, Blocked)
     assert stop.reason is Reason.DELETING
@@ -373,7 +373,7 @@ def test_a_lost_drop_is_over_before_anything_is_altered_or_made(view: Any) -> No
         (Change.REPORT_ONLY, False, ReportDrift),
     ],
 )
-def test_what_loses_data_is_sent_only_when_the_spec_has_come_to_ask_for_it_by_name(
+def test_destructive_change_is_sent_only_when_confirmed_by_spec_change(
     monkeypatch: pytest.MonkeyPatch, change: Change, changed: bool, expected: object
 ) -> None:
     found = planning.diff_fields
@@ -390,7 +390,7 @@ def test_what_loses_data_is_sent_only_when_the_spec_has_come_to_ask_for_it_by_na
     )
 
 
-def test_drift_is_told_apart_from_a_change_of_the_spec_field_by_field() -> None:
+def test_drift_and_spec_changes_are_distinguished_by_field() -> None:
     asked = subject("Database", {"comment": "a", "log_level": "INFO"}, CREATED, changed=COMMENT)
     decision = decide(asked, COMMENTED)
     assert isinstance(decision, Update)
@@ -398,39 +398,39 @@ def test_drift_is_told_apart_from_a_change_of_the_spec_field_by_field() -> None:
     assert [each.name for each in decision.drift] == ["logLevel"]
 
 
-def test_detect_only_holds_for_the_fields_that_the_user_has_not_changed() -> None:
+def test_detect_only_applies_only_to_unchanged_fields() -> None:
     asked = subject("Database", {"comment": "a", "log_level": "INFO", **DETECT}, CREATED, changed=COMMENT)
     decision = decide(asked, COMMENTED)
     assert isinstance(decision, Update)
     assert [each.name for each in decision.diffs] == ["comment"]
 
 
-def test_a_changed_spec_is_no_drift() -> None:
+def test_spec_change_is_not_drift() -> None:
     decision = decide(subject("Database", {"comment": "a"}, CREATED, changed=COMMENT), COMMENTED)
     assert isinstance(decision, Update)
     assert not decision.drift
 
 
-def test_detect_only_lets_a_changed_spec_through() -> None:
+def test_detect_only_applies_spec_changes() -> None:
     assert isinstance(
         decide(subject("Database", {"comment": "a", **DETECT}, CREATED, changed=COMMENT), COMMENTED), Update
     )
 
 
-def test_a_field_that_left_the_spec_is_reset() -> None:
+def test_removed_field_is_reset() -> None:
     decision = decide(subject("Database", {}, CREATED, changed=COMMENT, tracked=COMMENT), COMMENTED)
     assert isinstance(decision, Update)
     assert [each.reset for each in decision.diffs] == [True]
 
 
-def test_a_value_that_never_settles_is_left_alone_and_told() -> None:
+def test_non_converging_value_is_reported() -> None:
     decision = decide(subject("Database", {"comment": "a"}, CREATED, update_attempts=3), COMMENTED)
     assert isinstance(decision, Blocked)
     assert decision.reason is Reason.NOT_CONVERGING
     assert 'comment is "theirs", should be "a"' in decision.message
 
 
-def test_abandoning_leaves_the_object_behind() -> None:
+def test_abandon_releases_without_drop() -> None:
     decision = decide_deletion(subject("Database", PAUSED, CREATED, abandoned=True), None)
     assert isinstance(decision, Release)
     assert decision.retained
@@ -442,9 +442,7 @@ HEIR = Holder(group="snowflake.freehold.dev", kind="Database", namespace="m", na
 @pytest.mark.parametrize("claim", [CREATED, ADOPTED, UNKNOWN])
 @pytest.mark.parametrize("spec", [{}, PAUSED, ORPHAN, DELETE])
 @pytest.mark.parametrize("view", [None, SEEN])
-def test_what_is_handed_over_is_neither_looked_at_nor_dropped(
-    claim: dict[str, Any], spec: dict[str, Any], view: Any
-) -> None:
+def test_transfer_neither_observes_nor_drops(claim: dict[str, Any], spec: dict[str, Any], view: Any) -> None:
     assert decide_deletion(
         subject("Database", spec, claim, transfer_target=TransferTarget(HEIR, ready=True)), view
     ) == TransferClaim(HEIR)
@@ -452,7 +450,7 @@ def test_what_is_handed_over_is_neither_looked_at_nor_dropped(
 
 @pytest.mark.parametrize("spec", [{}, PAUSED, ORPHAN, DELETE])
 @pytest.mark.parametrize("view", [None, SEEN])
-def test_an_heir_that_has_not_come_is_waited_for(spec: dict[str, Any], view: Any) -> None:
+def test_deletion_waits_for_transfer_target(spec: dict[str, Any], view: Any) -> None:
     stop = decide_deletion(subject("Database", spec, CREATED, transfer_target=TransferTarget(HEIR, ready=False)), view)
     assert isinstance(stop, Blocked)
     assert (stop.reason, stop.retryable) == (Reason.DELETE_BLOCKED, True)
@@ -460,13 +458,13 @@ def test_an_heir_that_has_not_come_is_waited_for(spec: dict[str, Any], view: Any
     assert "freehold.dev/hand-over-to" in stop.message
 
 
-def test_abandoning_waits_for_no_heir() -> None:
+def test_abandon_does_not_wait_for_transfer_target() -> None:
     abandoned = subject("Database", {}, CREATED, transfer_target=TransferTarget(HEIR, ready=False), abandoned=True)
     assert isinstance(decide_deletion(abandoned, None), Release)
 
 
 @pytest.mark.parametrize("view", [None, SEEN, UNSEEN])
-def test_a_wish_to_spare_an_object_that_can_not_be_read_keeps_it(view: Any) -> None:
+def test_invalid_annotation_blocks_drop(view: Any) -> None:
     stop = decide_deletion(subject("Database", DELETE, CREATED, invalid_annotation="an annotation"), view)
     assert isinstance(stop, Blocked)
     assert (stop.reason, stop.retryable) == (Reason.DELETE_BLOCKED, False)
@@ -474,19 +472,19 @@ def test_a_wish_to_spare_an_object_that_can_not_be_read_keeps_it(view: Any) -> N
 
 
 @pytest.mark.parametrize(("spec", "known"), [(ORPHAN, {}), ({}, {"abandoned": True})])
-def test_what_stays_anyway_needs_no_further_wish(spec: dict[str, Any], known: dict[str, Any]) -> None:
+def test_invalid_annotation_is_ignored_when_object_is_retained(spec: dict[str, Any], known: dict[str, Any]) -> None:
     assert isinstance(
         decide_deletion(subject("Database", spec, CREATED, invalid_annotation="it", **known), None), Release
     )
 
 
-def test_what_was_never_ours_is_nobodys_inheritance() -> None:
+def test_claim_without_ownership_is_released_not_transferred() -> None:
     assert isinstance(
         decide_deletion(subject("Database", {}, HELD, transfer_target=TransferTarget(HEIR, ready=True)), None), Release
     )
 
 
-def test_an_inheritance_that_a_lost_drop_may_still_take_away_is_held_back() -> None:
+def test_in_flight_drop_delays_transfer() -> None:
     stop = decide_deletion(
         subject("Database", {}, CREATED, transfer_target=TransferTarget(HEIR, ready=True), in_flight="DROP"), None
     )
@@ -495,7 +493,7 @@ def test_an_inheritance_that_a_lost_drop_may_still_take_away_is_held_back() -> N
 
 
 @pytest.mark.parametrize("view", [GONE, FOREIGN])
-def test_what_may_still_be_made_is_waited_for(view: Any) -> None:
+def test_in_flight_create_delays_deletion(view: Any) -> None:
     decision = decide_deletion(subject("Database", {}, UNKNOWN, in_flight="CREATE"), view)
     assert isinstance(decision, Blocked)
     assert decision.reason is Reason.DELETING
@@ -503,19 +501,19 @@ def test_what_may_still_be_made_is_waited_for(view: Any) -> None:
 
 @pytest.mark.parametrize("spec", [{}, PAUSED, ORPHAN])
 @pytest.mark.parametrize("view", [None, SEEN, GONE])
-def test_a_drop_whose_answer_was_lost_is_waited_for_whatever_comes_next(spec: dict[str, Any], view: Any) -> None:
+def test_in_flight_drop_delays_deletion_under_any_policy(spec: dict[str, Any], view: Any) -> None:
     decision = decide_deletion(subject("Database", spec, CREATED, in_flight="DROP"), view)
     assert isinstance(decision, Blocked)
     assert decision.reason is Reason.DELETING
     assert "a DROP of" in decision.message
 
 
-def test_a_drop_does_not_wait_for_an_attempt_that_is_settled() -> None:
+def test_deletion_does_not_wait_for_completed_create() -> None:
     assert isinstance(decide_deletion(subject("Database", {}, CREATED, in_flight="CREATE"), GONE), Release)
 
 
 @pytest.mark.parametrize("deleting", [False, True])
-def test_what_is_not_seen_names_the_grant_to_run(deleting: bool) -> None:
+def test_not_visible_message_includes_required_grant(deleting: bool) -> None:
     decision = (decide_deletion if deleting else decide)(subject("Database", {}, CREATED), UNSEEN)
     assert isinstance(decision, Blocked)
     assert 'GRANT RESOLVE ALL ON ACCOUNT TO ROLE "R"' in decision.message
@@ -525,7 +523,7 @@ def test_what_is_not_seen_names_the_grant_to_run(deleting: bool) -> None:
     ("origin", "says"),
     [("ORG.A.S", None), ("", "doesn't tell its share so far"), ("<revoked>", "has withdrawn the share")],
 )
-def test_what_is_as_declared_may_not_be_usable_yet(origin: str, says: str | None) -> None:
+def test_shared_database_is_not_ready_without_its_share(origin: str, says: str | None) -> None:
     decision = decide(subject("SharedDatabase", {"from_share": "ORG.A.S"}, CREATED), seen(origin=origin))
     if says is None:
         assert decision == InSync()
@@ -545,7 +543,7 @@ def test_what_is_as_declared_may_not_be_usable_yet(origin: str, says: str | None
         (None, True, ""),
     ],
 )
-def test_a_plan_says_whose_grants_a_revoke_takes_along(grantors: str | None, manages_grants: bool, says: str) -> None:
+def test_revoke_lists_other_affected_grantors(grantors: str | None, manages_grants: bool, says: str) -> None:
     found = also_revoked("R", Observation({"granted_by": grantors}), manages_grants=manages_grants)
     assert says in found
     assert bool(found) is bool(says)
@@ -557,7 +555,7 @@ TO_COME = slots.ownership(slots.future_in("TABLES", slots.object_part("SCHEMA", 
 
 
 def ownership(slot: Binding, evidence: OwnershipProof | None = None, **policies: Any) -> ReconcileInput:
-    """A GrantOwnership that wants what a slot is about to be NEW's, as Freehold's role R sees it."""
+    """Return the input for a GrantOwnership that gives the binding to role NEW, reconciled as role R."""
     spec = OWNERSHIP.spec.model_validate(
         {"account_role": "NEW", "object_type": "TABLE", "object_name": "D.S.T", "management_policies": policies}
     )
@@ -568,13 +566,13 @@ def ownership(slot: Binding, evidence: OwnershipProof | None = None, **policies:
 
 
 def owned_by(role: str) -> Observation:
-    """What SHOW GRANTS tells of an owner, and not since when."""
+    """Return a SHOW GRANTS row for an owner, without a creation time."""
     row = {"created_on": NO_TIMESTAMP, "privilege": "OWNERSHIP", "granted_to": "ROLE", "grantee_name": role}
     return Observation(row)
 
 
 def given(*roles: str) -> OwnershipProof:
-    """Evidence that these were the owners by our doing."""
+    """Return proof of ownership that records these roles as owners set by Freehold."""
     holds = [held for role in roles if (held := fingerprint.observed_value_hash(OWNERSHIP, owned_by(role)))]
     return OwnershipProof(how="adopted", created_on=NO_TIMESTAMP, role="R", time=BORN, holds=holds)
 
@@ -596,7 +594,7 @@ def given(*roles: str) -> OwnershipProof:
         (given("NEW"), "R", {"drift_policy": "detect-only"}, Reason.REPLACED),
     ],
 )
-def test_freehold_gives_away_what_its_own_role_owns_and_takes_nothing_from_others(
+def test_ownership_is_transferred_only_from_own_role_unless_adopted(
     evidence: OwnershipProof | None, owner: str, policies: dict[str, Any], expected: Any
 ) -> None:
     decision = decide(ownership(OBJECT, evidence, **policies), owned_by(owner))
@@ -607,26 +605,26 @@ def test_freehold_gives_away_what_its_own_role_owns_and_takes_nothing_from_other
         assert decision == expected or isinstance(decision, expected if isinstance(expected, type) else ())
 
 
-def test_an_owner_that_is_no_role_is_not_taken_for_a_role_called_none() -> None:
+def test_non_role_owner_differs_from_role_named_none() -> None:
     stranger = Observation({**owned_by("X").row, "granted_to": "APPLICATION"})
     assert fingerprint.observed_value_hash(OWNERSHIP, stranger) != fingerprint.observed_value_hash(
         OWNERSHIP, owned_by("None")
     )
 
 
-def test_the_owner_of_an_object_stays_when_its_resource_goes() -> None:
+def test_object_owner_is_kept_when_resource_is_deleted() -> None:
     decision = decide_deletion(ownership(OBJECT, given("NEW")), None)
     assert isinstance(decision, Release)
     assert "can only be given to somebody else" in decision.message
 
 
 @pytest.mark.parametrize(("owner", "expected"), [("NEW", Drop), ("OTHER", Release)])
-def test_the_owner_of_objects_to_come_is_revoked_if_it_is_ours(owner: str, expected: type) -> None:
+def test_future_ownership_grant_is_revoked_only_if_owned(owner: str, expected: type) -> None:
     assert isinstance(decide_deletion(ownership(TO_COME, given("NEW")), owned_by(owner)), expected)
 
 
 @pytest.mark.parametrize(("shown", "told"), [({"owner": "S"}, "is there, owned by role S, and"), ({}, "is there, and")])
-def test_whose_it_is_that_cannot_be_read_is_told_where_snowflake_shows_it(shown: dict[str, str], told: str) -> None:
+def test_unreadable_object_message_includes_owner_if_known(shown: dict[str, str], told: str) -> None:
     row = {key: value for key, value in UNREADABLE.row.items() if key != "owner"} | shown
     decision = decide(subject("Database", {}, CREATED), replace(UNREADABLE, row=row))
     assert isinstance(decision, Blocked)
@@ -642,7 +640,7 @@ def test_whose_it_is_that_cannot_be_read_is_told_where_snowflake_shows_it(shown:
     ],
     ids=["what nothing is lost by", "others' comment would be lost", "told only to watch"],
 )
-def test_another_query_of_a_view_is_put_right_only_where_nothing_is_lost(
+def test_view_query_drift_is_corrected_only_if_nothing_is_lost(
     policies: dict[str, Any], comment: str, expected: tuple[type, set[Change]]
 ) -> None:
     kind = KINDS["View"]

@@ -1,4 +1,4 @@
-"""Kinds that are disabled: nobody watches them, and still nothing of theirs is lost."""
+"""Tests that resources of disabled kinds stay protected although they are not watched."""
 
 from __future__ import annotations
 
@@ -35,17 +35,17 @@ async def reconcile_without(kind: str, world: World) -> None:
         await ManagedReconciler(outside)(world.key)
 
 
-def test_kinds_are_named_with_commas() -> None:
+def test_kind_list_is_comma_separated() -> None:
     assert switches.parse_disabled_kinds("Table, SQLStatement,") == {"Table", "SQLStatement"}
 
 
 @pytest.mark.parametrize("kind", ["Tabel", "Claim", "ProviderConfig", "PostgresDatabase"])
-def test_a_typo_and_what_others_can_not_do_without_are_refused(kind: str) -> None:
+def test_unknown_and_required_kinds_cannot_be_disabled(kind: str) -> None:
     with pytest.raises(ValueError, match=f"'{kind}' is no kind that can be disabled"):
         switches.parse_disabled_kinds(f"View,{kind}")
 
 
-async def test_a_reference_to_a_disabled_kind_says_so_and_nothing_is_sent() -> None:
+async def test_reference_to_disabled_kind_is_not_supported() -> None:
     world = World(Fuse(0, done=False), spec={"resourceMonitorRef": {"name": "m"}})
     await reconcile_without("ResourceMonitor", world)
     assert world.reason == world.conditions["ReferencesResolved"]["reason"] == "NotSupported"
@@ -53,7 +53,7 @@ async def test_a_reference_to_a_disabled_kind_says_so_and_nothing_is_sent() -> N
     assert not world.snowflake.sent
 
 
-async def test_a_database_is_not_dropped_while_a_disabled_kind_has_a_claim_inside_not_even_by_force() -> None:
+async def test_claim_of_disabled_kind_blocks_forced_database_drop() -> None:
     world = World(Fuse(0, done=False), "Database")
     await world.settle()
     holder = Holder(group=world.path.group, kind="Schema", namespace="n", name="s", uid="1")
@@ -69,7 +69,7 @@ async def test_a_database_is_not_dropped_while_a_disabled_kind_has_a_claim_insid
     assert world.answers("DROP") == ["ok"]
 
 
-async def test_a_provider_config_stays_for_the_resources_of_a_disabled_kind() -> None:
+async def test_resource_of_disabled_kind_blocks_provider_deletion() -> None:
     site = Site()
     await site.look()
     site.kube.put(KINDS["Table"].resource.path, "t", "n", metadata={"finalizers": [FINALIZER]})

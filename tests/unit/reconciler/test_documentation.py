@@ -1,4 +1,4 @@
-"""Every condition and reason that people may meet is explained, and no other."""
+"""Tests that the reference pages list exactly the conditions, reasons and annotations in the code."""
 
 from __future__ import annotations
 
@@ -38,32 +38,32 @@ NO_REASONS = {
     *("PostgresDatabase", "PreferNoSchedule", "Provisioning", "Quantity", "Retain", "ScheduleAnyway"),
     *("ScheduledBackup", "True", "Upgrading", "VolumeSnapshot", "Warning"),
 }
-"""Kinds, phases and values of fields in the sources of the PostgreSQL domain."""
+"""Capitalized literals in the PostgreSQL sources that are kinds, phases or field values, not reasons."""
 
 
 def explained(page: str, heading: str = "") -> set[str]:
-    """The words in the first column of a page's tables, or of those under a heading."""
+    """Return the names in the first column of a page's tables, optionally only under one heading."""
     text = page.split(f"## {heading}\n")[1].split("\n## ", maxsplit=1)[0] if heading else page
     rows = re.findall(r"^\| (`.*?`) \|", text, re.MULTILINE)
     return {word for row in rows for word in re.findall(r"`(\w+)`", row)}
 
 
-def test_every_condition_is_explained() -> None:
+def test_every_condition_is_documented() -> None:
     types = {value for name, value in vars(status).items() if name.isupper() and isinstance(value, str)}
     assert explained(PAGE, "Conditions") == types
 
 
-def test_every_reason_is_explained() -> None:
+def test_every_reason_is_documented() -> None:
     assert explained(REASONS) == set(Reason)
 
 
-def test_what_is_awaited_is_told_apart_from_what_somebody_has_to_do() -> None:
+def test_retryable_and_waiting_reasons_have_their_own_sections() -> None:
     assert explained(REASONS, "Retried automatically") == RETRYABLE
     assert explained(REASONS, "Waiting") == WAITING | {Reason.IN_USE}
 
 
-def test_every_condition_and_reason_of_postgresql_is_explained() -> None:
-    """They are literals where they arise: so each capitalised word there is either on the page or known to be none."""
+def test_every_postgres_condition_and_reason_is_documented() -> None:
+    """PostgreSQL reasons are string literals, so each capitalized literal must be documented or in `NOT_REASONS`."""
     sources = [path for each in ("shared", "controllers") for path in ROOT.glob(f"{each}/src/*/postgres/**/*.py")]
     words = {word for path in sources for word in re.findall(r'"([A-Z]+[a-z][A-Za-z]+)"', path.read_text())}
     told = explained((ROOT / "docs/reference/postgresql-reasons.md").read_text())
@@ -71,8 +71,8 @@ def test_every_condition_and_reason_of_postgresql_is_explained() -> None:
     assert not told - words - set(Reason) - explained(PAGE, "Conditions")
 
 
-def test_every_annotation_is_explained() -> None:
-    # Those of the PostgreSQL kinds aren't for resources of Snowflake's kinds, of which the page speaks.
+def test_every_annotation_is_documented() -> None:
+    # The page covers only Snowflake kinds, so skip the PostgreSQL sources.
     sources = [
         path.read_text()
         for folder in ("shared", "controllers", "webhook")

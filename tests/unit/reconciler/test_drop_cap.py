@@ -1,4 +1,4 @@
-"""Caps of DROPs: each is counted in the ProviderConfig's status before it is sent, by whoever drops."""
+"""Tests for the hourly drop cap. Each DROP is counted in the ProviderConfig status before it is sent."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CONFIRM = "freehold.dev/confirm-deletions-until"
 
 
 def config(cap: int | None, *ago: float, until: str | None = None) -> Object:
-    """A ProviderConfig through which objects were dropped so many minutes ago."""
+    """Return a ProviderConfig with drops recorded the given numbers of minutes ago."""
     drops = [(NOW - timedelta(minutes=each)).isoformat() for each in ago]
     return Object(
         {
@@ -45,11 +45,11 @@ def config(cap: int | None, *ago: float, until: str | None = None) -> Object:
         pytest.param(config(0, until="tomorrow"), True, id="no time"),
     ],
 )
-def test_room(config: Object, refused: bool) -> None:
+def test_cap_counts_last_hour_unless_confirmed(config: Object, refused: bool) -> None:
     assert (check_drop_limit(config, NOW) is not None) == refused
 
 
-def test_who_waits_is_told_what_to_do_and_what_is_wrong_with_a_confirmation() -> None:
+def test_message_explains_cap_and_invalid_confirmation() -> None:
     stop = check_drop_limit(config(3, 1, 2, 3, until="tomorrow"), NOW)
     assert stop is not None
     assert stop.retryable
@@ -58,7 +58,7 @@ def test_who_waits_is_told_what_to_do_and_what_is_wrong_with_a_confirmation() ->
     assert "to a time to come, as 2006-01-02T15:04:05Z (it is 'tomorrow' now)" in stop.message
 
 
-def test_who_may_drop_nothing_is_not_told_to_wait() -> None:
+def test_zero_cap_message_does_not_suggest_waiting() -> None:
     stop = check_drop_limit(config(0), NOW)
     assert stop is not None
     assert "by itself" not in stop.message
@@ -72,7 +72,7 @@ def capped(cap: int, kind: str = "Database", until: str | None = None) -> World:
 
 
 async def deleted(world: World) -> World:
-    """After a pass over the resource, which is being deleted."""
+    """Create the resource, delete it and reconcile once."""
     await world.settle()
     world.delete()
     with suppress(RetryableError):
@@ -87,13 +87,13 @@ async def test_a_drop_is_counted() -> None:
 
 
 @pytest.mark.parametrize("kind", ["Warehouse"])
-async def test_what_holds_no_data_is_not_counted(kind: str) -> None:
+async def test_kind_without_data_is_not_counted(kind: str) -> None:
     world = await deleted(capped(0, kind))
     assert not world.alive
     assert not world.recent_drops
 
 
-async def test_beyond_the_cap_nothing_is_sent_and_no_intent_is_left() -> None:
+async def test_drop_beyond_cap_sends_nothing_and_records_no_intent() -> None:
     world = await deleted(capped(0))
     assert world.alive
     assert world.reason == "DeleteBlocked"
@@ -101,7 +101,7 @@ async def test_beyond_the_cap_nothing_is_sent_and_no_intent_is_left() -> None:
     assert "intent" not in world.claims[0]
 
 
-async def test_the_status_decides_where_the_live_copy_is_behind() -> None:
+async def test_cap_uses_live_status_when_cache_is_stale() -> None:
     world = capped(1)
     await world.settle()
     world.delete()
@@ -114,13 +114,13 @@ async def test_the_status_decides_where_the_live_copy_is_behind() -> None:
     assert world.recent_drops == [now]
 
 
-async def test_a_confirmation_lets_any_number_through_and_the_list_does_not_grow() -> None:
+async def test_confirmed_drops_bypass_cap_and_are_not_recorded() -> None:
     world = await deleted(capped(0, until="2026-11-30T12:30:00Z"))
     assert not world.alive
     assert not world.recent_drops
 
 
-async def test_a_refused_drop_is_given_back() -> None:
+async def test_rejected_drop_is_not_counted() -> None:
     world = capped(1)
     await world.settle()
     world.delete()
@@ -132,7 +132,7 @@ async def test_a_refused_drop_is_given_back() -> None:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_at_any_time_never_drops_what_was_not_counted(done: bool) -> None:
+async def test_crash_never_leaves_drop_uncounted(done: bool) -> None:
     async def story(world: World) -> None:
         world.provide(deletion={"maxPerHour": 3})
         await world.settle()
@@ -145,7 +145,7 @@ async def test_a_death_at_any_time_never_drops_what_was_not_counted(done: bool) 
     assert await each_death(story, done=done, kind="Database") > 15
 
 
-async def test_the_provider_config_can_have_objects_stay_whose_resources_do_not_say() -> None:
+async def test_provider_default_applies_without_deletion_policy() -> None:
     for policy, stays in ((None, True), ("Delete", False), ("Orphan", True)):
         world = World(Fuse(0, done=False), "Database", {"deletionPolicy": policy} if policy else {})
         world.provide(deletion={"default": "Orphan"})
@@ -154,7 +154,7 @@ async def test_the_provider_config_can_have_objects_stay_whose_resources_do_not_
         assert ("W" in world.snowflake.rows) == stays
 
 
-async def test_dependents_that_may_be_meant_to_be_abandoned_are_not_dropped() -> None:
+async def test_invalid_abandon_dependents_value_blocks_drop() -> None:
     world = World(Fuse(0, done=False), kind="Warehouse")
     await world.settle()
     world.provide({"freehold.dev/abandon-dependents": "True"})
@@ -171,7 +171,7 @@ async def test_dependents_that_may_be_meant_to_be_abandoned_are_not_dropped() ->
         {"annotations": {"freehold.dev/abandon-dependents": "true"}},
     ],
 )
-async def test_what_a_provider_config_says_counts_before_the_live_copy_knows_it(wish: dict[str, Any]) -> None:
+async def test_provider_deletion_settings_apply_despite_stale_cache(wish: dict[str, Any]) -> None:
     world = World(Fuse(0, done=False), "Database")
     await world.settle()
     world.delete()
@@ -183,7 +183,7 @@ async def test_what_a_provider_config_says_counts_before_the_live_copy_knows_it(
     assert "W" in world.snowflake.rows
 
 
-async def test_dependents_are_abandoned_at_once_without_a_statement() -> None:
+async def test_dependents_are_abandoned_without_a_statement() -> None:
     spec: dict[str, Any] = {"paused": True, "deletionPolicy": "Delete"}
     world = World(Fuse(0, done=False), "Database")
     await world.settle()

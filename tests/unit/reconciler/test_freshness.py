@@ -1,4 +1,4 @@
-"""Metrics tell how long ago reconciles succeeded, and how often they took drift back."""
+"""Tests for the last-success and drift-correction metrics."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def told(metric: str, kind: str = "Table") -> float | None:
     return REGISTRY.get_sample_value(metric, {"kind": kind})
 
 
-def test_the_oldest_success_counts_and_only_a_deep_one_ends_being_overdue() -> None:
+def test_age_uses_oldest_success_and_only_deep_success_clears_overdue() -> None:
     now = 0
     freshness, sound, failing = (
         LastSuccessMetrics(lambda: now),
@@ -32,7 +32,7 @@ def test_the_oldest_success_counts_and_only_a_deep_one_ends_being_overdue() -> N
     assert (told(AGE), told(OVERDUE)) == (0, 0)
 
 
-async def test_a_resource_counts_unless_it_is_paused_or_gone() -> None:
+async def test_paused_and_deleted_resources_are_not_counted() -> None:
     world = made()
     process = world.process()
     for paused in False, True, False:
@@ -44,7 +44,7 @@ async def test_a_resource_counts_unless_it_is_paused_or_gone() -> None:
     assert told(AGE, world.kind) is None
 
 
-async def test_drift_that_is_taken_back_is_counted_and_an_edit_is_not() -> None:
+async def test_drift_correction_is_counted_but_spec_change_is_not() -> None:
     world, metric = made(), "freehold_drift_corrections_total"
     await world.settle()
     before = told(metric, world.kind)

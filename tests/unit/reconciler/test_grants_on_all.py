@@ -1,4 +1,4 @@
-"""A grant on all objects of a type is one on each: granted, watched and taken back by itself, where it is ours."""
+"""Tests for grants on all objects of a type, which are granted, observed and revoked per object."""
 
 from __future__ import annotations
 
@@ -41,48 +41,48 @@ async def granted(rig: Rig) -> Key:
     return key
 
 
-async def test_what_is_granted_takes_no_write_until_it_is_taken_back(rig: Rig, granted: Key) -> None:
+async def test_resync_writes_nothing_and_deletion_revokes_all(rig: Rig, granted: Key) -> None:
     rig.kube.writes.clear()
     assert (await rig.work(granted), rig.kube.writes, rig.trouble(granted)) == ([], [], "")
     assert sorted(await rig.work(rig.delete(granted))) == revokes("AB")
     assert not rig.claims
 
 
-async def test_a_new_object_and_a_partial_revoke_are_seen(rig: Rig, granted: Key) -> None:
+async def test_new_object_and_external_revoke_are_corrected(rig: Rig, granted: Key) -> None:
     rig.sql("CREATE TABLE D.S.C (N INT)", "R")
     rig.sql(*revokes("A"))
     assert sorted(await rig.work(granted)) == grants("AC")
 
 
-async def test_the_claim_of_a_dropped_object_goes(rig: Rig, granted: Key) -> None:
+async def test_claim_of_dropped_object_is_released(rig: Rig, granted: Key) -> None:
     before = len(rig.claims)
     rig.sql("DROP TABLE D.S.A", "R")
     assert (await rig.work(granted), rig.trouble(granted), len(rig.claims)) == ([], "", before - 1)
 
 
 @pytest.mark.parametrize(("policy", "ours"), [("fail-if-exists", "B"), ("adopt", "AB")])
-async def test_what_others_have_granted_counts_and_stays_unless_adopted(rig: Rig, policy: str, ours: str) -> None:
+async def test_foreign_grant_is_accepted_and_revoked_only_if_adopted(rig: Rig, policy: str, ours: str) -> None:
     rig.sql(*grants("A"))
     key = rig.apply(KIND, "all", {**READS, "managementPolicies": {"adoptionPolicy": policy}})
     assert (await rig.work(key), rig.trouble(key)) == (grants("B"), "")
     assert sorted(await rig.work(rig.delete(key))) == revokes(ours)
 
 
-async def test_a_strangers_grant_without_the_option_that_is_wanted_is_told(rig: Rig) -> None:
+async def test_foreign_grant_without_grant_option_is_reported(rig: Rig) -> None:
     rig.sql(*grants("A"))
     key = rig.apply(KIND, "all", {**READS, "withGrantOption": True})
     assert await rig.work(key) == [f"{each} WITH GRANT OPTION" for each in grants("B")]
     assert rig.trouble(key).startswith('ResourceAlreadyExists: grant SELECT ON TABLE "D"."S"."A"')
 
 
-async def test_what_a_future_grant_gave_a_replaced_object_is_not_ours(rig: Rig, granted: Key) -> None:
+async def test_future_grant_on_replaced_object_is_not_owned(rig: Rig, granted: Key) -> None:
     rig.sql("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
     rig.sql("CREATE OR REPLACE TABLE D.S.A (N INT)", "R")
     assert (await rig.work(granted), rig.trouble(granted)) == ([], "")
     assert await rig.work(rig.delete(granted)) == revokes("B")
 
 
-async def test_what_another_resource_holds_is_left_to_it_while_that_is_there(rig: Rig) -> None:
+async def test_grant_claimed_by_another_resource_is_skipped_until_released(rig: Rig) -> None:
     single, key = rig.apply(KIND, "one", READS_A), rig.apply(KIND, "all", READS)
     assert (await rig.work(single, key), rig.trouble(key)) == (grants("AB"), "")
     assert await rig.work(rig.delete(single), key) == [*revokes("A"), *grants("A")]
@@ -90,27 +90,27 @@ async def test_what_another_resource_holds_is_left_to_it_while_that_is_there(rig
 
 @pytest.mark.usefixtures("granted")
 @pytest.mark.parametrize("spec", [READS, READS_A], ids=["all", "one"])
-async def test_who_comes_later_is_a_second_owner(rig: Rig, spec: dict[str, Any]) -> None:
+async def test_later_resource_for_same_grants_conflicts(rig: Rig, spec: dict[str, Any]) -> None:
     key = rig.apply(KIND, "later", spec)
     assert not await rig.work(key)
     assert rig.trouble(key).startswith("ConflictDetected")
 
 
-async def test_all_of_it_is_handed_over_without_a_statement(rig: Rig, granted: Key) -> None:
+async def test_claims_are_transferred_without_a_statement(rig: Rig, granted: Key) -> None:
     rig.stored(granted)["metadata"]["annotations"] = {"freehold.dev/hand-over-to": "n/heir"}
     heir = rig.apply(KIND, "heir", READS)
     assert (await rig.work(heir, rig.delete(granted), heir), rig.stored(granted)) == ([], {})
     assert sorted(await rig.work(rig.delete(heir))) == revokes("AB")
 
 
-async def test_a_list_that_may_be_cut_changes_nothing(rig: Rig, granted: Key, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_truncated_object_list_changes_nothing(rig: Rig, granted: Key, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(expansion, "SHOW_ROW_LIMIT", 3)
     rig.sql("CREATE TABLE D.S.C (N INT)", "R")
     assert not await rig.work(granted)
     assert "its limit" in rig.trouble(granted)
 
 
-async def test_a_whole_database_is_no_way_around_allowed_schemas(rig: Rig) -> None:
+async def test_database_wide_grant_respects_allowed_schemas(rig: Rig) -> None:
     rig.provide(allowedSchemas=["PUBLIC"])
     on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "D"}}
     key = rig.apply(KIND, "all", {**READS, "onSchemaObject": on})
@@ -118,7 +118,7 @@ async def test_a_whole_database_is_no_way_around_allowed_schemas(rig: Rig) -> No
     assert rig.trouble(key).startswith("SchemaNotAllowed")
 
 
-async def test_overloads_in_any_schema_are_granted_on_by_their_types(rig: Rig) -> None:
+async def test_function_overloads_are_granted_by_signature(rig: Rig) -> None:
     rig.sql('CREATE SCHEMA D."s 2"', "R")
     for argument in ("INT", "TEXT"):
         rig.sql(f"""CREATE FUNCTION D."s 2".F(A {argument}) RETURNS INT AS '1'""", "R")
@@ -129,7 +129,7 @@ async def test_overloads_in_any_schema_are_granted_on_by_their_types(rig: Rig) -
     ]
 
 
-async def test_a_share_gets_all_tables(rig: Rig) -> None:
+async def test_all_tables_are_granted_to_share(rig: Rig) -> None:
     for each in ("CREATE SHARE X", "GRANT USAGE ON DATABASE D TO SHARE X", "GRANT USAGE ON SCHEMA D.S TO SHARE X"):
         rig.sql(each, "R")
     key = rig.apply(
@@ -139,7 +139,7 @@ async def test_a_share_gets_all_tables(rig: Rig) -> None:
     assert not rig.trouble(key)
 
 
-async def test_of_all_tables_those_of_our_own_role_are_given_away(rig: Rig) -> None:
+async def test_ownership_of_all_tables_transfers_only_own_tables(rig: Rig) -> None:
     for each in ("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R", "GRANT OWNERSHIP ON TABLE D.S.B TO ROLE SYSADMIN"):
         rig.sql(each)
     key = rig.apply("GrantOwnership", "all", {"all": TABLES, "accountRole": "READER"})
@@ -148,7 +148,7 @@ async def test_of_all_tables_those_of_our_own_role_are_given_away(rig: Rig) -> N
 
 
 @pytest.mark.parametrize("order", list(itertools.permutations(range(3))), ids=str)
-async def test_grantee_object_and_grant_go_in_any_order(rig: Rig, order: tuple[int, ...]) -> None:
+async def test_grantee_object_and_grant_can_be_deleted_in_any_order(rig: Rig, order: tuple[int, ...]) -> None:
     on = {"all": {**TABLES, "objectTypePlural": "VIEWS"}}
     keys = [
         rig.apply("AccountRole", "q", {"name": "Q"}),
@@ -161,7 +161,7 @@ async def test_grantee_object_and_grant_go_in_any_order(rig: Rig, order: tuple[i
     assert not rig.claims
 
 
-async def test_a_grant_that_snowflake_accepts_and_does_not_execute_is_told(rig: Rig) -> None:
+async def test_accepted_but_unexecuted_grant_is_reported(rig: Rig) -> None:
     for each in ("GRANT OWNERSHIP ON TABLE D.S.A TO ROLE SYSADMIN", "GRANT SELECT ON TABLE D.S.A TO ROLE R"):
         rig.sql(each)
     key = rig.apply(KIND, "all", READS)

@@ -1,4 +1,4 @@
-"""Grants that reach objects which aren't there yet: how far they reach, and what is told of that."""
+"""Tests for future and inherited grants."""
 
 from __future__ import annotations
 
@@ -35,9 +35,7 @@ def overridden(rig: Rig, key: Key) -> str:
     ("kind", "spec"),
     [(KIND, {**READS, "onSchemaObject": FUTURE}), ("GrantOwnership", {"accountRole": "READER", **FUTURE})],
 )
-async def test_a_schema_is_named_while_its_future_grants_replace_the_databases(
-    rig: Rig, kind: str, spec: dict[str, object]
-) -> None:
+async def test_overriding_schema_future_grants_are_reported(rig: Rig, kind: str, spec: dict[str, object]) -> None:
     key = rig.apply(kind, "future", spec)
     assert (len(await rig.work(key)), rig.trouble(key)) == (1, "")
     assert overridden(rig, key).startswith('it has no effect in "D"."S", whose')
@@ -48,7 +46,7 @@ async def test_a_schema_is_named_while_its_future_grants_replace_the_databases(
     assert (await rig.work(key), overridden(rig, key)) == ([], "")
 
 
-async def test_what_a_future_grant_has_given_another_role_stays(rig: Rig) -> None:
+async def test_future_grant_to_another_role_is_not_revoked(rig: Rig) -> None:
     rig.sql("CREATE TABLE D.S.T (N INT)")
     before = rig.sql("SHOW GRANTS ON TABLE D.S.T")
     assert "SYSADMIN" in {row["grantee_name"] for row in before}
@@ -57,7 +55,7 @@ async def test_what_a_future_grant_has_given_another_role_stays(rig: Rig) -> Non
     assert rig.sql("SHOW GRANTS ON TABLE D.S.T") == before
 
 
-async def test_what_the_account_hands_down_is_told_apart_from_what_a_database_does(rig: Rig) -> None:
+async def test_account_and_database_inherited_grants_are_distinct(rig: Rig) -> None:
     rig.sql("GRANT INHERITED SELECT ON ALL TABLES IN DATABASE D TO ROLE READER")
     key = rig.apply(KIND, "all", READS | EVERYWHERE)
     assert await rig.work(key, key) == ['GRANT INHERITED SELECT ON ALL TABLES IN ACCOUNT TO ROLE "READER"']
@@ -66,14 +64,14 @@ async def test_what_the_account_hands_down_is_told_apart_from_what_a_database_do
 
 
 @pytest.mark.parametrize("field", ["allowedDatabases", "allowedSchemas"])
-async def test_the_whole_account_is_no_way_around_an_allow_list(rig: Rig, field: str) -> None:
+async def test_account_wide_grant_respects_allowlists(rig: Rig, field: str) -> None:
     rig.provide(**{field: ["D"]})
     key = rig.apply(KIND, "all", READS | EVERYWHERE)
     assert not await rig.work(key)
     assert field in rig.trouble(key)
 
 
-async def test_a_database_role_inherits_nothing_from_the_account(rig: Rig) -> None:
+async def test_database_role_cannot_inherit_from_account(rig: Rig) -> None:
     spec = {"databaseRole": "D.Q", "privileges": ["SELECT"], **EVERYWHERE}
     key = rig.apply("GrantPrivilegesToDatabaseRole", "all", spec)
     assert not await rig.work(key)

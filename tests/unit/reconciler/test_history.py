@@ -1,4 +1,4 @@
-"""What was dropped: proved by the row of exactly that incarnation, or of what it lay in."""
+"""Tests that SHOW ... HISTORY proves a drop only for the same object instance or its container."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ DOWN = SnowflakeError("no", number=253003, sqlstate="08001")
 
 
 def row(name: str, began: float, ended: float | None, **names: str) -> Row:
-    """A row of SHOW ... HISTORY, with seconds since the object was made."""
+    """Return a SHOW ... HISTORY row. Times are seconds since the owned object was created."""
     dropped_on = None if ended is None else BORN + ended * SECOND
     return {"name": name, "created_on": BORN + began * SECOND, "dropped_on": dropped_on, **names}
 
@@ -31,7 +31,7 @@ Answers = dict[str, Sequence[Row] | SnowflakeError]
 
 
 async def dropped(kind: str, parts: tuple[str, ...], answers: Answers) -> bool:
-    """`answers` by the words of SHOW."""
+    """Run `was_dropped` with query results keyed by the object type in the SHOW statement."""
 
     async def query(statement: Sql) -> Sequence[Row]:
         asked = statement.text.removeprefix("SHOW ").partition(" HISTORY LIKE")[0]
@@ -58,7 +58,7 @@ SCHEMA = {"database_name": "D"}
         pytest.param({"DATABASES": HIDDEN}, False, id="an error tells nothing"),
     ],
 )
-async def test_an_object_is_gone_when_its_own_end_is_told(answers: Answers, proved: bool) -> None:
+async def test_drop_is_proved_by_history_of_same_instance(answers: Answers, proved: bool) -> None:
     assert await dropped("Database", ("D",), answers) == proved
 
 
@@ -74,15 +74,15 @@ async def test_an_object_is_gone_when_its_own_end_is_told(answers: Answers, prov
         pytest.param({"SCHEMAS": [row("S", 0, 5, **SCHEMA)]}, True, id="dropped itself"),
     ],
 )
-async def test_an_object_is_gone_with_what_it_lay_in(answers: Answers, proved: bool) -> None:
+async def test_drop_is_proved_by_history_of_container(answers: Answers, proved: bool) -> None:
     assert await dropped("Schema", ("D", "S"), answers) == proved
 
 
-async def test_what_a_schema_holds_is_gone_with_its_database() -> None:
+async def test_table_drop_is_proved_by_history_of_database() -> None:
     answers: Answers = {"TABLES": HIDDEN, "SCHEMAS": HIDDEN, "DATABASES": [row("D", -9, 5)]}
     assert await dropped("Table", ("D", "S", "T"), answers)
 
 
-async def test_no_answer_is_no_proof_and_no_end_of_the_question() -> None:
+async def test_connection_error_is_raised() -> None:
     with pytest.raises(SnowflakeError):
         await dropped("Database", ("D",), {"DATABASES": DOWN})

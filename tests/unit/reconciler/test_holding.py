@@ -1,4 +1,4 @@
-"""The steps of a claim's life: what a crash after each of them leaves behind."""
+"""Tests for the claim state that each step of `ClaimHandle` persists."""
 
 from __future__ import annotations
 
@@ -31,18 +31,18 @@ async def holding(store: ClaimStore) -> ClaimHandle:
     return ClaimHandle(store, await store.create(new_claim(IDENTITY, "O.A", holder)))
 
 
-async def test_an_attempt_is_unknown_until_its_outcome_is_written(holding: ClaimHandle) -> None:
+async def test_attempt_is_pending_until_outcome_is_written(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
     assert holding.spec.mark == CreateAttempt(attempt=1, since=EARLY, until=EARLY + WITHIN, outcome="sent")
 
 
-async def test_what_is_unknown_lasts_from_the_oldest_attempt_to_the_end_of_the_latest(holding: ClaimHandle) -> None:
+async def test_pending_window_spans_oldest_to_latest_attempt(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
     await holding.begin_attempt(LATE, WITHIN)
     assert holding.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=LATE + WITHIN, outcome="sent")
 
 
-async def test_a_refused_attempt_leaves_nothing_unknown(holding: ClaimHandle) -> None:
+async def test_rejected_attempt_leaves_nothing_pending(holding: ClaimHandle) -> None:
     before = holding.spec.mark
     await holding.begin_attempt(EARLY, WITHIN)
     await holding.record_failed_attempt(before)
@@ -50,7 +50,7 @@ async def test_a_refused_attempt_leaves_nothing_unknown(holding: ClaimHandle) ->
     assert not holding.spec.in_flight
 
 
-async def test_a_refused_attempt_does_not_settle_an_earlier_one(holding: ClaimHandle) -> None:
+async def test_rejected_attempt_keeps_earlier_attempt_pending(holding: ClaimHandle) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
     before = holding.spec.mark
     await holding.begin_attempt(LATE, WITHIN)
@@ -58,7 +58,7 @@ async def test_a_refused_attempt_does_not_settle_an_earlier_one(holding: ClaimHa
     assert holding.spec.mark == CreateAttempt(attempt=2, since=EARLY, until=EARLY + WITHIN, outcome="refused")
 
 
-async def test_evidence_settles_everything_in_one_step(holding: ClaimHandle, store: ClaimStore) -> None:
+async def test_recording_ownership_clears_attempt_and_intent(holding: ClaimHandle, store: ClaimStore) -> None:
     await holding.begin_attempt(EARLY, WITHIN)
     await holding.record_intent("DROP", EARLY)
     await holding.record_ownership("created", Observation({"created_on": LATE}), "R", LATE)
@@ -70,7 +70,7 @@ async def test_evidence_settles_everything_in_one_step(holding: ClaimHandle, sto
     assert not stored.spec.in_flight
 
 
-async def test_who_is_behind_writes_nothing(holding: ClaimHandle, store: ClaimStore) -> None:
+async def test_stale_handle_cannot_write(holding: ClaimHandle, store: ClaimStore) -> None:
     claim = await store.read(IDENTITY.hash)
     assert claim is not None
     await holding.begin_attempt(EARLY, WITHIN)

@@ -1,4 +1,4 @@
-"""A resource that stands for several things holds the claims to all of them or to nothing new, whatever its kind."""
+"""Tests that a resource with several identities acquires all of its claims or no new ones."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def claim(identity: Identity, **parts: Any) -> Claim:
 
 
 SURPLUS = [
-    # claims, what the resource stands for, what becomes of the claims (idle, filled, pinned)
+    # id, claims, desired identities, expected stale claims (idle, bound, pinned)
     ("all are wanted", [claim(SELECT), claim(INSERT, evidence=EVIDENCE)], [SELECT, INSERT], ((), (), ())),
     ("a slot that was never filled", [claim(INSERT)], [SELECT], ((INSERT,), (), ())),
     ("a filled slot", [claim(INSERT, evidence=EVIDENCE)], [SELECT], ((), (INSERT,), ())),
@@ -62,7 +62,7 @@ SURPLUS = [
 
 
 @pytest.mark.parametrize(("held", "wanted", "expected"), [pytest.param(*row[1:], id=row[0]) for row in SURPLUS])
-def test_what_is_known_of_a_claim_decides_what_becomes_of_it(
+def test_stale_claims_are_classified_by_state(
     held: list[Claim], wanted: list[Identity], expected: tuple[tuple[Identity, ...], ...]
 ) -> None:
     found = find_stale_claims(held, wanted)
@@ -71,7 +71,7 @@ def test_what_is_known_of_a_claim_decides_what_becomes_of_it(
 
 
 class Place(World):
-    """A world with a Schema `s` for grants to refer to."""
+    """A reconciler environment with a Schema `s` for grants to refer to."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         super().__init__(Fuse(0, done=False))
@@ -84,7 +84,7 @@ class Place(World):
         return ManagedResource.parse(self.kube.put(kind.resource.path, name, "n", spec=spec), kind)
 
     def limit(self, **lists: Any) -> None:
-        """Have the ProviderConfig allow less, as far as a new process knows."""
+        """Restrict the ProviderConfig's allowlists and restart the reconciler to pick them up."""
         self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]["spec"].update(lists)
         self.reconciler = self.process()
 
@@ -100,14 +100,14 @@ class Place(World):
         return await acquire_claims(services, managed, naming.verified_identities(resolved, login), login.account.name)
 
     async def stop(self, managed: ManagedResource) -> tuple[str, str]:
-        """Reason and message of what keeps a resource from its claims."""
+        """Return the reason and message of the error that acquiring the claims raises."""
         with pytest.raises(ReconcileError) as stopped:
             await self.hold(managed)
         return stopped.value.blocked.reason, stopped.value.blocked.message
 
     @property
     def held(self) -> dict[str, str]:
-        """Privilege to holder."""
+        """Holder name by privilege."""
         return {each["identity"]["fqn"].split(" ON ")[0]: each["holder"]["name"] for each in self.claims}
 
 
@@ -120,7 +120,7 @@ def fqns(claims: Sequence[Any]) -> list[str]:
     return [each.spec.identity.fqn.split(" ON ")[0] for each in claims]
 
 
-async def test_all_that_a_resource_stands_for_is_held_in_sorted_order(place: Place) -> None:
+async def test_all_claims_are_acquired_in_sorted_order(place: Place) -> None:
     owned = await place.hold(place.grant("SELECT", "INSERT", "DELETE"))
     assert [each.spec.identity.identity for each in owned.handles] == sorted(
         each.spec.identity.identity for each in owned.handles
@@ -129,7 +129,7 @@ async def test_all_that_a_resource_stands_for_is_held_in_sorted_order(place: Pla
     assert not owned.stale
 
 
-async def test_a_conflict_on_one_names_it_and_leaves_nothing_held(place: Place) -> None:
+async def test_conflict_on_one_claim_acquires_none(place: Place) -> None:
     await place.hold(place.grant("INSERT", name="first"))
     reason, message = await place.stop(place.grant("SELECT", "INSERT", "DELETE", name="second"))
     assert reason == "ConflictDetected"
@@ -138,7 +138,7 @@ async def test_a_conflict_on_one_names_it_and_leaves_nothing_held(place: Place) 
     assert place.held == {"INSERT": "first"}
 
 
-async def test_a_conflict_on_what_is_added_keeps_what_is_known_to_be_ours_alone(place: Place) -> None:
+async def test_conflict_on_added_claim_keeps_only_owned_claims(place: Place) -> None:
     await place.hold(place.grant("INSERT", name="first"))
     owned = await place.hold(place.grant("SELECT", "DELETE", name="second"))
     (filled,) = (each for each in owned.handles if "SELECT" in each.spec.identity.fqn)
@@ -148,14 +148,14 @@ async def test_a_conflict_on_what_is_added_keeps_what_is_known_to_be_ours_alone(
     assert place.held == {"INSERT": "first", "SELECT": "second"}
 
 
-async def test_each_of_several_has_evidence_of_its_own(place: Place) -> None:
+async def test_each_claim_has_its_own_proof_of_ownership(place: Place) -> None:
     owned = await place.hold(place.grant("SELECT", "INSERT"))
     await owned.handles[0]._write(evidence=EVIDENCE)
     again = await place.hold(place.grant("SELECT", "INSERT"))
     assert [each.spec.evidence for each in again.handles] == [EVIDENCE, None]
 
 
-async def test_what_is_not_asked_for_any_more_is_given_up_or_told_to_be_taken_away(place: Place) -> None:
+async def test_removed_identity_is_released_or_returned_for_revoke(place: Place) -> None:
     owned = await place.hold(place.grant("SELECT", "INSERT", "DELETE"))
     (filled,) = (each for each in owned.handles if "INSERT" in each.spec.identity.fqn)
     await filled._write(evidence=EVIDENCE)
@@ -198,7 +198,7 @@ async def test_what_is_not_asked_for_any_more_is_given_up_or_told_to_be_taken_aw
         ),
     ],
 )
-async def test_what_a_slot_names_must_be_allowed(
+async def test_binding_must_satisfy_allowlists(
     place: Place, kind: Kind, spec: dict[str, Any], lists: dict[str, Any], reason: str
 ) -> None:
     place.limit(**lists)
@@ -208,7 +208,7 @@ async def test_what_a_slot_names_must_be_allowed(
 
 
 @pytest.mark.parametrize("there", [True, False])
-async def test_of_what_may_not_be_referred_to_not_even_the_absence_is_told(place: Place, there: bool) -> None:
+async def test_forbidden_reference_does_not_reveal_existence(place: Place, there: bool) -> None:
     place.limit(allowedRefNamespaces=["platform"])
     if there:
         place.kube.put(KINDS["Database"].resource.path, "db", "secret", spec={"name": "D"})
@@ -218,7 +218,7 @@ async def test_of_what_may_not_be_referred_to_not_even_the_absence_is_told(place
     assert "exist" not in message
 
 
-async def test_an_object_that_is_ours_costs_one_read(place: Place) -> None:
+async def test_owned_object_needs_one_claim_read(place: Place) -> None:
     managed = place.managed(KINDS["Warehouse"], "x", name="W")
     owned = await place.hold(managed)
     await owned.handles[0]._write(evidence=EVIDENCE)

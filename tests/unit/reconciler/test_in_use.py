@@ -1,4 +1,4 @@
-"""What a log-in needs: held and released in an order in which a death in between is made good by the next process."""
+"""Tests that the finalizers on a ProviderConfig's Secret and RoleBinding survive crashes consistently."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ HELD = (("secrets", "n", "s"), ("rolebindings", "n", "freehold-secrets"))
 
 
 class Namespace:
-    """A ProviderConfig with its Secret and RoleBinding, and processes that may die."""
+    """A ProviderConfig with its Secret and RoleBinding, on an API server that injects a crash."""
 
     def __init__(self, fuse: Fuse) -> None:
         self.kube = Api(fuse)
@@ -52,7 +52,7 @@ class Namespace:
 
 
 async def survive(work: Any) -> None:
-    """Do something by one process after the other, until none has died of it."""
+    """Retry `work` until it completes without a crash."""
     while True:
         try:
             await work()
@@ -62,7 +62,7 @@ async def survive(work: Any) -> None:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_at_any_time_leaves_nothing_that_is_held(done: bool) -> None:
+async def test_crash_leaves_no_finalizer_after_deletion(done: bool) -> None:
     for at in itertools.count(1):
         fuse = Fuse(at, done)
         namespace = Namespace(fuse)
@@ -77,7 +77,7 @@ async def test_a_death_at_any_time_leaves_nothing_that_is_held(done: bool) -> No
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_while_it_is_taken_hold_of_leaves_nothing_that_is_not_known_to_be_held(done: bool) -> None:
+async def test_interrupted_protection_is_removed_on_deletion(done: bool) -> None:
     for at in range(1, 5):
         namespace = Namespace(Fuse(at, done))
         with suppress(Died):
@@ -86,7 +86,7 @@ async def test_a_death_while_it_is_taken_hold_of_leaves_nothing_that_is_not_know
         assert namespace.finalizers() == [[], []]
 
 
-async def test_what_is_held_already_is_not_written_again() -> None:
+async def test_existing_protection_is_not_written_again() -> None:
     namespace = Namespace(Fuse(0, done=False))
     await namespace.hold()
     before = {key: body["metadata"]["resourceVersion"] for key, body in namespace.kube.objects.items()}
@@ -94,7 +94,7 @@ async def test_what_is_held_already_is_not_written_again() -> None:
     assert before == {key: body["metadata"]["resourceVersion"] for key, body in namespace.kube.objects.items()}
 
 
-async def test_an_installation_that_protects_secrets_no_more_releases_what_it_held() -> None:
+async def test_disabling_protection_removes_finalizers() -> None:
     namespace = Namespace(Fuse(0, done=False))
     await namespace.hold()
     assert namespace.config is not None

@@ -1,4 +1,4 @@
-"""A ProviderConfig's intervals: its resources come back after the one, and all of an object is read after the other."""
+"""Tests for the resync and deep resync intervals of a ProviderConfig."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ async def settled(intervals: ResyncIntervals) -> tuple[World, ManagedReconciler]
     return world, process
 
 
-async def test_a_resource_comes_back_at_its_providers_interval() -> None:
+async def test_resource_is_requeued_at_resync_interval() -> None:
     world, process = await settled(ResyncIntervals(resync=timedelta(minutes=1)))
     assert await process(world.key) == Result(interval=timedelta(minutes=1))
 
@@ -41,9 +41,7 @@ async def test_a_resource_comes_back_at_its_providers_interval() -> None:
         (timedelta(hours=12), 6.7 * HOUR, "shallow"),
     ],
 )
-async def test_all_of_an_object_is_read_at_its_providers_interval(
-    deep: timedelta | None, ago: float, depth: Depth
-) -> None:
+async def test_deep_observation_follows_deep_resync_interval(deep: timedelta | None, ago: float, depth: Depth) -> None:
     world, process = await settled(ResyncIntervals(deep=deep))
     process._last_deep_observation[world.key] = time.monotonic() - ago
     found = await world.kube.get(world.path, world.key.name, world.key.namespace)

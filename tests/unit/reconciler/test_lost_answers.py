@@ -1,4 +1,4 @@
-"""A statement was carried out, and its answer was lost."""
+"""Tests for statements that succeed in Snowflake but whose response is lost."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.model.account import OURS
 
 
 async def unanswered(rig: Rig, key: Key) -> None:
-    """A pass whose first statement that writes is carried out without an answer."""
+    """Reconcile once, executing the first write statement but losing its response."""
 
     def lose_the_answer(text: str) -> None:
         rig.before = lambda _text: None
@@ -22,7 +22,7 @@ async def unanswered(rig: Rig, key: Key) -> None:
     await rig.work(key)
 
 
-async def test_what_was_made_goes_with_its_resource_although_only_a_further_query_tells_its_kind() -> None:
+async def test_object_typed_by_detail_query_is_dropped_after_lost_create_response() -> None:
     rig = Rig([f"CREATE ROLE {OURS}", f"GRANT CREATE INTEGRATION, RESOLVE ALL ON ACCOUNT TO ROLE {OURS}"])
     key = rig.apply("StorageIntegrationAWS", "lake", sample("StorageIntegrationAWS")["spec"])
     await unanswered(rig, key)
@@ -30,7 +30,7 @@ async def test_what_was_made_goes_with_its_resource_although_only_a_further_quer
     assert not rig.claims
 
 
-async def test_what_a_slot_held_before_a_change_is_not_ours_when_others_put_it_back() -> None:
+async def test_previous_binding_value_is_not_owned_after_lost_rebind_response() -> None:
     rig = Rig([f"CREATE ROLE {OURS}", f"GRANT CREATE USER, CREATE NETWORK POLICY ON ACCOUNT TO ROLE {OURS}"])
     rig.sql("CREATE USER ANNA", OURS)
     for policy in ("OLD", "NEW"):

@@ -1,4 +1,4 @@
-"""Manifests as the reconciler reads them: what admission refuses stops it, too, and hinders no deletion."""
+"""Tests that an invalid spec stops the reconciler but does not block deletion."""
 
 from __future__ import annotations
 
@@ -18,18 +18,18 @@ def task(**metadata: Any) -> Object:
     return Object({"kind": "Task", "metadata": {"name": "x", "namespace": "n", **metadata}, "spec": spec})
 
 
-def test_a_spec_that_no_statement_can_hold_stops_with_its_faults() -> None:
+def test_invalid_spec_stops_with_validation_errors() -> None:
     with pytest.raises(ReconcileError) as caught:
         ManagedResource.parse(task(), TASK)
     assert caught.value.blocked.reason is Reason.VALIDATION_FAILED
     assert "spec.schedule: '1 DAY' is no schedule" in caught.value.blocked.message
 
 
-def test_whatever_is_wrong_with_a_spec_it_can_be_deleted() -> None:
+def test_resource_with_invalid_spec_can_be_deleted() -> None:
     assert ManagedResource.parse(task(deletionTimestamp="2026-11-30T12:00:00Z"), TASK).key.name == "x"
 
 
-def test_what_is_abandoned_can_be_deleted_although_its_policies_can_not_be_read() -> None:
+def test_abandoned_resource_with_invalid_policy_can_be_deleted() -> None:
     deleted = task(deletionTimestamp="2026-11-30T12:00:00Z")
     spec = {**deleted.spec, "deletionPolicy": "Keep"}
     with pytest.raises(ReconcileError, match="deletionPolicy"):

@@ -1,4 +1,4 @@
-"""An account that doesn't answer: it is left alone, whoever waits for it, and all go on when it is back."""
+"""Tests that an open circuit breaker pauses all resources of an account and resumes them on recovery."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ OPEN = CircuitOpen("nothing is sent", retry_in=42)
 HELD = PauseGroup(timedelta(seconds=42))
 
 
-async def test_a_resource_that_is_held_back_says_why_and_goes_on_where_it_was() -> None:
+async def test_open_circuit_pauses_create_and_reports_reason() -> None:
     world = World(Fuse(0, done=False))
     world.snowflake.refuse("CREATE", OPEN, times=1)
     assert await world.process()(world.key) == HELD
@@ -43,7 +43,7 @@ async def test_a_resource_that_is_held_back_says_why_and_goes_on_where_it_was() 
     assert world.snowflake.sent == [("CREATE", "ok")]
 
 
-async def test_a_deletion_that_is_held_back_keeps_resource_and_object() -> None:
+async def test_open_circuit_pauses_deletion() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.delete()
@@ -57,13 +57,13 @@ async def test_a_deletion_that_is_held_back_keeps_resource_and_object() -> None:
 
 
 class Account(SnowflakeClient):
-    """An account that can be out of reach, with a clock of its own.
+    """An account that can be unreachable, with a manual clock.
 
     Attributes:
-        up: whether it answers.
-        now: the clock.
-        logins: how many were tried.
-        sent: how many statements were carried out.
+        up: True if the account is reachable.
+        now: Current time in seconds.
+        logins: Number of login attempts.
+        sent: Number of executed statements.
     """
 
     def __init__(self) -> None:
@@ -89,12 +89,12 @@ class Account(SnowflakeClient):
 
 
 class Crowd:
-    """Many resources of one ProviderConfig, in a controller whose time is the account's.
+    """A work queue with many resources of one ProviderConfig, running on the account's clock.
 
     Attributes:
-        passes: how often each was worked on.
-        done: those that could do what they were there for.
-        woken: what was woken from outside.
+        reconciles: Number of reconciles by key.
+        done: Keys whose query succeeded.
+        enqueued: Keys enqueued by the circuit breaker listener.
     """
 
     def __init__(self, account: Account, count: int) -> None:
@@ -116,7 +116,7 @@ class Crowd:
         self.queue.resume_group(group)
 
     async def work(self) -> None:
-        """Work on all that is ready now."""
+        """Process keys until none is ready."""
         while True:
             turns = []
             while turn := await self._next():
@@ -153,7 +153,7 @@ class Crowd:
             await self.work()
 
 
-async def test_one_tries_again_for_all_and_all_follow_at_once_when_the_account_is_back() -> None:
+async def test_one_resource_probes_during_outage_and_all_resume_after_it() -> None:
     async with Account() as account:
         crowd = Crowd(account, 500)
         await crowd.work()
@@ -170,8 +170,8 @@ async def test_one_tries_again_for_all_and_all_follow_at_once_when_the_account_i
         while not account.sent:
             await crowd.until(account.now + 1)
         assert len(crowd.done) == 500
-        # The one that tried may come again: it was under way when the others were let go.
+        # The probing key may run twice because it was in progress when its group was released.
         assert account.sent <= 501
         assert account.logins == FAILURE_THRESHOLD + probes + 1
-        # Once when it opened, once when it closed: the ProviderConfig tells of it.
+        # The ProviderConfig is enqueued when the breaker opens and when it closes, to update its status.
         assert crowd.woken == [(Key("ProviderConfig", *SETTINGS.provider.split("/")), Priority.RETRY)] * 2

@@ -1,4 +1,4 @@
-"""What an error means for a resource."""
+"""Tests for mapping Snowflake errors to condition reasons and retry behavior."""
 
 from __future__ import annotations
 
@@ -25,19 +25,19 @@ REPORTED = [
 
 
 @pytest.mark.parametrize("error", REPORTED, ids=lambda each: each.__name__)
-def test_every_failure_on_the_way_into_an_account_has_its_reason(error: type[LoginFailed | ConfigurationError]) -> None:
+def test_every_login_and_configuration_error_has_its_reason(error: type[LoginFailed | ConfigurationError]) -> None:
     assert blocked_by_error(error("why"), "database").reason == error.reason
 
 
 @dataclass(frozen=True)
 class Meant:
-    """What an answer of Snowflake means for a resource.
+    """Expected effect of a Snowflake error on a resource.
 
     Attributes:
-        reason: of its conditions.
-        again: when it is tried again: soon, later (not at once, but on the same growing delays) or rarely.
-        blocks: whether it is the reason why an object isn't dropped, and not merely a delay.
-        passing: whether the object is as ready as it was.
+        reason: Reason of the conditions.
+        retry: "soon", "later" (the same backoff, but with a delayed first retry) or "rarely".
+        blocks: True if the error blocks a drop instead of only delaying it.
+        keeps_ready: True if the Ready condition stays unchanged.
     """
 
     reason: Reason
@@ -63,14 +63,14 @@ MEANT = {
 
 
 def again(stop: Blocked) -> Literal["soon", "later", "rarely"]:
-    """When the reconciler tries again after a stop."""
+    """Return how soon the reconciler retries after being blocked."""
     if not (stop.retryable or stop.reason in RETRYABLE):
         return "rarely"
     return "later" if stop.delay_first_retry else "soon"
 
 
 @pytest.mark.parametrize("kind", ErrorClass, ids=lambda kind: kind.name)
-def test_an_answer_stops_by_its_class(kind: ErrorClass) -> None:
+def test_error_class_determines_reason_and_retry(kind: ErrorClass) -> None:
     error = SnowflakeError("text", number=999999, error_class=kind)
     stop, deletion = blocked_by_error(error, 'database "X"'), deletion_blocked_by_error(error, 'database "X"')
 
@@ -84,14 +84,14 @@ def test_an_answer_stops_by_its_class(kind: ErrorClass) -> None:
     assert deletion.message.startswith('not dropped yet: database "X": Snowflake says 999999: text. To delete')
 
 
-def test_an_account_that_can_not_be_reached_leaves_objects_as_ready_as_they_were() -> None:
+def test_unreachable_account_keeps_ready_condition() -> None:
     assert blocked_by_error(errors.Unreachable("no log-in", error_class=ErrorClass.TRANSIENT), "x").keeps_ready
     assert not blocked_by_error(errors.CredentialsRefused("refused", number=390100), "x").keeps_ready
 
 
 @pytest.mark.parametrize("error", REPORTED, ids=lambda each: each.__name__)
 @pytest.mark.parametrize("stops", [blocked_by_error, deletion_blocked_by_error])
-def test_what_is_wrong_with_another_namespaces_provider_is_not_told(
+def test_errors_of_provider_in_another_namespace_are_redacted(
     error: type[LoginFailed | ConfigurationError], stops: Callable[..., Blocked]
 ) -> None:
     stop = stops(error("key private_key.pem of user CARL [5d0c9e1a-0000-4000-8000-0123456789ab]"), "x", "other/default")
@@ -110,10 +110,10 @@ def test_what_is_wrong_with_another_namespaces_provider_is_not_told(
         ({"namespace": "m", "name": "p"}, "m/p"),
     ],
 )
-def test_a_provider_of_another_namespace_is_foreign(reference: dict[str, str] | None, foreign: str | None) -> None:
+def test_provider_in_another_namespace_is_foreign(reference: dict[str, str] | None, foreign: str | None) -> None:
     spec = {"providerRef": reference} if reference else {}
     assert cross_namespace_provider(Object({"kind": "X", "metadata": {"namespace": "n"}, "spec": spec})) == foreign
 
 
-def test_an_unknown_outcome_is_tried_again_soon() -> None:
+def test_unknown_outcome_is_retryable() -> None:
     assert blocked_by_error(OutcomeUnknown("no answer"), "x").reason in RETRYABLE

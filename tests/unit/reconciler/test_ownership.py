@@ -1,4 +1,4 @@
-"""Whose an object is, over the lives of resources: handed over to another one, given up, never owned by two."""
+"""Tests that claims are transferred and released correctly and never give an object two owners."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ TABLE = Identity("R.A", "TABLE", Name(("D", "S", "T")))
         (slots.ownership(slots.future_in("TABLES", slots.object_part("SCHEMA", "D", "S"))), False, False),
     ],
 )
-async def test_ownership_is_moved_once_it_is_recorded_whose_an_object_is(
+async def test_grant_ownership_waits_until_object_ownership_is_recorded(
     slot: Binding, *, recorded: bool, waits: bool
 ) -> None:
     world = quiet()
@@ -73,11 +73,11 @@ async def test_ownership_is_moved_once_it_is_recorded_whose_an_object_is(
 
 
 def quiet() -> World:
-    """A world in which nobody dies."""
+    """Return an environment without crashes."""
     return World(Fuse(0, done=False))
 
 
-async def test_an_object_that_is_handed_over_is_only_looked_at() -> None:
+async def test_claim_transfer_sends_no_write_statement() -> None:
     world = quiet()
     await world.settle()
     before = list(world.snowflake.sent)
@@ -97,7 +97,7 @@ async def test_an_object_that_is_handed_over_is_only_looked_at() -> None:
     assert [sent for sent in world.snowflake.sent[len(before) :] if not sent[0].startswith("SHOW")] == []
 
 
-async def test_an_heir_that_is_deleted_before_it_was_worked_on_takes_the_object_along() -> None:
+async def test_transfer_target_deleted_before_first_reconcile_drops_object() -> None:
     world = quiet()
     await world.settle()
     world.annotate(hand_over_to="m/y")
@@ -113,7 +113,7 @@ async def test_an_heir_that_is_deleted_before_it_was_worked_on_takes_the_object_
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_while_handing_over_loses_neither_object_nor_evidence(done: bool) -> None:
+async def test_crash_during_transfer_keeps_object_and_proof(done: bool) -> None:
     async def story(world: World) -> None:
         await world.settle()
         evidence = [claim["evidence"] for claim in world.claims]
@@ -129,7 +129,7 @@ async def test_a_death_while_handing_over_loses_neither_object_nor_evidence(done
     assert await each_death(story, done=done) > 15
 
 
-async def test_the_holder_stays_until_its_heir_has_come() -> None:
+async def test_holder_waits_for_transfer_target() -> None:
     world = quiet()
     await world.settle()
     world.annotate(hand_over_to="m/y")
@@ -146,7 +146,7 @@ async def test_the_holder_stays_until_its_heir_has_come() -> None:
 
 
 @pytest.mark.parametrize("spec", [{"name": "OTHER"}, {"managementPolicies": {"observeOnly": True}}])
-async def test_nobody_is_given_an_object_that_he_does_not_ask_for(spec: dict[str, object]) -> None:
+async def test_claim_is_not_transferred_to_resource_that_does_not_manage_object(spec: dict[str, object]) -> None:
     world = quiet()
     await world.settle()
     world.annotate(hand_over_to="m/y")
@@ -157,7 +157,7 @@ async def test_nobody_is_given_an_object_that_he_does_not_ask_for(spec: dict[str
     assert [claim["holder"]["name"] for claim in world.claims] == ["x"]
 
 
-async def test_without_the_annotation_the_deletion_policy_decides_again() -> None:
+async def test_removing_transfer_annotation_restores_deletion_policy() -> None:
     world = quiet()
     await world.settle()
     world.annotate(hand_over_to="m/y")
@@ -177,7 +177,7 @@ async def test_without_the_annotation_the_deletion_policy_decides_again() -> Non
         *({"abandon_on_delete": value} for value in ("", "True", " true", "yes")),
     ],
 )
-async def test_an_object_is_not_dropped_for_a_slip_in_the_annotation_that_spares_it(wish: dict[str, str]) -> None:
+async def test_invalid_transfer_or_abandon_annotation_blocks_drop(wish: dict[str, str]) -> None:
     world = quiet()
     await world.settle()
     world.annotate(**wish)
@@ -189,7 +189,7 @@ async def test_an_object_is_not_dropped_for_a_slip_in_the_annotation_that_spares
     assert not world.alive
 
 
-async def test_nothing_is_handed_over_while_a_drop_may_be_under_way() -> None:
+async def test_transfer_waits_for_in_flight_drop() -> None:
     world = await deleted_with_a_lost_answer()
     world.annotate(hand_over_to="m/y")
     world.join()
@@ -201,7 +201,7 @@ async def test_nothing_is_handed_over_while_a_drop_may_be_under_way() -> None:
     assert [claim["holder"]["name"] for claim in world.claims] == ["y"]
 
 
-async def test_a_claim_without_an_object_is_free_for_the_heir_to_ask_for() -> None:
+async def test_claim_without_ownership_is_released_to_transfer_target() -> None:
     world = quiet()
     world.snowflake.make("W", "theirs")
     await world.settle()
@@ -215,7 +215,7 @@ async def test_a_claim_without_an_object_is_free_for_the_heir_to_ask_for() -> No
     assert world.reason_of(heir) == "ResourceAlreadyExists"
 
 
-async def test_who_only_observes_owns_nothing_and_starts_anew_afterwards() -> None:
+async def test_observe_only_releases_claim_and_requires_adoption_afterward() -> None:
     world = quiet()
     await world.settle()
     process, spec = world.process(), world.kube.objects[world.place]["spec"]
@@ -235,7 +235,7 @@ async def test_who_only_observes_owns_nothing_and_starts_anew_afterwards() -> No
     assert not world.answers("DROP")
 
 
-async def test_who_only_observes_gives_up_a_claim_that_the_live_index_does_not_know_yet() -> None:
+async def test_observe_only_releases_claim_missing_from_index() -> None:
     world = quiet()
     await world.settle()
     world.kube.objects[world.place]["spec"]["managementPolicies"] = {"observeOnly": True}
@@ -244,7 +244,7 @@ async def test_who_only_observes_gives_up_a_claim_that_the_live_index_does_not_k
     assert not world.kube.objects[world.place]["metadata"]["finalizers"]
 
 
-async def test_what_is_unknown_of_an_object_is_not_forgotten_by_who_observes_it() -> None:
+async def test_observe_only_keeps_claim_with_pending_attempt() -> None:
     world = quiet()
     await world.settle()
     process = world.process()
@@ -257,7 +257,7 @@ async def test_what_is_unknown_of_an_object_is_not_forgotten_by_who_observes_it(
     assert world.kube.objects[world.place]["metadata"]["finalizers"] == ["freehold.dev/claim"]
 
 
-async def test_the_second_of_two_waits_and_makes_the_object_anew_once_the_first_is_gone() -> None:
+async def test_second_resource_creates_object_after_first_is_deleted() -> None:
     world = quiet()
     await world.settle()
     second, process = world.join(), world.process()
@@ -273,7 +273,7 @@ async def test_the_second_of_two_waits_and_makes_the_object_anew_once_the_first_
     assert world.answers("CREATE") == ["ok", "ok"]
 
 
-async def test_who_was_refused_an_object_takes_nothing_along_when_it_goes() -> None:
+async def test_deleting_conflicting_resource_keeps_object() -> None:
     world = quiet()
     await world.settle()
     second, process = world.join(comment="theirs"), world.process()
@@ -289,17 +289,17 @@ async def test_who_was_refused_an_object_takes_nothing_along_when_it_goes() -> N
 
 
 def shuffled(seed: int) -> World:
-    """A world in which requests of tasks that run at once arrive in an order of their own for each seed."""
-    world, chance = quiet(), Random(seed)  # noqa: S311  # to be repeated, not a secret
+    """Return an environment that interleaves concurrent API requests in an order set by the seed."""
+    world, chance = quiet(), Random(seed)  # noqa: S311  # seeded for reproducibility
     world.kube.turns = lambda: chance.choice((0, 1, 2, 5, 20))
     return world
 
 
 @pytest.mark.parametrize("seed", range(50))
-async def test_two_that_come_at_once_never_both_own_an_object(seed: int) -> None:
+async def test_concurrent_resources_never_both_own_object(seed: int) -> None:
     world = shuffled(seed)
     other = world.join()
-    # Processes of their own, as those of two releases are.
+    # Use separate reconcilers, as two installations would.
     await asyncio.gather(world.process()(world.key), world.process()(other), return_exceptions=True)
     reasons = {key.name: world.reason_of(key) for key in (world.key, other)}
     assert sorted(reasons.values()) == ["Available", "ConflictDetected"]
@@ -309,7 +309,7 @@ async def test_two_that_come_at_once_never_both_own_an_object(seed: int) -> None
 
 
 @pytest.mark.parametrize("seed", range(50))
-async def test_who_goes_while_another_one_comes_takes_nothing_along(seed: int) -> None:
+async def test_concurrent_deletion_does_not_drop_object_of_new_resource(seed: int) -> None:
     world = shuffled(seed)
     await world.settle()
     world.delete()
@@ -324,7 +324,7 @@ async def test_who_goes_while_another_one_comes_takes_nothing_along(seed: int) -
 
 
 @pytest.mark.parametrize("seed", range(50))
-async def test_an_heir_that_comes_while_the_holder_goes_has_the_object(seed: int) -> None:
+async def test_transfer_target_created_during_deletion_gets_object(seed: int) -> None:
     world = shuffled(seed)
     await world.settle()
     world.annotate(hand_over_to="m/y")
@@ -338,7 +338,7 @@ async def test_an_heir_that_comes_while_the_holder_goes_has_the_object(seed: int
 
 
 @pytest.mark.parametrize("seed", range(50))
-async def test_a_claim_that_is_taken_while_it_is_swept_is_not_missing_to_its_owner(seed: int) -> None:
+async def test_claim_acquired_during_garbage_collection_is_kept(seed: int) -> None:
     world = shuffled(seed)
     world.snowflake.make("W", "theirs")
     await world.settle()
@@ -357,13 +357,13 @@ async def test_a_claim_that_is_taken_while_it_is_swept_is_not_missing_to_its_own
     assert [claim["holder"]["name"] for claim in world.claims] == ["y"]
 
 
-async def test_a_resource_that_is_deleted_before_its_first_reconcile_gets_no_finalizer_and_gives_up_its_claim() -> None:
+async def test_resource_deleted_before_first_reconcile_releases_claim_without_finalizer() -> None:
     world = quiet()
     metadata = world.kube.objects[world.place]["metadata"]
     metadata["finalizers"] = ["example.com/another"]
     world.delete()
     holder = Holder(group=world.path.group, kind=world.kind, namespace="n", name="x", uid=metadata["uid"])
-    # As admission leaves it.
+    # Admission has already created the claim.
     await ClaimStore(world.kube).create(new_claim(Identity("R.A", "WAREHOUSE", Name(("W",))), "O.A", holder))
     await world.process()(world.key)
     assert world.kube.objects[world.place]["metadata"]["finalizers"] == ["example.com/another"]

@@ -1,4 +1,4 @@
-"""What a resource may not do is refused by the reconciler, too: admission may be off."""
+"""Tests that the reconciler enforces allowlists itself, because admission may be disabled."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.unit.reconciler.world import Fuse, World
         ([], {"useRole": "SYSADMIN"}, "RoleNotAllowed"),
     ],
 )
-async def test_what_is_not_allowed_is_neither_claimed_nor_sent(
+async def test_disallowed_role_creates_no_claim_and_sends_nothing(
     allowed_roles: list[str], spec: dict[str, Any], reason: str
 ) -> None:
     world = World(Fuse(0, done=False), spec=spec)
@@ -29,7 +29,7 @@ async def test_what_is_not_allowed_is_neither_claimed_nor_sent(
     assert not [place for place in world.kube.objects if place[0] == "claims"]
 
 
-async def test_an_object_goes_the_way_it_came_although_that_is_not_allowed_any_more() -> None:
+async def test_object_is_dropped_after_its_kind_is_disallowed() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.provide(allowedKinds=["Database"])
@@ -40,7 +40,7 @@ async def test_an_object_goes_the_way_it_came_although_that_is_not_allowed_any_m
 
 
 async def turned(spec: dict[str, Any]) -> World:
-    """A world whose resource was changed while it is being deleted, beside another namespace's ProviderConfig."""
+    """Change the spec of a resource during its deletion. Namespace m has its own ProviderConfig."""
     world = World(Fuse(0, done=False))
     await world.settle()
     world.join()
@@ -56,9 +56,7 @@ ANOTHERS = {"providerRef": {"namespace": "m", "name": "default"}}
 @pytest.mark.parametrize(
     ("spec", "reason"), [(ANOTHERS, "NamespaceNotAllowed"), ({"useRole": "SYSADMIN"}, "RoleNotAllowed")]
 )
-async def test_nothing_is_dropped_by_a_way_that_was_never_allowed_and_the_resource_can_still_go(
-    spec: dict[str, Any], reason: str
-) -> None:
+async def test_disallowed_provider_or_role_blocks_drop_but_not_abandon(spec: dict[str, Any], reason: str) -> None:
     world = await turned(spec)
     assert world.conditions["DeleteBlocked"]["reason"] == reason
     world.annotate(abandon_on_delete="true")
@@ -67,7 +65,7 @@ async def test_nothing_is_dropped_by_a_way_that_was_never_allowed_and_the_resour
     assert not world.answers("DROP")
 
 
-async def test_an_object_is_dropped_by_another_provider_config_that_allows_it() -> None:
+async def test_object_is_dropped_through_another_allowed_provider() -> None:
     world = await turned(ANOTHERS)
     world.kube.objects[PROVIDER_CONFIG.path.plural, "m", "default"]["spec"]["allowedNamespaces"] = ["n"]
     await world.settle()

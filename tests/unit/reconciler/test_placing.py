@@ -1,4 +1,4 @@
-"""Which resources lie together, and what a member may conclude from its memory once a partition has moved."""
+"""Tests for assigning resources to shards and for in-memory state after a shard has moved."""
 
 from __future__ import annotations
 
@@ -37,19 +37,17 @@ def resource(kind: str, name: str, **spec: Any) -> Object:
         (19, [resource("SQLStatement", "a", execute=each) for each in "ab"]),
     ],
 )
-def test_resources_of_one_scope_lie_in_the_partition_that_every_version_computes(
-    partition: int, together: list[Object]
-) -> None:
-    """With other numbers, an old and a new member would work on one resource during an upgrade."""
+def test_resources_of_one_scope_have_a_stable_shard(partition: int, together: list[Object]) -> None:
+    """If these numbers change, an old and a new replica reconcile the same resource during an upgrade."""
     assert {shard_key(each) for each in together} == {partition}
 
 
-def test_every_kind_that_lies_in_something_is_spread_by_that() -> None:
+def test_every_scoped_kind_is_sharded_by_its_scope() -> None:
     inside = [name for name, kind in KINDS.items() if kind.slots or kind.level is not Scope.ACCOUNT]
     assert not [name for name in inside if not scope_fields(name)]
 
 
-def test_a_pass_leaves_a_namesake_in_another_partition_alone() -> None:
+def test_reconcile_stops_if_live_resource_is_in_another_shard() -> None:
     cached, live = resource("Table", "a", **RAW), resource("Table", "a", schemaRef={"name": "other"})
     with use_fencing_token(FencingToken(shard_key(cached), 1)):
         check_shard(cached)
@@ -57,7 +55,7 @@ def test_a_pass_leaves_a_namesake_in_another_partition_alone() -> None:
             check_shard(live)
 
 
-def test_that_a_statement_is_over_is_not_known_any_more_once_another_member_has_held_the_partition() -> None:
+def test_completed_statement_counts_as_in_flight_after_shard_moves() -> None:
     attempts = InFlightStatements(timedelta(seconds=60), lambda: 0.0)
     with use_fencing_token(FencingToken(0, 1)):
         attempts.finish("uid", "DROP")
@@ -66,7 +64,7 @@ def test_that_a_statement_is_over_is_not_known_any_more_once_another_member_has_
         assert attempts.is_in_flight("uid", "DROP")
 
 
-def test_a_create_waits_for_that_of_an_earlier_holder_but_not_for_our_own() -> None:
+def test_create_waits_only_for_attempt_of_previous_shard_owner() -> None:
     now = 0.0
     attempts = InFlightStatements(timedelta(seconds=60), lambda: now)
     with use_fencing_token(FencingToken(0, 1)):
@@ -80,7 +78,7 @@ def test_a_create_waits_for_that_of_an_earlier_holder_but_not_for_our_own() -> N
         assert attempts.may_create("uid", UNKNOWN)
 
 
-def test_tasks_that_may_be_of_one_graph_are_one_members() -> None:
+def test_all_tasks_share_one_shard() -> None:
     spellings = ({"databaseName": "D", "schemaName": "S"}, {"schemaRef": {"name": "s"}})
     tasks = [
         Object({"kind": "Task", "metadata": {"namespace": team}, "spec": spec}) for team in "ab" for spec in spellings

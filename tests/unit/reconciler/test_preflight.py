@@ -1,4 +1,4 @@
-"""Before a first CREATE: containers given by name are looked for, and only a proof that they are absent stops it."""
+"""Tests for the checks before a first CREATE. A parent given by name blocks it only if proved absent."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ DATABASE, SCHEMA, WAREHOUSE = (KINDS[name] for name in ("Database", "Schema", "W
 BY_NAME: dict[str, Any] = {"name": "T", "databaseName": "D", "schemaName": "S"}
 
 PARENTS = [
-    # kind, spec, kinds of the containers that are given by name
+    # kind, spec, kinds of the parents that are given by name
     (WAREHOUSE, {"name": "W"}, ()),
     (SCHEMA, {"name": "S", "databaseName": "D"}, ("Database",)),
     (SCHEMA, {"name": "S", "databaseRef": {"name": "d"}}, ()),
@@ -37,12 +37,12 @@ PARENTS = [
 
 
 @pytest.mark.parametrize(("kind", "spec", "expected"), PARENTS)
-def test_what_is_given_by_reference_needs_no_look(kind: Kind, spec: dict[str, Any], expected: tuple[str, ...]) -> None:
+def test_only_parents_given_by_name_are_checked(kind: Kind, spec: dict[str, Any], expected: tuple[str, ...]) -> None:
     assert tuple(each.name for each in parents_given_by_name(kind, kind.spec.model_validate(spec))) == expected
 
 
 class Account(SnowflakeClient):
-    """An account with some objects, seen by a role that sees all or only those."""
+    """An account with the given objects, read by a role that can see either everything or only these."""
 
     def __init__(self, *there: tuple[str, ...], sees_everything: bool, refuses: SnowflakeError | None = None) -> None:
         self.there = there
@@ -83,9 +83,7 @@ async def look(account: Account) -> Blocked | None:
 @pytest.mark.parametrize(
     ("there", "absent", "field"), [((), 'database "D"', "database"), ((("D",),), 'schema "D"."S"', "schema")]
 )
-async def test_a_container_that_is_certainly_not_there_is_named(
-    there: tuple[tuple[str, ...], ...], absent: str, field: str
-) -> None:
+async def test_parent_proved_absent_is_reported(there: tuple[tuple[str, ...], ...], absent: str, field: str) -> None:
     stop = await look(Account(*there, sees_everything=True))
     assert stop is not None
     assert stop.reason == "DependencyNotReady"
@@ -94,28 +92,28 @@ async def test_a_container_that_is_certainly_not_there_is_named(
     assert f"{field}Ref" in stop.message
 
 
-async def test_what_may_only_be_invisible_is_left_to_snowflake_to_tell() -> None:
+async def test_possibly_invisible_parent_does_not_block() -> None:
     account = Account(sees_everything=False)
     assert await look(account) is None
     assert account.asked == [("D",), ("D", "S")]
 
 
-async def test_what_is_there_stops_nothing() -> None:
+async def test_existing_parents_do_not_block() -> None:
     assert await look(Account(("D",), ("D", "S"), sees_everything=True)) is None
 
 
-async def test_who_may_not_look_may_still_create() -> None:
+async def test_permission_error_does_not_block() -> None:
     account = Account(sees_everything=True, refuses=SnowflakeError("no", number=3001, sqlstate="42501"))
     assert await look(account) is None
     assert account.asked == [("D",), ("D", "S")]
 
 
-async def test_an_outage_is_no_answer() -> None:
+async def test_transient_error_is_raised() -> None:
     with pytest.raises(SnowflakeError):
         await look(Account(sees_everything=True, refuses=SnowflakeError("no", error_class=ErrorClass.TRANSIENT)))
 
 
-async def test_what_nobody_would_see_is_not_created() -> None:
+async def test_share_is_not_created_without_privilege_to_show_it() -> None:
     kind = KINDS["Share"]
     tag = QueryTag(kind="Share", namespace="n", name="x", uid="u")
 

@@ -1,4 +1,4 @@
-"""What is proved by what Snowflake doesn't show, and what isn't."""
+"""Tests for when an empty SHOW result proves that an object does not exist."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ EVIDENCE = OwnershipProof(how="created", created_on=BEGIN, role="R", time=BEGIN)
 
 
 @pytest.mark.parametrize(("shown", "view"), [(True, Absence.PROVED), (False, Absence.UNPROVED)])
-async def test_what_show_leaves_out_for_everybody_is_never_proved_by_it(shown: bool, view: Absence) -> None:
-    """Such as shares, of which a role that sees all else is shown none."""
+async def test_absence_is_proved_only_if_show_is_complete_for_kind(shown: bool, view: Absence) -> None:
+    """For example, a role that can see all other objects is not shown any shares."""
     world = World(Fuse(0, done=False))
     kind = replace(WAREHOUSE, shown_to_all_seeing=shown)
     tag = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
@@ -34,7 +34,7 @@ async def test_what_show_leaves_out_for_everybody_is_never_proved_by_it(shown: b
 
 
 class Blind(MemorySnowflake):
-    """An account in which the role is shown nothing, and doesn't see everything."""
+    """An account in which the role has limited visibility and SHOW returns nothing."""
 
     async def observe(self, *_: Any, **__: Any) -> None:
         return None
@@ -63,8 +63,10 @@ ROLE, HOLDER = slots.object_part("ROLE", "A"), slots.object_part("ROLE", "R")
         ),
     ],
 )
-async def test_a_grant_counts_as_gone_where_what_it_is_of_is_seen(kind: str, slot: Binding, view: Absence) -> None:
-    """SHOW GRANTS TO leaves out the roles that the asking role doesn't see, and says nothing of that."""
+async def test_grant_absence_is_proved_only_if_granted_object_is_visible(
+    kind: str, slot: Binding, view: Absence
+) -> None:
+    """SHOW GRANTS TO silently omits roles that the current role cannot see."""
     tag = QueryTag(kind=kind, namespace="n", name="x", uid="u")
     target = KINDS[kind].target_for(slot)
     remote = ExternalClient(
@@ -81,7 +83,9 @@ async def test_a_grant_counts_as_gone_where_what_it_is_of_is_seen(kind: str, slo
         pytest.param(3001, "42501", False, id="nor does a refusal"),
     ],
 )
-async def test_what_cannot_be_looked_for_before_a_drop(number: int, sqlstate: str, dropped: bool) -> None:
+async def test_failed_contents_query_blocks_drop_unless_feature_is_unsupported(
+    number: int, sqlstate: str, dropped: bool
+) -> None:
     world = World(Fuse(0, done=False), "Database")
     await world.settle()
     world.delete()

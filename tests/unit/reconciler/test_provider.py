@@ -1,4 +1,4 @@
-"""Log-ins: from a ProviderConfig as it was verified, never from another one."""
+"""Tests that logins use only a verified ProviderConfig and Secret."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ ASKER = Key("Warehouse", "n", "x")
 
 
 class Told(SecretCache):
-    """One Secret, as a test says."""
+    """Returns one Secret that the test can replace."""
 
     def __init__(self) -> None:
         self.secret = CachedSecret("1", {"password": b"one"})
@@ -57,7 +57,7 @@ def config(uid: str = "u", *, account: str = "R.A", role: str | None = "R", **me
 
 
 class Site:
-    """Providers over one ProviderConfig and its Secret."""
+    """A connector with one ProviderConfig and its Secret."""
 
     def __init__(self) -> None:
         self.configs = {("n", "default"): config()}
@@ -78,14 +78,14 @@ def site() -> Site:
     return Site()
 
 
-async def test_a_provider_that_is_being_deleted_is_used_without_its_secret(site: Site) -> None:
+async def test_terminating_provider_is_usable_without_its_secret(site: Site) -> None:
     login = await site.login()
     site.put(config(deletionTimestamp="2026-11-30T13:00:00Z"))
     site.secrets.secret = CachedSecret(None, None)
     assert await site.login() == login
 
 
-async def test_another_provider_of_the_same_name_never_gets_the_log_in_of_the_former_one(site: Site) -> None:
+async def test_recreated_provider_does_not_reuse_cached_login(site: Site) -> None:
     await site.login()
     site.put(config("v", account="R.B", deletionTimestamp="2026-11-30T13:00:00Z"))
     assert (await site.login()).account.key == "R.B"
@@ -104,9 +104,7 @@ async def test_another_provider_of_the_same_name_never_gets_the_log_in_of_the_fo
         ),
     ],
 )
-def test_a_provider_says_how_often_its_objects_are_looked_at(
-    site: Site, given: dict[str, str], intervals: ResyncIntervals
-) -> None:
+def test_intervals_are_read_from_provider(site: Site, given: dict[str, str], intervals: ResyncIntervals) -> None:
     assert site.providers.intervals("n", "gone") == ResyncIntervals()
     site.put(Object({"spec": given}))
     assert site.providers.intervals("n", "default") == intervals
@@ -119,7 +117,7 @@ def test_a_provider_says_how_often_its_objects_are_looked_at(
         ({}, Reason.DEPENDENCY_NOT_READY),
     ],
 )
-async def test_nothing_is_sent_when_the_claim_would_be_for_another_account(
+async def test_nothing_is_sent_when_provider_account_differs_or_is_unknown(
     status: dict[str, Any], reason: Reason
 ) -> None:
     world = World(Fuse(0, done=False))
@@ -133,9 +131,7 @@ async def test_nothing_is_sent_when_the_claim_would_be_for_another_account(
 
 
 @pytest.mark.parametrize(("going", "reason"), [(False, "IdentityChanged"), (True, "AccountChanged")])
-async def test_a_provider_that_leads_to_another_account_leaves_both_alone_until_it_leads_back(
-    going: bool, reason: str
-) -> None:
+async def test_account_change_blocks_statements_until_reverted(going: bool, reason: str) -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     if going:
@@ -155,7 +151,7 @@ async def test_a_provider_that_leads_to_another_account_leaves_both_alone_until_
     assert going or world.reason == "Available"
 
 
-async def test_only_what_nobody_is_at_yet_earns_a_warning(site: Site) -> None:
+async def test_event_is_suppressed_only_while_provider_awaits_verification(site: Site) -> None:
     ready = site.configs["n", "default"].status["conditions"][0]
     for told, brief in (
         ([], True),
@@ -168,13 +164,13 @@ async def test_only_what_nobody_is_at_yet_earns_a_warning(site: Site) -> None:
         assert stopped.value.blocked.suppress_event is brief
 
 
-async def test_a_secret_that_was_only_touched_is_used_on(site: Site) -> None:
+async def test_login_is_reused_when_secret_value_is_unchanged(site: Site) -> None:
     login = await site.login()
     site.secrets.secret = CachedSecret("2", {"password": b"one", "another key": b"x"})
     assert await site.login() == login
 
 
-async def test_a_secret_with_another_value_is_used_only_when_verified_and_leaves_objects_as_ready_as_they_were(
+async def test_changed_secret_value_waits_for_verification_and_keeps_ready(
     site: Site,
 ) -> None:
     await site.login()
@@ -186,13 +182,13 @@ async def test_a_secret_with_another_value_is_used_only_when_verified_and_leaves
         assert stopped.value.blocked.suppress_event
 
 
-async def test_a_secret_that_this_process_never_used_is_used_only_when_verified(site: Site) -> None:
+async def test_unverified_secret_is_not_used_for_first_login(site: Site) -> None:
     site.secrets.secret = CachedSecret("2", {"password": b"one"})
     with pytest.raises(ReconcileError, match="isn't verified yet with its present Secret"):
         await site.login()
 
 
-async def test_a_default_role_is_activated_by_name(site: Site) -> None:
+async def test_default_role_is_activated_by_name(site: Site) -> None:
     site.put(config(role=None))
     login = await site.login()
     assert login.role == "R"

@@ -1,11 +1,11 @@
-"""`freehold.dev/reconcile-now`: a new value has all of the object looked at once, whatever is known of it."""
+"""Tests for the `freehold.dev/reconcile-now` annotation."""
 
 from __future__ import annotations
 
 from tests.unit.reconciler.world import Fuse, World
 
 
-async def test_a_new_value_is_answered_by_one_deep_look() -> None:
+async def test_each_new_value_triggers_one_deep_observation() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     depths: list[str] = []

@@ -1,4 +1,4 @@
-"""A user orders that an object be dropped and created again: only then, as guarded as any DROP, whatever dies."""
+"""Tests for recreation with `freehold.dev/force-new`, including drop safeguards and crashes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.unit.reconciler.world import Died, Fuse, World, each_death
 
 
 async def ordered(world: World) -> str:
-    """A permanent database that is to become transient."""
+    """Create a permanent database, make it transient with force-new, and return the hash."""
     await world.settle()
     order = world.edit(transient=True)
     world.annotate(force_new=order)
@@ -27,7 +27,7 @@ def world() -> World:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_while_recreating_ends_with_one_new_object(done: bool) -> None:
+async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> None:
     async def story(world: World) -> None:
         order = await ordered(world)
         await world.settle()
@@ -43,7 +43,7 @@ async def test_a_death_while_recreating_ends_with_one_new_object(done: bool) -> 
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_an_order_that_is_taken_back_in_the_middle_never_leaves_nothing(done: bool) -> None:
+async def test_force_new_withdrawn_midway_still_leaves_an_object(done: bool) -> None:
     async def story(world: World) -> None:
         await ordered(world)
         with suppress(Died):
@@ -59,7 +59,7 @@ async def test_an_order_that_is_taken_back_in_the_middle_never_leaves_nothing(do
     assert await each_death(story, done=done, kind="Database") > 20
 
 
-async def test_without_an_order_nothing_is_dropped_and_the_order_is_told(world: World) -> None:
+async def test_immutable_change_without_force_new_reports_hash(world: World) -> None:
     await world.settle()
     order = world.edit(transient=True)
     await world.settle()
@@ -68,7 +68,7 @@ async def test_without_an_order_nothing_is_dropped_and_the_order_is_told(world: 
     assert f"freehold.dev/force-new: {order}" in world.message
 
 
-async def test_a_drop_whose_answer_was_lost_never_hits_the_new_object(world: World) -> None:
+async def test_create_waits_for_drop_with_lost_response(world: World) -> None:
     await ordered(world)
     lost = iter([True])
 
@@ -80,7 +80,7 @@ async def test_a_drop_whose_answer_was_lost_never_hits_the_new_object(world: Wor
     process = world.process()
     with suppress(RetryableError):
         await process(world.key)
-    # It arrives while we wait.
+    # The DROP takes effect while the reconciler waits.
     with pytest.raises(RetryableError, match="a DROP of"):
         await process(world.key)
     del world.snowflake.rows["W"]
@@ -92,7 +92,7 @@ async def test_a_drop_whose_answer_was_lost_never_hits_the_new_object(world: Wor
     assert world.reason == "Available"
 
 
-async def test_a_drop_that_is_refused_is_no_intent_any_more(world: World) -> None:
+async def test_rejected_drop_clears_intent(world: World) -> None:
     await ordered(world)
     world.snowflake.refuse("DROP", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
     with suppress(RetryableError):
@@ -102,7 +102,7 @@ async def test_a_drop_that_is_refused_is_no_intent_any_more(world: World) -> Non
 
 
 @pytest.mark.parametrize("at", ["before the intent is written", "right before the DROP"])
-async def test_an_object_that_another_one_drops_first_is_made_anew_as_ordered(world: World, at: str) -> None:
+async def test_externally_dropped_object_is_still_recreated(world: World, at: str) -> None:
     await ordered(world)
     rows = world.snowflake.rows
 
@@ -125,7 +125,7 @@ async def test_an_object_that_another_one_drops_first_is_made_anew_as_ordered(wo
     assert "intent" not in world.claims[0]
 
 
-async def test_a_drop_of_what_is_seen_but_said_not_to_exist_is_sent_once_and_told(world: World) -> None:
+async def test_not_found_error_on_visible_object_is_reported_without_resending(world: World) -> None:
     await ordered(world)
     asked: list[str] = []
 
@@ -142,7 +142,7 @@ async def test_a_drop_of_what_is_seen_but_said_not_to_exist_is_sent_once_and_tol
     assert "intent" not in world.claims[0]
 
 
-async def test_a_creation_that_is_refused_after_the_drop_is_told_and_tried_again_at_once(world: World) -> None:
+async def test_rejected_create_after_drop_is_reported_and_retried(world: World) -> None:
     await ordered(world)
     world.snowflake.refuse("CREATE", SnowflakeError("insufficient privileges", number=3001, sqlstate="42501"))
     process = world.process()
@@ -155,7 +155,7 @@ async def test_a_creation_that_is_refused_after_the_drop_is_told_and_tried_again
     assert world.reason == "Available"
 
 
-async def test_what_nobody_declares_is_not_dropped_along(world: World) -> None:
+async def test_unmanaged_contents_block_recreation(world: World) -> None:
     await ordered(world)
     world.snowflake.content = ({"name": "S"},)
     with suppress(RetryableError):
@@ -168,7 +168,7 @@ async def test_what_nobody_declares_is_not_dropped_along(world: World) -> None:
 @pytest.mark.parametrize(
     "wish", [{"deletion": {"default": "Orphan"}}, {"annotations": {"freehold.dev/abandon-dependents": "true"}}]
 )
-async def test_what_the_provider_config_has_stay_is_not_recreated(world: World, wish: dict[str, Any]) -> None:
+async def test_provider_retention_settings_block_recreation(world: World, wish: dict[str, Any]) -> None:
     await ordered(world)
     process = world.process()
     world.provide(**wish)
@@ -179,7 +179,7 @@ async def test_what_the_provider_config_has_stay_is_not_recreated(world: World, 
     assert not world.answers("DROP")
 
 
-async def test_nothing_is_recreated_while_the_kind_is_being_deleted(world: World) -> None:
+async def test_terminating_crd_blocks_recreation(world: World) -> None:
     await ordered(world)
     (definition,) = (body for place, body in world.kube.objects.items() if place[0] == "customresourcedefinitions")
     definition["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
@@ -188,7 +188,7 @@ async def test_nothing_is_recreated_while_the_kind_is_being_deleted(world: World
     assert not world.answers("DROP")
 
 
-async def test_an_order_that_stays_in_the_manifest_costs_nothing_when_the_object_drifts(world: World) -> None:
+async def test_used_force_new_does_not_recreate_on_drift(world: World) -> None:
     await ordered(world)
     await world.settle()
     world.snowflake.rows["W"]["options"] = ""
@@ -198,7 +198,7 @@ async def test_an_order_that_stays_in_the_manifest_costs_nothing_when_the_object
     assert "transient is false, should be true" in world.conditions["DriftDetected"]["message"]
 
 
-async def test_an_order_that_was_carried_out_does_not_cost_what_is_adopted_in_place_of_the_object(world: World) -> None:
+async def test_used_force_new_does_not_recreate_adopted_replacement(world: World) -> None:
     await ordered(world)
     await world.settle()
     world.snowflake.make("W", "theirs")

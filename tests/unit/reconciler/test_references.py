@@ -1,4 +1,4 @@
-"""References: what a resource refers to must be there, ready for its own generation, and in the same account."""
+"""Tests that a referenced resource must exist, be ready at its current generation and share the account."""
 
 from __future__ import annotations
 
@@ -58,18 +58,18 @@ async def _resolve(target: Object | None) -> ManagedResource:
         ),
     ],
 )
-async def test_what_can_not_be_used_yet_is_named(target: Object | None, message: str) -> None:
+async def test_unusable_reference_is_reported(target: Object | None, message: str) -> None:
     with pytest.raises(ReconcileError) as stopped:
         await _resolve(target)
     assert str(stopped.value.blocked.message) == f"Warehouse team/other in spec.fallbackWarehouseRef {message}"
 
 
-async def test_a_reference_is_replaced_by_the_stored_name() -> None:
+async def test_reference_resolves_to_name_in_snowflake() -> None:
     managed = await _resolve(_warehouse("other", {"name": "o.T"}, conditions=_ready(), account="ORG.ACC"))
     assert managed.spec.model_dump()["fallback_warehouse"] == "o.T"
 
 
-async def test_a_resource_that_refers_to_itself_waits_for_nobody() -> None:
+async def test_self_reference_does_not_wait() -> None:
     spec = {**SPEC, "fallbackWarehouseRef": {"name": "wh"}}
     asked = []
 
@@ -84,7 +84,7 @@ async def test_a_resource_that_refers_to_itself_waits_for_nobody() -> None:
     assert "Warehouse" not in asked
 
 
-async def test_references_are_told_to_be_resolved_and_the_manifest_stays_as_it_is() -> None:
+async def test_resolution_sets_condition_without_changing_spec() -> None:
     world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     written = copy.deepcopy(world.kube.objects[world.place]["spec"])
     with suppress(RetryableError):
@@ -108,7 +108,7 @@ def _told(world: World) -> tuple[str, str, str]:
     return found["status"], found["reason"], found["message"]
 
 
-async def test_an_object_stays_as_ready_as_it_was_while_what_it_refers_to_changes() -> None:
+async def test_resource_stays_ready_while_referenced_resource_updates() -> None:
     world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     status = {"conditions": _ready(), "account": "O.A"}
     other = world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
@@ -123,7 +123,7 @@ async def test_an_object_stays_as_ready_as_it_was_while_what_it_refers_to_change
 
 
 @pytest.mark.parametrize("stalled", [False, True])
-async def test_an_object_is_not_vouched_for_behind_one_that_somebody_has_to_mend(stalled: bool) -> None:
+async def test_resource_is_not_ready_while_referenced_resource_is_stalled(stalled: bool) -> None:
     world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     (ready,) = _ready()
     failed = [{**ready, "status": "False", "reason": "TerminalError"}, *[{**ready, "type": "Stalled"}] * stalled]
@@ -138,7 +138,7 @@ async def test_an_object_is_not_vouched_for_behind_one_that_somebody_has_to_mend
 
 
 def _chain(**others: dict[str, Any]) -> dict[str, Object]:
-    """Warehouses by name."""
+    """Return Warehouse resources by name."""
     return {name: _warehouse(name, {"name": name.upper(), **spec}) for name, spec in others.items()}
 
 
@@ -168,7 +168,7 @@ def _chain(**others: dict[str, Any]) -> dict[str, Object]:
     ],
     ids=["two", "three", "another's own", "a gap", "unreadable", "one is ready"],
 )
-async def test_resources_that_wait_for_one_another_are_named(chain: dict[str, Object], circle: str | None) -> None:
+async def test_reference_cycle_is_reported(chain: dict[str, Object], circle: str | None) -> None:
     async def get(path: ResourceType, _namespace: str, name: str) -> Object | None:
         return PROVIDER if path.kind == "ProviderConfig" else chain.get(name)
 
@@ -191,7 +191,7 @@ async def test_resources_that_wait_for_one_another_are_named(chain: dict[str, Ob
         ("TerminalError", True),
     ],
 )
-async def test_what_refers_to_an_object_that_is_lost_is_not_ready_any_more(reason: str, ready: bool) -> None:
+async def test_resource_is_not_ready_when_referenced_object_is_lost(reason: str, ready: bool) -> None:
     world = World(Fuse(0, done=False), spec={"fallbackWarehouseRef": {"name": "other"}})
     status = {"conditions": _ready(), "account": "O.A"}
     world.kube.put(world.path, "other", "n", metadata={"generation": 2}, spec={"name": "O"}, status=status)
@@ -205,7 +205,7 @@ async def test_what_refers_to_an_object_that_is_lost_is_not_ready_any_more(reaso
 
 
 @pytest.mark.parametrize(("schema", "meant"), [("S", True), ("ELSEWHERE", False)])
-async def test_a_task_refers_to_none_of_another_schema(schema: str, *, meant: bool) -> None:
+async def test_task_reference_must_be_in_same_schema(schema: str, *, meant: bool) -> None:
     def task(name: str, schema: str, **spec: Any) -> Object:
         body = {"databaseName": "D", "schemaName": schema, "name": name.upper(), "sqlStatement": "SELECT 1", **spec}
         metadata = {"name": name, "namespace": "team", "uid": "u", "generation": 2, "resourceVersion": "1"}

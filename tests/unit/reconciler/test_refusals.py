@@ -1,4 +1,4 @@
-"""What Snowflake refuses: told with what helps, tried again when that may help, never taken for success or absence."""
+"""Tests that rejected statements are reported with a remedy and never treated as success or absence."""
 
 from __future__ import annotations
 
@@ -40,9 +40,7 @@ USED = {"ref_database_name": "D", "ref_schema_name": "S", "ref_entity_name": "T"
     ],
     ids=["seen", "not seen", "can't be asked", "something else"],
 )
-async def test_a_refused_drop_is_explained_by_what_uses_the_object(
-    refusal: SnowflakeError, uses: Any, told: str
-) -> None:
+async def test_rejected_drop_lists_policy_references(refusal: SnowflakeError, uses: Any, told: str) -> None:
     async def query(_query: Sql) -> tuple[dict[str, str], ...]:
         if isinstance(uses, Exception):
             raise uses
@@ -67,9 +65,7 @@ def told_by(world: World) -> str:
     ],
     ids=["known by the statement", "named by Snowflake", "something else"],
 )
-async def test_a_role_that_may_not_create_is_told_the_grant_to_run(
-    world: World, securable: str, added: str, told: str
-) -> None:
+async def test_missing_create_privilege_suggests_grant(world: World, securable: str, added: str, told: str) -> None:
     text = f"Insufficient privileges to operate on {securable} 'X'."
     text += added and f" Your primary role R must have {added}"
     world.snowflake.refuse("CREATE", SnowflakeError(text, number=3001, sqlstate="42501"))
@@ -88,11 +84,11 @@ async def test_a_role_that_may_not_create_is_told_the_grant_to_run(
         ("Schema", ("d", "s"), 'GRANT CREATE SCHEMA ON DATABASE "d" TO ROLE "my role"'),
     ],
 )
-def test_the_right_to_create_is_one_on_what_contains_the_object(kind: str, parts: tuple[str, ...], grant: str) -> None:
+def test_create_privilege_is_granted_on_container(kind: str, parts: tuple[str, ...], grant: str) -> None:
     assert str(build_create_grant(KINDS[kind], KINDS[kind].target(parts), "my role")) == grant
 
 
-def test_what_only_a_system_role_creates_is_told_with_that_role() -> None:
+def test_remedy_names_required_system_role() -> None:
     kind = KINDS["ResourceMonitor"]
     remote: Any = SimpleNamespace(kind=kind, target=kind.target(("RM",)), role="R")
     refusal = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
@@ -110,7 +106,7 @@ def test_what_only_a_system_role_creates_is_told_with_that_role() -> None:
         ("CREATE DATABASE ROLE", slots.object_part("DATABASE", "D"), ""),
     ],
 )
-def test_what_manage_grants_does_not_help_with_is_told(
+def test_remedy_names_privileges_only_accountadmin_can_grant(
     privilege: str, securable: slots.BindingPart, helps: str
 ) -> None:
     kind = KINDS["GrantPrivilegesToAccountRole"]
@@ -123,7 +119,7 @@ def test_what_manage_grants_does_not_help_with_is_told(
     assert bool(_permission_hint(remote, refusal)) is bool(helps)
 
 
-async def test_a_statement_that_nothing_but_a_change_helps_is_sent_once_until_there_is_one(world: World) -> None:
+async def test_terminal_error_uses_slow_resync_until_spec_changes(world: World) -> None:
     world.snowflake.refuse("CREATE", SnowflakeError("invalid value", number=1008, sqlstate="22023"), times=1)
     process = world.process()
 
@@ -136,7 +132,7 @@ async def test_a_statement_that_nothing_but_a_change_helps_is_sent_once_until_th
     assert world.reason == "Available"
 
 
-async def test_what_is_refused_to_one_keeps_no_other_from_working(world: World) -> None:
+async def test_terminal_error_does_not_affect_other_resources(world: World) -> None:
     other = Key(world.kind, "n", "other")
     spec = {**world.kube.objects[world.place]["spec"], "name": "OTHER"}
     world.kube.put(world.path, other.name, other.namespace, metadata={"generation": 1}, spec=spec)
@@ -151,7 +147,7 @@ async def test_what_is_refused_to_one_keeps_no_other_from_working(world: World) 
 
 
 @pytest.mark.parametrize(("number", "slowly"), [(999999, True), (390701, True), (3001, False), (604, False)])
-async def test_what_is_unheard_of_or_too_much_is_not_hurried(world: World, number: int, slowly: bool) -> None:
+async def test_unknown_and_throttling_errors_delay_first_retry(world: World, number: int, slowly: bool) -> None:
     world.snowflake.refuse("CREATE", SnowflakeError("no", number=number))
 
     with pytest.raises(RetryableError) as end:
@@ -171,7 +167,7 @@ async def test_what_is_unheard_of_or_too_much_is_not_hurried(world: World, numbe
     ids=["session", "unknown", "outage", "no log-in"],
 )
 @pytest.mark.parametrize("at", ["look", "DROP"])
-async def test_an_outage_while_deleting_keeps_object_and_resource_and_the_drop_comes_afterwards(
+async def test_outage_during_deletion_delays_drop(
     world: World, error: SnowflakeError, at: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await world.settle()
@@ -192,12 +188,12 @@ async def test_an_outage_while_deleting_keeps_object_and_resource_and_the_drop_c
         assert told_by(world).startswith("not dropped yet: ")
         world.snowflake.before = lambda _text: None
 
-    # Which waits until a DROP whose answer was lost can't be under way any more.
+    # This waits until a DROP with a lost response can no longer be in flight.
     await world.settle()
     assert (world.alive, list(world.snowflake.rows)) == (False, [])
 
 
-async def test_nothing_is_dropped_while_it_is_unknown_whether_the_kind_itself_goes(world: World) -> None:
+async def test_drop_is_blocked_while_crd_cannot_be_read(world: World) -> None:
     await world.settle()
     world.delete()
 

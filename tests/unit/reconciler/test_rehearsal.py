@@ -1,4 +1,4 @@
-"""Mode ReadOnly: all is looked at, planned and told; nothing but statuses is written, whatever there is to do."""
+"""Tests that ReadOnly mode observes and plans but writes only status."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def planned(kind: str, verb: str) -> float:
 
 
 async def watched(world: World) -> list[str]:
-    """Reconcile once in mode ReadOnly; returns the verbs of what is written to the API server, statuses apart."""
+    """Reconcile once in ReadOnly mode and return the API writes other than status updates."""
     world.read_only = True
     written: list[str] = []
 
@@ -54,9 +54,7 @@ def recreated(world: World) -> None:
         (recreated, "Database", ['DROP DATABASE "W"', "CREATE TRANSIENT DATABASE \"W\" COMMENT = 'ours'"]),
     ],
 )
-async def test_what_would_be_sent_is_told_and_not_sent(
-    change: Callable[[World], None], kind: str, plan: list[str]
-) -> None:
+async def test_statements_are_planned_but_not_sent(change: Callable[[World], None], kind: str, plan: list[str]) -> None:
     world = World(Fuse(0, done=False), kind)
     await world.settle()
     change(world)
@@ -72,7 +70,7 @@ async def test_what_would_be_sent_is_told_and_not_sent(
 
 
 @pytest.mark.parametrize("there", [False, True])
-async def test_what_is_new_gets_neither_claim_nor_finalizer_nor_object(there: bool) -> None:
+async def test_new_resource_gets_no_claim_finalizer_or_object(there: bool) -> None:
     world = World(Fuse(0, done=False), "Database", ADOPT)
     if there:
         world.snowflake.make("W", "theirs")
@@ -83,7 +81,7 @@ async def test_what_is_new_gets_neither_claim_nor_finalizer_nor_object(there: bo
     assert not world.snowflake.sent
 
 
-async def test_what_is_as_declared_is_ready() -> None:
+async def test_object_in_sync_is_ready() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     assert await watched(world) == []
@@ -91,14 +89,14 @@ async def test_what_is_as_declared_is_ready() -> None:
     assert world.conditions["Synced"]["status"] == "True"
 
 
-async def test_a_refusal_is_told_as_ever() -> None:
+async def test_foreign_object_is_still_reported() -> None:
     world = World(Fuse(0, done=False))
     world.snowflake.make("W", "theirs")
     assert await watched(world) == []
     assert world.reason == "ResourceAlreadyExists"
 
 
-async def test_a_resource_whose_object_is_ours_stays_and_its_drop_is_told() -> None:
+async def test_deletion_plans_drop_and_keeps_resource() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.delete()
@@ -108,7 +106,7 @@ async def test_a_resource_whose_object_is_ours_stays_and_its_drop_is_told() -> N
     assert "W" in world.snowflake.rows
 
 
-async def test_an_update_as_a_whole_is_told_as_one() -> None:
+async def test_create_or_alter_is_planned_as_one_statement() -> None:
     world = World(Fuse(0, done=False), "Database", {"managementPolicies": {"createOrAlter": True}})
     await world.settle()
     changed(world)
@@ -116,7 +114,7 @@ async def test_an_update_as_a_whole_is_told_as_one() -> None:
     assert world.status["plan"] == ["CREATE OR ALTER DATABASE \"W\" COMMENT = 'new'"]
 
 
-async def test_what_follows_the_creation_is_told_with_it() -> None:
+async def test_plan_includes_post_create_statements() -> None:
     world = World(Fuse(0, done=False), "Database", {"dropPublicSchemaOnCreation": True})
     await watched(world)
     assert [statement.split(" COMMENT")[0] for statement in world.status["plan"]] == [
@@ -126,7 +124,7 @@ async def test_what_follows_the_creation_is_told_with_it() -> None:
 
 
 @pytest.mark.parametrize("going", [False, True], ids=["recreation", "deletion"])
-async def test_a_drop_that_something_is_in_the_way_of_is_not_planned(going: bool) -> None:
+async def test_blocked_drop_is_not_planned(going: bool) -> None:
     world = World(Fuse(0, done=False), "Database")
     await world.settle()
     world.delete() if going else recreated(world)
@@ -137,7 +135,7 @@ async def test_a_drop_that_something_is_in_the_way_of_is_not_planned(going: bool
     assert 'holds "S"' in world.message
 
 
-async def test_what_stays_on_purpose_is_neither_let_go_nor_planned_to_be_dropped() -> None:
+async def test_abandoned_resource_is_neither_finalized_nor_dropped() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.annotate(abandon_on_delete="true")
@@ -149,7 +147,7 @@ async def test_what_stays_on_purpose_is_neither_let_go_nor_planned_to_be_dropped
     assert "the resource isn't let go" in world.message
 
 
-async def test_no_way_out_of_a_deletion_is_told_that_does_nothing() -> None:
+async def test_deletion_message_does_not_suggest_abandon() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.delete()
@@ -159,7 +157,7 @@ async def test_no_way_out_of_a_deletion_is_told_that_does_nothing() -> None:
     assert "abandon-on-delete" not in world.message
 
 
-async def test_an_intent_that_was_never_carried_out_is_nothing_to_tell() -> None:
+async def test_expired_drop_intent_is_not_reported() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     (claim,) = world.claims
@@ -174,7 +172,7 @@ async def test_an_intent_that_was_never_carried_out_is_nothing_to_tell() -> None
     assert world.reason == "Available"
 
 
-async def test_a_resource_that_never_had_an_object_keeps_its_finalizer_and_says_why() -> None:
+async def test_resource_without_object_keeps_finalizer_and_reports_why() -> None:
     world = World(Fuse(0, done=False))
     world.snowflake.make("W", "theirs")
     await world.settle()
@@ -187,7 +185,7 @@ async def test_a_resource_that_never_had_an_object_keeps_its_finalizer_and_says_
     assert not world.alive
 
 
-async def test_the_metric_forgets_what_is_not_planned_any_more() -> None:
+async def test_planned_statements_metric_decreases_when_plan_is_cleared() -> None:
     world = World(Fuse(0, done=False))
     await world.settle()
     world.edit(comment="new")

@@ -1,4 +1,4 @@
-"""Steps of a plan: what is sent after one has failed, and how long an effect is waited for."""
+"""Tests for executing plan steps: cleanup after a failure, timeouts and waiting for an effect."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ RUNNING = {"created_on": BORN, "name": "W", "type": "STANDARD", "state": "STARTE
 
 
 class Running(SnowflakeClient):
-    """A running warehouse, which suspends when told to, or never does."""
+    """A running warehouse that can reject one statement or ignore SUSPEND."""
 
     def __init__(self, refused: str = "", *, suspends: bool = True) -> None:
         super().__init__("test")
@@ -47,7 +47,7 @@ class Running(SnowflakeClient):
         _tag: QueryTag,
         *,
         timeout: timedelta | None = None,
-        precondition: Callable[[], None] = lambda: None,  # noqa: ARG002  # the parent's own word
+        precondition: Callable[[], None] = lambda: None,  # noqa: ARG002  # overridden signature
     ) -> StatementResult:
         self.limits.add(timeout)
         text = statement.text.removeprefix('ALTER WAREHOUSE "W" ')
@@ -63,7 +63,7 @@ class Running(SnowflakeClient):
 
 
 async def change_type(snowflake: SnowflakeClient, kind: Kind = WAREHOUSE) -> None:
-    """Carry out the plan of a change of type."""
+    """Execute the steps that change the warehouse type."""
     spec = WAREHOUSE.spec.model_validate({"name": "W", "warehouseType": "SNOWPARK-OPTIMIZED"})
     seen = Observation(RUNNING)
     steps = altering.build_alter(WAREHOUSE, TARGET, spec, seen, planning.diff_fields(WAREHOUSE, spec, seen, ()))
@@ -84,7 +84,7 @@ RESUME = "RESUME IF SUSPENDED"
     [("", ["SUSPEND", SET, RESUME]), (SET, ["SUSPEND", SET, RESUME]), ("SUSPEND", ["SUSPEND", RESUME])],
     ids=["nothing", "the change", "the suspension"],
 )
-async def test_a_warehouse_is_resumed_whatever_was_refused(refused: str, sent: list[str]) -> None:
+async def test_warehouse_is_resumed_after_any_failure(refused: str, sent: list[str]) -> None:
     snowflake = Running(refused)
     if refused:
         with pytest.raises(SnowflakeError, match="no"):
@@ -95,13 +95,13 @@ async def test_a_warehouse_is_resumed_whatever_was_refused(refused: str, sent: l
 
 
 @pytest.mark.parametrize("limit", [None, timedelta(seconds=300)])
-async def test_statements_may_run_for_as_long_as_the_kind_says(limit: timedelta | None) -> None:
+async def test_statements_use_timeout_of_kind(limit: timedelta | None) -> None:
     snowflake = Running()
     await change_type(snowflake, replace(WAREHOUSE, statement_limit=limit))
     assert snowflake.limits == {limit}
 
 
-async def test_an_effect_that_does_not_show_is_told_and_undone(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_suspend_that_never_takes_effect_is_reported_and_undone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(remote, "STEP_WAIT_TIMEOUT", timedelta(seconds=0.01))
     snowflake = Running(suspends=False)
     with pytest.raises(ReconcileError, match="state STARTED and not yet SUSPENDED"):
@@ -113,7 +113,7 @@ async def test_an_effect_that_does_not_show_is_told_and_undone(monkeypatch: pyte
     ("owner", "number", "told"),
     [("OTHER", 3001, True), ("R", 3001, False), (None, 3001, False), ("OTHER", 1003, False)],
 )
-def test_a_refusal_tells_who_owns_an_object_by_now(owner: str | None, number: int, *, told: bool) -> None:
+def test_permission_error_names_new_owner(owner: str | None, number: int, *, told: bool) -> None:
     mine = _remote(Running())
     seen = Observation({**RUNNING, "owner": owner})
     with pytest.raises(SnowflakeError) as refused, mine.explain_owner_errors(seen):

@@ -1,4 +1,4 @@
-"""A task is dropped from a graph that runs: the root stands still for that, and runs again whatever comes of it."""
+"""Tests that the root of a running task graph is suspended for a change and always resumed."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ CHILD = {"databaseName": "D", "schemaName": "PUBLIC", "sqlStatement": "SELECT 2"
 
 
 class Graph(World):
-    """A task of ours after a root, in an account of the endpoint's engine.
+    """A managed task that runs after an unmanaged root, in the emulator's engine.
 
     Attributes:
-        refused: how the statements begin that Snowflake refuses.
+        rejected_prefixes: Statements that start with one of these fail.
     """
 
     def __init__(self) -> None:
@@ -39,7 +39,7 @@ class Graph(World):
         born = self.fuse.count
 
         async def execute(wire: Wire, statement: Sql, tag: str) -> StatementResult:
-            # Who was killed doesn't put anything back on its way out.
+            # A crashed process cannot run its cleanup statements.
             if born < self.fuse.at <= self.fuse.count:
                 raise Died
             self.fuse.before()
@@ -57,7 +57,7 @@ class Graph(World):
         return {row["name"]: row["state"] for row in self._engine.sql("SHOW TASKS IN DATABASE D")}
 
     async def doomed(self, root: str = "RESUME") -> Graph:
-        """Have the task made, tell the root something, and delete the resource."""
+        """Create the task, RESUME or SUSPEND the root, and delete the resource."""
         await self.settle()
         self._engine.sql(f"ALTER TASK D.PUBLIC.ROOT {root}", OURS)
         assert self.states.keys() == {"ROOT", "W"}, self.message
@@ -65,7 +65,7 @@ class Graph(World):
         return self
 
     async def refusing(self, beginning: str) -> None:
-        """One pass in which some statements are refused."""
+        """Reconcile once while statements with this prefix fail."""
         self.refused = (beginning,)
         with suppress(RetryableError):
             await self.process()(self.key)
@@ -73,7 +73,7 @@ class Graph(World):
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_the_root_runs_again_wherever_the_process_dies(done: bool) -> None:
+async def test_root_is_resumed_after_crash_at_any_point(done: bool) -> None:
     for at in itertools.count(1):
         graph = await Graph().doomed()
         graph.fuse.at, graph.fuse.done = graph.fuse.count + at, done
@@ -85,19 +85,19 @@ async def test_the_root_runs_again_wherever_the_process_dies(done: bool) -> None
     assert at > 10
 
 
-async def test_a_root_that_others_have_suspended_stays_so() -> None:
+async def test_externally_suspended_root_stays_suspended() -> None:
     graph = await Graph().doomed("SUSPEND")
     await graph.settle()
     assert graph.states == {"ROOT": "suspended"}
 
 
-async def test_the_root_runs_again_after_a_refused_drop() -> None:
+async def test_root_is_resumed_after_rejected_drop() -> None:
     graph = await Graph().doomed()
     await graph.refusing("DROP")
     assert graph.states == {"ROOT": "started", "W": "suspended"}
 
 
-async def test_the_resource_stays_until_the_root_runs_again() -> None:
+async def test_resource_is_kept_until_root_is_resumed() -> None:
     graph = await Graph().doomed()
     await graph.refusing('ALTER TASK "D"."PUBLIC"."ROOT" RESUME')
     assert graph.alive
@@ -106,7 +106,7 @@ async def test_the_resource_stays_until_the_root_runs_again() -> None:
     assert not graph.alive
 
 
-async def test_tasks_of_one_graph_that_change_together_take_turns() -> None:
+async def test_concurrent_changes_to_one_graph_are_serialized() -> None:
     rig = Rig(["CREATE ROLE R", "GRANT CREATE DATABASE, EXECUTE TASK, EXECUTE MANAGED TASK ON ACCOUNT TO ROLE R"])
     rig.sql("CREATE DATABASE D", OURS)
     specs: list[dict[str, object]] = [{"name": "ROOT", "after": None, "schedule": "5 MINUTE"}]

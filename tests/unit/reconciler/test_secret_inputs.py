@@ -1,4 +1,4 @@
-"""What comes from Secrets, and what Snowflake doesn't tell: sent when it changes, whoever dies in between."""
+"""Tests that write-only values from Secrets are sent whenever they change, even across crashes."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from freehold.snowflake.errors import SnowflakeError
 from freehold_controllers.runtime.work import RetryableError
 from tests.unit.reconciler.world import Fuse, World, each_death
 
-PASSWORD = "canary-9f2c"  # a word
+PASSWORD = "canary-9f2c"
 KEEN = {"password": {"name": "s", "key": "k"}, "disableMFA": True}
 
 
 def world_of(fuse: Fuse | None = None, **spec: Any) -> World:
-    """A user whose password is in a Secret."""
+    """Return an environment with a User whose password is in a Secret."""
     return World(fuse or Fuse(0, done=False), "User", {**KEEN, **spec}, secrets={"s": ("uid", {"k": PASSWORD})})
 
 
@@ -27,7 +27,7 @@ async def pass_over(world: World) -> None:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_never_leaves_out_what_only_alter_takes_and_nobody_can_see(done: bool) -> None:
+async def test_crash_never_skips_write_only_field_set_by_alter(done: bool) -> None:
     async def story(world: World) -> None:
         world.secrets["s"] = ("uid", {"k": PASSWORD})
         world.edit(**KEEN)
@@ -39,7 +39,7 @@ async def test_a_death_never_leaves_out_what_only_alter_takes_and_nobody_can_see
     assert await each_death(story, done=done, kind="User") > 10
 
 
-async def test_what_create_has_said_is_not_said_again_and_a_second_pass_sends_nothing() -> None:
+async def test_password_is_sent_only_in_create() -> None:
     world = world_of()
     await world.settle()
     sent = list(world.snowflake.texts)
@@ -51,7 +51,7 @@ async def test_what_create_has_said_is_not_said_again_and_a_second_pass_sends_no
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_new_value_reaches_the_user_whoever_dies(done: bool) -> None:
+async def test_new_password_is_sent_despite_crash(done: bool) -> None:
     async def story(world: World) -> None:
         world.secrets["s"] = ("uid", {"k": PASSWORD})
         world.edit(**KEEN)
@@ -73,7 +73,7 @@ async def test_a_new_value_is_sent_once() -> None:
     assert world.snowflake.texts.count("""ALTER USER "W" SET PASSWORD = 'another'""") == 1
 
 
-async def test_a_refused_value_is_tried_again_until_it_is_taken() -> None:
+async def test_rejected_password_is_retried() -> None:
     world = world_of()
     await world.settle()
     world.secrets["s"] = ("uid", {"k": "another"})
@@ -86,7 +86,7 @@ async def test_a_refused_value_is_tried_again_until_it_is_taken() -> None:
     assert world.reason == "Available"
 
 
-async def test_a_password_that_the_user_has_already_counts_as_set() -> None:
+async def test_prior_use_error_counts_as_password_set() -> None:
     world = world_of()
     await world.settle()
     world.status.pop("trackedParameters")
@@ -106,7 +106,7 @@ async def test_a_password_that_the_user_has_already_counts_as_set() -> None:
     ],
     ids=["no Secret", "no key", "no value"],
 )
-async def test_what_isnt_there_is_waited_for_and_never_unset(secrets: dict[str, Any], says: str) -> None:
+async def test_missing_secret_value_waits_and_is_not_unset(secrets: dict[str, Any], says: str) -> None:
     world = world_of()
     await world.settle()
     sent = list(world.snowflake.texts)
@@ -122,7 +122,7 @@ async def test_what_isnt_there_is_waited_for_and_never_unset(secrets: dict[str, 
     assert not world.alive
 
 
-async def test_a_private_key_is_sent_nowhere() -> None:
+async def test_private_key_is_never_sent() -> None:
     world = world_of(rsaPublicKey={"name": "s", "key": "k"}, password=None)
     world.secrets["s"] = ("uid", {"k": "-----BEGIN PRIVATE KEY-----\nMIIBAAIB\n-----END PRIVATE KEY-----"})
     await pass_over(world)
@@ -130,7 +130,7 @@ async def test_a_private_key_is_sent_nowhere() -> None:
     assert not world.snowflake.texts
 
 
-async def test_nobody_is_shown_a_value() -> None:
+async def test_password_is_absent_from_resources_and_events() -> None:
     world = world_of()
     await world.settle()
     world.secrets["s"] = ("uid", {"k": f"{PASSWORD}2"})
@@ -141,7 +141,7 @@ async def test_nobody_is_shown_a_value() -> None:
     assert PASSWORD not in told
 
 
-async def test_a_secret_that_is_made_anew_with_the_same_value_is_sent_and_one_that_is_labelled_isnt() -> None:
+async def test_tracked_hash_changes_when_secret_is_recreated() -> None:
     world = world_of()
     await world.settle()
     before = dict(world.status["trackedParameters"])
@@ -152,7 +152,7 @@ async def test_a_secret_that_is_made_anew_with_the_same_value_is_sent_and_one_th
     assert world.status["trackedParameters"]["password"] != before["password"]
 
 
-async def test_a_user_whose_columns_are_blank_is_neither_altered_nor_dropped() -> None:
+async def test_user_with_hidden_columns_is_neither_altered_nor_dropped() -> None:
     world = world_of(email="e")
     await world.settle()
     row, sent = world.snowflake.rows["W"], list(world.snowflake.texts)
@@ -167,7 +167,7 @@ async def test_a_user_whose_columns_are_blank_is_neither_altered_nor_dropped() -
     assert world.snowflake.texts == sent
 
 
-async def test_the_user_that_a_providerconfig_logs_in_as_is_not_dropped() -> None:
+async def test_provider_login_user_is_not_dropped() -> None:
     world = world_of()
     await world.settle()
     world.kube.objects["providerconfigs", "n", "default"]["status"]["user"] = "W"

@@ -1,4 +1,4 @@
-"""Which Secrets are watched, and whom they wake: each wake-up has a statement that was refused sent once more."""
+"""Tests for Secret watches. Spurious enqueues matter because each one resends a rejected statement."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ USER = Key("User", "n", "anna")
 
 
 class Watching(Manager):
-    """A process with one watch, which lists when it is told to."""
+    """A manager with one watch, which lists only when the test triggers it."""
 
     def __init__(self, kube: MemoryKube) -> None:
         self._kube = kube
@@ -41,7 +41,7 @@ class Watching(Manager):
         return reflector
 
 
-async def test_who_reads_a_secret_is_woken_by_its_change_and_not_by_its_first_list() -> None:
+async def test_reader_is_enqueued_on_change_but_not_on_initial_list() -> None:
     kube = MemoryKube()
     kube.put(SECRETS, "password", "n")
     process = Watching(kube)
@@ -56,7 +56,7 @@ async def test_who_reads_a_secret_is_woken_by_its_change_and_not_by_its_first_li
 
 
 @pytest.mark.parametrize(("failure", "woken"), [(Unavailable(0, "", "away"), []), (Forbidden(403, "", "no"), [USER])])
-async def test_who_has_read_a_secret_is_woken_by_the_beginning_and_end_of_a_refusal_and_by_no_outage(
+async def test_reader_is_enqueued_when_forbidden_starts_and_ends_but_not_on_outage(
     failure: ApiError, woken: list[Key]
 ) -> None:
     process = Watching(MemoryKube())
@@ -70,7 +70,7 @@ async def test_who_has_read_a_secret_is_woken_by_the_beginning_and_end_of_a_refu
     assert process.woken == 2 * woken
 
 
-async def test_who_could_not_read_a_secret_in_an_outage_is_woken_by_its_end() -> None:
+async def test_failed_reader_is_enqueued_when_outage_ends() -> None:
     process = Watching(MemoryKube())
     reading = asyncio.create_task(SecretCache(process, DependencyTracker()).read(USER, "n", "password"))
     reflector = await process.begun.get()
@@ -82,7 +82,7 @@ async def test_who_could_not_read_a_secret_in_an_outage_is_woken_by_its_end() ->
     assert process.woken == [USER]
 
 
-async def test_a_secret_is_watched_by_its_name_for_as_long_as_somebody_names_it(
+async def test_secret_is_watched_by_name_while_referenced(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     lists = []

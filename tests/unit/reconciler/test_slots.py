@@ -1,4 +1,4 @@
-"""What is granted and revoked: exactly what is ours, whatever others do in between, each privilege by itself."""
+"""Tests that each privilege is granted and revoked separately, and revoked only if owned."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
 
 class Stage(MemorySnowflake):
-    """An account with the privileges of role READER on one internal stage, where WRITE never goes without READ.
+    """An account with the privileges of role READER on one internal stage, where WRITE requires READ.
 
     Attributes:
-        granted: rows of SHOW GRANTS by privilege.
-        order: the privilege that has to be there first, and the one after it.
-        between: called when the time is asked for, which is right before a GRANT.
+        granted: SHOW GRANTS rows by privilege.
+        order: A prerequisite privilege and the privilege that depends on it.
+        before_grant: Called when the current time is read, which happens just before a GRANT.
     """
 
     def __init__(self, fuse: Fuse) -> None:
@@ -77,8 +77,8 @@ class Stage(MemorySnowflake):
         _depth: Depth,
         _tag: QueryTag,
         *,
-        details: Collection[str] = (),  # noqa: ARG002  # the parent's own word
-        not_before: float | None = None,  # noqa: ARG002  # likewise
+        details: Collection[str] = (),  # noqa: ARG002  # overridden signature
+        not_before: float | None = None,  # noqa: ARG002  # overridden signature
     ) -> Observation | None:
         self.fuse.before()
         row = kind.find_row(target, self.granted.values())
@@ -91,11 +91,7 @@ class Stage(MemorySnowflake):
 
 @dataclass
 class Granting(World):
-    """A world with privileges on a stage.
-
-    Attributes:
-        privileges: those that are declared.
-    """
+    """A reconciler environment with a resource that grants `privileges` on a stage."""
 
     kind: str = "GrantPrivilegesToAccountRole"
     privileges: tuple[str, ...] = ("READ",)
@@ -115,7 +111,7 @@ class Granting(World):
         return found
 
     async def gone(self) -> None:
-        """Delete the resource, and wait until it is gone, or nothing more is tried."""
+        """Delete the resource and reconcile until it is gone or the retries are exhausted."""
         self.delete()
         with suppress(AssertionError):
             await self.settle()
@@ -125,7 +121,7 @@ def granting(*privileges: str, adopt: bool = False, read_only: bool = False) -> 
     return Granting(Fuse(0, done=False), privileges=privileges, spec=ADOPT if adopt else {}, read_only=read_only)
 
 
-async def test_what_somebody_else_grants_just_before_us_is_not_ours() -> None:
+async def test_concurrent_foreign_grant_is_not_owned() -> None:
     world = granting("READ")
     world.stage.between = lambda: world.stage.grant("READ", "OTHER")
     await world.settle()
@@ -136,8 +132,8 @@ async def test_what_somebody_else_grants_just_before_us_is_not_ours() -> None:
     assert "READ" in world.stage.granted
 
 
-async def test_what_a_revoke_leaves_is_told_and_not_revoked_again_and_again() -> None:
-    """Snowflake says that it has succeeded."""
+async def test_ineffective_revoke_is_reported_and_not_repeated() -> None:
+    """Snowflake reports success although the grant of another grantor remains."""
     world = granting("READ", adopt=True)
     world.stage.grant("READ", "OTHER")
     await world.settle()
@@ -149,7 +145,7 @@ async def test_what_a_revoke_leaves_is_told_and_not_revoked_again_and_again() ->
 
 
 @pytest.mark.parametrize("order", [("READ", "WRITE"), ("WRITE", "READ")])
-async def test_privileges_that_need_one_another_come_and_go(order: tuple[str, str]) -> None:
+async def test_dependent_privileges_are_granted_and_revoked(order: tuple[str, str]) -> None:
     world = granting("READ", "WRITE")
     world.stage.order = order
     await world.settle()
@@ -159,7 +155,7 @@ async def test_privileges_that_need_one_another_come_and_go(order: tuple[str, st
     assert world.stage.granted == {}
 
 
-async def test_mode_read_only_plans_all_that_it_would_grant() -> None:
+async def test_read_only_mode_plans_all_grants() -> None:
     world = granting("READ", "WRITE", read_only=True)
     await world.settle()
     assert world.reason == "ReadOnly"
@@ -168,7 +164,7 @@ async def test_mode_read_only_plans_all_that_it_would_grant() -> None:
 
 
 @pytest.mark.parametrize("done", [False, True])
-async def test_whenever_a_process_dies_what_is_not_asked_for_any_more_is_revoked_and_nothing_else(done: bool) -> None:
+async def test_only_removed_privileges_are_revoked_despite_crash(done: bool) -> None:
     for at in itertools.count(1):
         world = Granting(Fuse(at, done), privileges=("READ",))
         world.stage.order = ("", "")
@@ -187,7 +183,7 @@ async def test_whenever_a_process_dies_what_is_not_asked_for_any_more_is_revoked
     assert at > 20
 
 
-async def test_what_is_granted_goes_though_the_role_or_the_stage_has_gone_before() -> None:
+async def test_deletion_succeeds_when_grants_are_already_gone() -> None:
     world = granting("READ", "WRITE")
     await world.settle()
     world.stage.granted.clear()

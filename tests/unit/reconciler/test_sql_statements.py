@@ -1,4 +1,4 @@
-"""SQLStatements: what has run is told by the claim alone, whatever dies or is lost in between."""
+"""Tests that a SQLStatement tracks its progress in its claim, across crashes and lost responses."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ INSERT, SECOND, REVERT, OBSERVE = "INSERT INTO t SELECT 1", "INSERT INTO t SELEC
 
 
 class Account(MemorySnowflake):
-    """An account that remembers what it was sent, and shows what a test wants.
+    """An account that records statements and returns scripted query results.
 
     Attributes:
-        ran: statements that have run.
-        shown: what `observe` shows.
-        lose: called with each statement before and after it runs; may raise.
+        ran: Executed statements.
+        query_rows: Returns the result of the `observe` query.
+        hook: Called with each statement and "before" or "after". It may raise.
     """
 
     def __init__(self, fuse: Fuse) -> None:
@@ -54,7 +54,7 @@ class Account(MemorySnowflake):
 
 
 class Place:
-    """A resource, and what outlives a process."""
+    """A SQLStatement resource with the API server and account, which survive a crash."""
 
     def __init__(self, fuse: Fuse | None = None, **spec: Any) -> None:
         self.fuse = fuse or Fuse(0, done=False)
@@ -74,7 +74,7 @@ class Place:
         return SQLStatementReconciler(found)
 
     async def settle(self, process: SQLStatementReconciler | None = None) -> SQLStatementReconciler:
-        """Reconcile, by a new process whenever one has died, until one says that it is done."""
+        """Reconcile until done, with a new reconciler after each crash."""
         process = process or self.process()
         for _ in range(30):
             try:
@@ -119,7 +119,7 @@ class Place:
 
 
 def lost(text: str, when: str) -> Callable[[str, str], None]:
-    """Loses the answer of a statement, once."""
+    """Return a hook that loses the response to a statement once."""
     left = iter([OutcomeUnknown("lost", error_class=ErrorClass.TRANSIENT)])
 
     def lose(sent: str, at: str) -> None:
@@ -129,7 +129,7 @@ def lost(text: str, when: str) -> Callable[[str, str], None]:
     return lose
 
 
-async def test_each_statement_runs_once_in_its_order() -> None:
+async def test_each_statement_runs_once_in_order() -> None:
     place = Place(execute=f"{INSERT}; {SECOND}")
     process = await place.settle()
     await place.settle(process)
@@ -139,7 +139,7 @@ async def test_each_statement_runs_once_in_its_order() -> None:
     assert place.status["statementsRun"] == "2 of 2"
 
 
-async def test_a_pass_that_changes_nothing_writes_nothing() -> None:
+async def test_resync_writes_nothing() -> None:
     place = Place(execute=INSERT)
     process = await place.settle()
     written = len(place.kube.writes)
@@ -151,7 +151,7 @@ DEATHS = [(at, done) for at in range(1, 16) for done in (False, True)]
 
 
 @pytest.mark.parametrize(("at", "done"), DEATHS)
-async def test_whenever_the_process_dies_no_statement_is_sent_twice(at: int, done: bool) -> None:
+async def test_crash_never_sends_statement_twice(at: int, done: bool) -> None:
     place = Place(Fuse(at, done=done), execute=f"{INSERT}; {SECOND}")
     await place.settle()
     assert place.snowflake.ran in ([], [INSERT], [INSERT, SECOND])
@@ -164,7 +164,7 @@ async def test_whenever_the_process_dies_no_statement_is_sent_twice(at: int, don
 
 
 @pytest.mark.parametrize(("at", "done"), DEATHS)
-async def test_what_may_run_twice_always_comes_to_its_end(at: int, done: bool) -> None:
+async def test_idempotent_script_completes_despite_crash(at: int, done: bool) -> None:
     place = Place(Fuse(at, done=done), execute=f"{INSERT}; {SECOND}", idempotent=True)
     await place.settle()
     assert place.snowflake.ran[-1] == SECOND
@@ -173,7 +173,7 @@ async def test_what_may_run_twice_always_comes_to_its_end(at: int, done: bool) -
 
 
 @pytest.mark.parametrize(("answer", "ran"), [("ran", [INSERT, SECOND]), ("lost", [INSERT, INSERT, SECOND])])
-async def test_people_answer_what_became_of_a_statement(answer: str, ran: list[str]) -> None:
+async def test_annotation_resolves_unknown_outcome(answer: str, ran: list[str]) -> None:
     place = Place(execute=f"{INSERT}; {SECOND}")
     place.snowflake.lose = lost(INSERT, "after")
     await place.settle()
@@ -190,7 +190,7 @@ async def test_people_answer_what_became_of_a_statement(answer: str, ran: list[s
 
 
 @pytest.mark.parametrize("when", ["before", "after"])
-async def test_what_observe_shows_tells_whether_a_single_statement_has_run(when: str) -> None:
+async def test_observe_query_resolves_unknown_outcome_of_single_statement(when: str) -> None:
     place = Place(observe=OBSERVE)
     place.snowflake.shown = lambda: ({"a": 1},) if place.snowflake.ran else ()
     place.snowflake.lose = lost(INSERT, when)
@@ -199,7 +199,7 @@ async def test_what_observe_shows_tells_whether_a_single_statement_has_run(when:
     assert place.condition()[0] == "True"
 
 
-async def test_a_refused_statement_is_told_without_its_text_and_tried_again_where_it_failed() -> None:
+async def test_rejected_statement_is_redacted_and_retried_from_failure() -> None:
     secret = "INSERT INTO u VALUES ('hunter2')"
     place = Place(execute=f"{INSERT}; {secret}")
     refusals = iter([SnowflakeError("syntax error near 'hunter2'", number=1003, sqlstate="42000")])
@@ -219,7 +219,7 @@ async def test_a_refused_statement_is_told_without_its_text_and_tried_again_wher
     assert place.snowflake.ran == [INSERT, secret]
 
 
-async def test_an_effect_that_was_there_is_adopted_only_where_that_is_asked_for() -> None:
+async def test_existing_effect_is_adopted_only_with_adopt_policy() -> None:
     place = Place(observe=OBSERVE)
     place.snowflake.shown = lambda: ({"a": 1},)
     await place.settle()
@@ -244,7 +244,7 @@ async def test_an_effect_that_was_there_is_adopted_only_where_that_is_asked_for(
         ([], {"a": None}, True),
     ],
 )
-async def test_one_row_must_hold_all_that_is_expected(expected: list[Any], row: Row, matched: bool) -> None:
+async def test_one_row_must_match_all_expectations(expected: list[Any], row: Row, matched: bool) -> None:
     policies = {"observeOnly": True}
     place = Place(observe=OBSERVE, observeExpect=expected, managementPolicies=policies)
     place.snowflake.shown = lambda: (row,)
@@ -253,7 +253,7 @@ async def test_one_row_must_hold_all_that_is_expected(expected: list[Any], row: 
     assert place.claims == []
 
 
-async def test_another_text_runs_only_by_order_and_after_the_revert() -> None:
+async def test_changed_script_requires_force_new_and_reverts_first() -> None:
     place = Place(revert=REVERT)
     await place.settle()
     place.edit(execute=SECOND)
@@ -268,7 +268,7 @@ async def test_another_text_runs_only_by_order_and_after_the_revert() -> None:
     assert place.condition()[0] == "True"
 
 
-async def test_a_text_that_only_looks_different_is_the_same() -> None:
+async def test_reformatted_script_is_not_a_change() -> None:
     place = Place()
     await place.settle()
     place.edit(execute="insert  into T\n select 1; -- again")
@@ -277,7 +277,7 @@ async def test_a_text_that_only_looks_different_is_the_same() -> None:
     assert place.condition()[0] == "True"
 
 
-async def test_a_text_of_which_nothing_has_run_may_be_mended() -> None:
+async def test_script_can_be_changed_before_anything_has_run() -> None:
     place = Place(execute="INSRT")
     place.snowflake.refuse("", SnowflakeError("no", number=1003, sqlstate="42000"))
     place.snowflake.lose = lambda text, _when: place.snowflake.before(text) if text == "INSRT" else None
@@ -288,7 +288,7 @@ async def test_a_text_of_which_nothing_has_run_may_be_mended() -> None:
     assert place.snowflake.ran == [INSERT]
 
 
-async def test_a_difference_runs_the_update_and_no_more_often_than_it_helps() -> None:
+async def test_drift_runs_update_and_stops_when_not_converging() -> None:
     place = Place(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}], update=SECOND)
     place.snowflake.shown = lambda: ({"a": 2},) if place.snowflake.ran else ()
     process = await place.settle()
@@ -300,7 +300,7 @@ async def test_a_difference_runs_the_update_and_no_more_often_than_it_helps() ->
     assert place.condition()[0] == "True"
 
 
-async def test_a_difference_is_only_told_without_an_update() -> None:
+async def test_drift_is_only_reported_without_update() -> None:
     place = Place(observe=OBSERVE, observeExpect=[{"column": "a", "value": "1"}])
     place.snowflake.shown = lambda: ({"a": 2},) if place.snowflake.ran else ()
     await place.settle()
@@ -309,7 +309,7 @@ async def test_a_difference_is_only_told_without_an_update() -> None:
 
 
 @pytest.mark.parametrize(("policy", "ran"), [({}, 1), ({"idempotent": True}, 2), ({"vanishedPolicy": "Recreate"}, 2)])
-async def test_an_effect_that_has_vanished_comes_back_where_that_is_harmless(policy: dict[str, Any], ran: int) -> None:
+async def test_missing_effect_is_recreated_only_if_allowed(policy: dict[str, Any], ran: int) -> None:
     place = Place(observe=OBSERVE, **policy)
     there = True
     place.snowflake.shown = lambda: ({"a": 1},) if there and place.snowflake.ran else ()
@@ -322,7 +322,7 @@ async def test_an_effect_that_has_vanished_comes_back_where_that_is_harmless(pol
     assert place.condition()[1] == ("Available" if ran == 2 else "Vanished")
 
 
-async def test_a_deleted_resource_undoes_what_has_run() -> None:
+async def test_deletion_runs_revert() -> None:
     place = Place(revert=REVERT)
     await place.settle()
     place.delete()
@@ -332,7 +332,7 @@ async def test_a_deleted_resource_undoes_what_has_run() -> None:
     assert place.claims == []
 
 
-async def test_what_never_ran_is_not_undone() -> None:
+async def test_revert_is_skipped_if_nothing_ran() -> None:
     place = Place(revert=REVERT, execute="DROP TABLE t")
     await place.settle()
     assert place.condition()[1] == "ValidationFailed"
@@ -343,7 +343,7 @@ async def test_what_never_ran_is_not_undone() -> None:
 
 
 @pytest.mark.parametrize("spec", [{}, {"revert": REVERT, "deletionPolicy": "Orphan"}])
-async def test_what_is_left_behind_is_told(spec: dict[str, Any]) -> None:
+async def test_deletion_without_revert_records_released_event(spec: dict[str, Any]) -> None:
     place = Place(**spec)
     await place.settle()
     place.delete()
@@ -353,7 +353,7 @@ async def test_what_is_left_behind_is_told(spec: dict[str, Any]) -> None:
     assert any(reason == "Released" for reason, _ in place.events)
 
 
-async def test_a_revert_that_fails_keeps_the_resource_until_it_is_abandoned() -> None:
+async def test_failed_revert_blocks_deletion_until_abandoned() -> None:
     place = Place(revert=REVERT)
     await place.settle()
     error = SnowflakeError("no", number=1003, sqlstate="42000")
@@ -373,7 +373,7 @@ async def test_a_revert_that_fails_keeps_the_resource_until_it_is_abandoned() ->
     assert place.snowflake.ran == [INSERT]
 
 
-async def test_mode_read_only_sends_and_claims_nothing() -> None:
+async def test_read_only_mode_sends_and_claims_nothing() -> None:
     place = Place()
     place.read_only = True
     await place.settle()
@@ -390,15 +390,15 @@ async def test_a_paused_resource_sends_nothing() -> None:
 
 
 @pytest.mark.parametrize("role", ["OTHER", "ACCOUNTADMIN"])
-async def test_a_role_that_is_not_allowed_runs_nothing(role: str) -> None:
+async def test_disallowed_role_runs_nothing(role: str) -> None:
     place = Place(useRole=role)
     await place.settle()
     assert place.condition()[1] in ("RoleNotAllowed", "PrivilegedRoleNotAllowed")
     assert place.snowflake.ran == []
 
 
-async def test_a_resource_that_is_being_deleted_is_undone_only_as_far_as_its_provider_allows() -> None:
-    """Admission lets pass whatever is changed on such a resource."""
+async def test_revert_respects_provider_allowlists() -> None:
+    """Admission allows changes to a terminating resource, so the reconciler must check them."""
     place = Place()
     await place.settle()
     config = {"account": "O-A", "authenticationType": "KeyPair", "role": "MIGHTY"}
@@ -415,7 +415,7 @@ async def test_a_resource_that_is_being_deleted_is_undone_only_as_far_as_its_pro
     assert place.gone()
 
 
-async def test_an_effect_that_was_made_by_others_since_a_refusal_is_left_alone() -> None:
+async def test_effect_created_externally_after_rejection_is_not_owned() -> None:
     place = Place(observe=OBSERVE)
     refusals = iter([SnowflakeError("no", number=1003, sqlstate="42000")])
 
@@ -432,7 +432,7 @@ async def test_an_effect_that_was_made_by_others_since_a_refusal_is_left_alone()
     assert place.snowflake.ran == []
 
 
-async def test_what_has_begun_is_undone_also_after_a_refused_revert() -> None:
+async def test_partial_run_is_reverted_after_rejected_revert() -> None:
     place = Place(execute=f"{INSERT}; {SECOND}", revert=REVERT)
     refused = {SECOND, REVERT}
 
@@ -451,7 +451,7 @@ async def test_what_has_begun_is_undone_also_after_a_refused_revert() -> None:
     assert place.gone()
 
 
-def test_a_statement_that_makes_what_a_kind_stands_for_is_warned_of() -> None:
+def test_creating_object_of_managed_kind_warns() -> None:
     (advice,) = CUSTOM_KINDS["SQLStatement"].warnings(
         SQLStatementSpec(execute="CREATE OR REPLACE TRANSIENT DATABASE d")
     )

@@ -1,4 +1,4 @@
-"""What is suspended for a change: it runs again, wherever the process dies, and whatever the change is answered."""
+"""Tests that a warehouse suspended for a change is resumed after any crash or error."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ BUSY = SnowflakeError("is being changed", number=1, sqlstate="55000", error_clas
 
 
 class Running(MemorySnowflake):
-    """A warehouse that runs, or stands still."""
+    """An account whose warehouse can be suspended, resumed and changed to another type."""
 
     async def answer(self, statement: Sql) -> StatementResult:
         told = statement.text.partition('ALTER WAREHOUSE "W" ')[2]
@@ -34,7 +34,7 @@ class Running(MemorySnowflake):
 
 
 async def changed(world: World, state: str) -> None:
-    """Have the type of a warehouse changed that is in a state."""
+    """Change the type of a warehouse that is in the given state."""
     world.snowflake = Running(world.fuse)
     await world.settle()
     world.snowflake.rows["W"] |= {"type": "STANDARD", "state": state}
@@ -43,7 +43,7 @@ async def changed(world: World, state: str) -> None:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_a_death_while_something_stands_still_leaves_it_running(done: bool) -> None:
+async def test_warehouse_is_resumed_after_crash(done: bool) -> None:
     async def story(world: World) -> None:
         await changed(world, "STARTED")
         assert world.snowflake.rows["W"]["type"] == "SNOWPARK-OPTIMIZED"
@@ -54,7 +54,7 @@ async def test_a_death_while_something_stands_still_leaves_it_running(done: bool
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_what_others_have_suspended_is_never_resumed(done: bool) -> None:
+async def test_externally_suspended_warehouse_is_never_resumed(done: bool) -> None:
     async def story(world: World) -> None:
         await changed(world, "SUSPENDED")
         assert world.snowflake.rows["W"]["state"] == "SUSPENDED"
@@ -64,7 +64,7 @@ async def test_what_others_have_suspended_is_never_resumed(done: bool) -> None:
 
 
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_after_a_refused_change_it_runs_again_wherever_the_process_dies(done: bool) -> None:
+async def test_warehouse_is_resumed_after_rejected_change_and_crash(done: bool) -> None:
     async def story(world: World) -> None:
         world.snowflake = Running(world.fuse)
         await world.settle()

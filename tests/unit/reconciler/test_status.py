@@ -1,4 +1,4 @@
-"""Conditions out of what a pass found."""
+"""Tests for computing conditions from the result of a reconcile."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ CHANGED = resource((READY, "True"), (SYNCED, "True"), generation=2)
 NEITHER = {READY: "False", SYNCED: "False"}
 
 STOPS = [
-    # what is stopped, resource, stop, statuses of the conditions afterwards
+    # id, resource, blocked result, expected condition statuses
     ("an error", WELL, Blocked(Reason.TERMINAL_ERROR, "m"), {**NEITHER, STALLED: "True"}),
     ("an error that may go", WELL, Blocked(Reason.RECONCILE_ERROR, "m"), NEITHER),
     ("an error that may go soon", WELL, Blocked(Reason.NOT_VISIBLE, "m", retryable=True), NEITHER),
@@ -82,19 +82,19 @@ STOPS = [
 
 
 @pytest.mark.parametrize(("found", "stop", "expected"), [pytest.param(*r[1:], id=r[0]) for r in STOPS])
-def test_a_stop_turns_conditions(found: Object, stop: Blocked, expected: dict[str, str]) -> None:
+def test_blocked_result_sets_conditions(found: Object, stop: Blocked, expected: dict[str, str]) -> None:
     told = merge_conditions(found, blocked_conditions(stop, found), NOW)
     assert {each.type: each.status for each in told} == expected
 
 
 @pytest.mark.parametrize("reason", [Reason.DEPENDENCY_NOT_READY, Reason.RECONCILE_PAUSED])
-def test_what_was_not_ready_says_what_it_waits_for_now(reason: Reason) -> None:
+def test_not_ready_resource_gets_current_reason(reason: Reason) -> None:
     verdict = blocked_conditions(Blocked(reason, "m", keeps_ready=True), resource((READY, "False")))[READY]
     assert verdict == ConditionUpdate("False", reason, "m")
 
 
 WELL_OR_NOT = [
-    # conditions, whether all is in order
+    # true conditions, healthy
     ((READY, SYNCED), True),
     ((READY, SYNCED, REFERENCES_RESOLVED), True),
     ((READY,), False),
@@ -105,27 +105,27 @@ WELL_OR_NOT = [
 
 
 @pytest.mark.parametrize(("true", "expected"), WELL_OR_NOT)
-def test_all_is_well_when_no_condition_says_otherwise(true: tuple[str, ...], expected: bool) -> None:
+def test_is_healthy_depends_on_true_conditions(true: tuple[str, ...], expected: bool) -> None:
     assert is_healthy(resource(*((type_, "True") for type_ in true))) is expected
 
 
 @pytest.mark.parametrize("type_", [READY, SYNCED, CONVERGING, REFERENCES_RESOLVED])
-def test_not_all_is_well_when_a_condition_is_false(type_: str) -> None:
+def test_false_condition_is_unhealthy(type_: str) -> None:
     told = {READY: "True", SYNCED: "True", type_: "False"}
     assert not is_healthy(resource(*told.items()))
 
 
-def test_a_condition_that_says_nothing_any_more_goes() -> None:
+def test_obsolete_condition_is_removed() -> None:
     told = merge_conditions(WELL, {READY: YES, SYNCED: YES}, NOW)
     assert [each.type for each in told] == [READY, SYNCED]
 
 
-def test_a_condition_that_is_left_alone_still_speaks_of_the_generation_that_it_was_found_for() -> None:
+def test_untouched_condition_keeps_observed_generation() -> None:
     (ready,) = merge_conditions(CHANGED, {READY: None}, NOW)
     assert (ready.status, ready.observed_generation, ready.last_transition_time) == ("True", 1, THEN)
 
 
-def test_the_time_of_a_condition_moves_with_its_status_alone() -> None:
+def test_transition_time_changes_only_with_status() -> None:
     (ready,) = merge_conditions(CHANGED, {READY: YES}, NOW)
     assert (ready.observed_generation, ready.last_transition_time) == (2, THEN)
     (ready,) = merge_conditions(WELL, {READY: ConditionUpdate("False", Reason.REPLACED, "m")}, NOW)

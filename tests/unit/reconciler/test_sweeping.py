@@ -1,4 +1,4 @@
-"""Which claims are removed, which are looked at and which are counted."""
+"""Tests for claim garbage collection and its metrics."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ INTENT = {"statement": "DROP", "createdOn": "2026-11-30T12:00:00Z"}
 
 
 async def held(**parts: Any) -> World:
-    """A world in which a resource holds a claim to what exists already; with further parts of the claim."""
+    """Return an environment whose resource claims a foreign object. `parts` are added to the claim spec."""
     world = World(Fuse(0, done=False))
     world.snowflake.make("W", "theirs")
     await world.settle()
@@ -34,7 +34,7 @@ async def held(**parts: Any) -> World:
 
 
 async def sweep(world: World) -> list[str]:
-    """One round over the claims there are; answers with the claims that were read."""
+    """Run one garbage collection and return the names of the claims that it read."""
     process = world.process()
     world.learn()
     read: list[str] = []
@@ -50,7 +50,7 @@ async def sweep(world: World) -> list[str]:
     return read
 
 
-async def test_a_claim_that_binds_nobody_is_removed_after_the_grace() -> None:
+async def test_orphaned_claim_is_deleted_after_grace_period() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
     await sweep(world)
@@ -60,7 +60,7 @@ async def test_a_claim_that_binds_nobody_is_removed_after_the_grace() -> None:
     assert not world.claims
 
 
-async def test_a_claim_whose_resource_asks_for_the_object_stays() -> None:
+async def test_claim_with_live_holder_is_kept() -> None:
     world = await held()
     world.kube.advance(GRACE_PERIOD)
     assert await sweep(world)
@@ -68,7 +68,7 @@ async def test_a_claim_whose_resource_asks_for_the_object_stays() -> None:
 
 
 @pytest.mark.parametrize("change", [{"name": "OTHER"}, {"managementPolicies": {"observeOnly": True}}])
-async def test_a_claim_whose_resource_does_not_ask_for_the_object_is_removed(change: dict[str, Any]) -> None:
+async def test_claim_no_longer_needed_by_holder_is_deleted(change: dict[str, Any]) -> None:
     world = await held()
     world.kube.objects[world.place]["spec"] |= change
     world.kube.advance(GRACE_PERIOD)
@@ -77,7 +77,7 @@ async def test_a_claim_whose_resource_does_not_ask_for_the_object_is_removed(cha
 
 
 @pytest.mark.parametrize("part", [{"evidence": EVIDENCE}, {"mark": UNKNOWN}, {"intent": INTENT}])
-async def test_a_claim_that_tells_of_an_object_is_not_even_looked_at(part: dict[str, Any]) -> None:
+async def test_claim_that_may_own_object_is_not_read(part: dict[str, Any]) -> None:
     world = await held(**part)
     world.kube.remove(world.path, "x", "n")
     world.kube.advance(GRACE_PERIOD)
@@ -85,7 +85,7 @@ async def test_a_claim_that_tells_of_an_object_is_not_even_looked_at(part: dict[
     assert world.claims
 
 
-async def test_a_claim_that_tells_of_an_object_since_it_was_listed_stays() -> None:
+async def test_claim_that_gained_ownership_since_listing_is_kept() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
     world.kube.advance(GRACE_PERIOD)
@@ -97,7 +97,7 @@ async def test_a_claim_that_tells_of_an_object_since_it_was_listed_stays() -> No
     assert world.claims
 
 
-async def test_a_claim_that_is_taken_meanwhile_stays() -> None:
+async def test_concurrently_acquired_claim_is_kept() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
     world.kube.advance(GRACE_PERIOD)
@@ -114,7 +114,7 @@ async def test_a_claim_that_is_taken_meanwhile_stays() -> None:
     assert [each["holder"]["name"] for each in world.claims] == ["y"]
 
 
-async def test_a_claim_whose_holder_cannot_be_read_stays() -> None:
+async def test_claim_with_unreadable_holder_is_kept() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
     world.kube.advance(GRACE_PERIOD)
@@ -128,7 +128,7 @@ async def test_a_claim_whose_holder_cannot_be_read_stays() -> None:
     assert world.claims
 
 
-async def test_a_claim_that_cannot_be_read_holds_up_no_other() -> None:
+async def test_unreadable_claim_does_not_block_others() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
     world.kube.advance(GRACE_PERIOD)
@@ -146,7 +146,7 @@ async def test_a_claim_that_cannot_be_read_holds_up_no_other() -> None:
     assert [place[2] for place in world.kube.objects if place[0] == "claims"] == [first]
 
 
-async def test_nothing_is_removed_before_the_claims_are_listed() -> None:
+async def test_nothing_is_deleted_before_claim_cache_is_synced() -> None:
     world = await held()
     world.kube.remove(world.path, "x", "n")
     world.kube.advance(GRACE_PERIOD)
@@ -161,7 +161,7 @@ def resource(name: str, **spec: Any) -> Object:
     return Object({"kind": "Warehouse", "metadata": {"name": name, "namespace": "n"}, "spec": spec})
 
 
-async def test_who_holds_nothing_and_what_is_held_by_nobody_is_counted_by_kind() -> None:
+async def test_unclaimed_resources_and_orphaned_claims_are_counted_by_kind() -> None:
     world = await held(evidence=EVIDENCE)
     world.process()
     world.learn()
@@ -173,7 +173,7 @@ async def test_who_holds_nothing_and_what_is_held_by_nobody_is_counted_by_kind()
     assert gone == ClaimStats({"Warehouse": 2}, {"Warehouse": 1}, [])
 
 
-async def test_what_another_release_works_on_is_neither_counted_nor_removed() -> None:
+async def test_claims_of_another_installation_are_neither_counted_nor_deleted() -> None:
     world = await held()
     process = world.process()
     world.learn()
@@ -187,14 +187,14 @@ async def test_what_another_release_works_on_is_neither_counted_nor_removed() ->
     assert world.claims
 
 
-async def test_a_kind_that_is_not_listed_yet_counts_nothing_as_absent() -> None:
+async def test_claims_of_unsynced_kind_are_not_counted_as_orphaned() -> None:
     world = await held(evidence=EVIDENCE)
     world.process()
     world.learn()
     assert compute_claim_stats(world.inventory, {"Database": []}) == ClaimStats({"Database": 0}, {"Database": 0}, [])
 
 
-async def test_the_counts_are_told_while_this_process_sweeps() -> None:
+async def test_metrics_are_exported_only_while_collector_runs() -> None:
     world = await held(evidence=EVIDENCE)
     process = world.process()
     world.learn()

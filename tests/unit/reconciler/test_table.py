@@ -1,4 +1,4 @@
-"""All decisions at once: for every claim, view and wish there is one, and none of them takes what isn't ours."""
+"""Safety invariants of the planner, checked for every combination of claim, observed state and options."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ Case = tuple[ReconcileInput, ObservedState | None]
 
 
 def cases(wishes: Mapping[str, Mapping[str, Any]]) -> Iterator[Case]:
-    """Every kind with every claim, view and pair of wishes that don't exclude each other."""
+    """Yield every combination of kind, claim, observed state and one or two options."""
     both = [*wishes.values(), *(_merged(a, b) for a, b in itertools.combinations(wishes.values(), 2))]
     for kind, claim, view, wish in itertools.product(KINDS, CLAIM_STATES.values(), OBSERVED_STATES.values(), both):
         yield build_input(kind, claim, wish), view
@@ -63,16 +63,16 @@ GOING = list(cases(DELETION_CASES))
 
 
 def ours(asked: ReconcileInput, view: ObservedState | None) -> bool:
-    """Whether the claim proves that exactly this object is ours."""
+    """Return True if the claim proves ownership of exactly this object instance."""
     evidence = asked.claim.evidence if asked.claim else None
     return isinstance(view, Observation) and evidence is not None and evidence.created_on == view.created_on
 
 
-def test_the_page_is_what_the_functions_decide() -> None:
+def test_decision_table_page_is_up_to_date() -> None:
     assert (ROOT / PAGE).read_text() == page()
 
 
-def test_only_what_is_proved_to_be_ours_is_altered_or_dropped() -> None:
+def test_only_owned_objects_are_altered_or_dropped() -> None:
     for asked, view in STAYING:
         if isinstance(decide(asked, view), Update | Recreate):
             assert ours(asked, view)
@@ -81,21 +81,21 @@ def test_only_what_is_proved_to_be_ours_is_altered_or_dropped() -> None:
             assert ours(asked, view)
 
 
-def test_nothing_is_created_where_something_is_seen() -> None:
+def test_existing_object_is_never_created() -> None:
     for asked, view in STAYING:
         if isinstance(decide(asked, view), Create):
             assert view is None or isinstance(view, Absence)
             assert view is not None or asked.claim is None or not asked.claim.may_own_object
 
 
-def test_data_that_has_gone_is_made_anew_only_when_told_to_or_by_our_own_hand() -> None:
+def test_missing_data_is_recreated_only_by_policy_or_after_own_drop() -> None:
     for asked, view in STAYING:
         evidence = asked.claim.evidence if asked.claim else None
         if evidence and asked.kind.holds_data and isinstance(decide(asked, view), Create):
             assert asked.spec.vanished_policy == "Recreate" or (asked.claim and asked.claim.intent)
 
 
-def test_an_object_is_recreated_only_when_the_user_orders_exactly_that() -> None:
+def test_recreation_requires_matching_force_new_hash() -> None:
     for asked, view in STAYING:
         if isinstance(decide(asked, view), Recreate):
             assert asked.force_new_hash == asked.spec_hash == SPEC_HASH
@@ -104,7 +104,7 @@ def test_an_object_is_recreated_only_when_the_user_orders_exactly_that() -> None
             assert asked.claim.evidence.how == "created" or not asked.kind.holds_data
 
 
-def test_drift_is_never_sent_where_it_is_only_to_be_told() -> None:
+def test_detect_only_never_corrects_drift() -> None:
     for asked, view in STAYING:
         decision = decide(asked, view)
         if isinstance(decision, Update) and asked.spec.management_policies.drift_policy == "detect-only":
@@ -112,7 +112,7 @@ def test_drift_is_never_sent_where_it_is_only_to_be_told() -> None:
             assert all(each.name in asked.changed for each in decision.diffs)
 
 
-def test_a_strangers_object_is_ours_only_by_adoption_or_by_an_attempt_that_may_have_made_it() -> None:
+def test_ownership_is_recorded_only_by_adoption_or_matching_attempt() -> None:
     for asked, view in STAYING:
         decision = decide(asked, view)
         if isinstance(decision, RecordOwnership):
@@ -123,7 +123,7 @@ def test_a_strangers_object_is_ours_only_by_adoption_or_by_an_attempt_that_may_h
             assert decision.origin == "adopted" or view.owner == asked.role
 
 
-def test_what_is_to_stay_is_never_dropped() -> None:
+def test_retained_object_is_never_dropped() -> None:
     for asked, view in GOING:
         decision = decide_deletion(asked, view)
         wishes = (
@@ -139,7 +139,7 @@ def test_what_is_to_stay_is_never_dropped() -> None:
             assert not isinstance(decision, Drop)
 
 
-def test_an_heir_is_given_what_may_be_ours_and_nobody_lets_it_go_meanwhile() -> None:
+def test_owned_claim_is_transferred_only_to_ready_target_and_never_released() -> None:
     for asked, view in GOING:
         decision = decide_deletion(asked, view)
         assert not isinstance(decision, TransferClaim) or (
@@ -149,7 +149,7 @@ def test_an_heir_is_given_what_may_be_ours_and_nobody_lets_it_go_meanwhile() -> 
             assert asked.transfer_target is None
 
 
-def test_a_resource_is_let_go_only_when_its_object_stays_on_purpose_or_is_certainly_not_there() -> None:
+def test_claim_is_released_only_if_object_is_retained_or_proved_absent() -> None:
     for asked, view in GOING:
         decision = decide_deletion(asked, view)
         if isinstance(decision, Release) and ours(asked, view):
@@ -159,7 +159,7 @@ def test_a_resource_is_let_go_only_when_its_object_stays_on_purpose_or_is_certai
 
 
 @pytest.mark.parametrize("going", [False, True])
-def test_while_a_drop_may_be_under_way_nothing_is_done_to_what_may_be_ours(going: bool) -> None:
+def test_in_flight_drop_blocks_all_actions_on_owned_object(going: bool) -> None:
     for asked, view in GOING if going else STAYING:
         if asked.claim is None or asked.claim.evidence is None:
             continue

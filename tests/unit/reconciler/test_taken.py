@@ -1,4 +1,4 @@
-"""Names that others have: what it costs to find out again and again that they still do."""
+"""Tests that CREATE is not repeated while a foreign object has the name."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def world() -> World:
     return World(Fuse(0, done=False))
 
 
-async def test_while_a_strangers_object_is_seen_no_other_create_is_sent(world: World) -> None:
+async def test_create_is_not_repeated_while_foreign_object_is_visible(world: World) -> None:
     world.snowflake.make("W", "theirs")
     process = world.process()
     await process(world.key)
@@ -29,7 +29,7 @@ async def test_while_a_strangers_object_is_seen_no_other_create_is_sent(world: W
     assert world.reason == "Available"
 
 
-async def test_while_the_name_is_known_to_be_taken_by_something_invisible_no_other_create_is_sent(
+async def test_create_is_not_repeated_while_invisible_object_is_cached(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def sees_nothing(*_: object) -> bool:
@@ -64,7 +64,7 @@ async def test_while_the_name_is_known_to_be_taken_by_something_invisible_no_oth
     assert world.reason == "Available"
 
 
-def test_an_answer_holds_for_the_same_question_until_it_is_too_old() -> None:
+def test_cache_entry_matches_same_request_until_it_expires() -> None:
     now = 0.0
     taken = NameTakenCache(lambda: now)
     assert not taken.contains("claim", "asked")

@@ -1,4 +1,4 @@
-"""Resources are counted by how they are now, and not any more once they are gone."""
+"""Tests for the gauges that count resources by condition."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def series() -> Iterator[tuple[str, str, float]]:
             yield from ((each.labels["ready"], each.labels["reason"], each.value) for each in family.samples)
 
 
-def test_a_resource_counts_as_what_its_condition_says_until_it_is_gone() -> None:
+def test_resource_is_counted_by_ready_condition_until_deleted() -> None:
     tally, new, failed, ready = (
         ResourceMetrics(),
         resource(),
@@ -40,13 +40,13 @@ def test_a_resource_counts_as_what_its_condition_says_until_it_is_gone() -> None
     assert list(series()) == [("True", "Available", 1)]
 
 
-def test_what_somebody_else_wrote_for_a_reason_makes_no_series() -> None:
+def test_unknown_reason_creates_no_series() -> None:
     ResourceMetrics().on_change(None, resource("False", "WrittenByAStranger"))
 
     assert list(series()) == [("", "", 1)]
 
 
-def test_postgresqls_kinds_have_reasons_of_their_own() -> None:
+def test_postgres_reasons_are_counted() -> None:
     ResourceMetrics().on_change(
         None, Object({"kind": "PostgresCluster", "metadata": {}, "status": resource("False", "CNPGDiskFull").status})
     )
@@ -54,13 +54,13 @@ def test_postgresqls_kinds_have_reasons_of_their_own() -> None:
     assert list(series()) == [("False", "CNPGDiskFull", 1)]
 
 
-def test_what_another_release_works_on_is_not_counted() -> None:
+def test_resources_of_another_installation_are_not_counted() -> None:
     ResourceMetrics(lambda _: False).on_change(None, resource())
 
     assert list(series()) == []
 
 
-def test_drift_counts_while_it_lasts() -> None:
+def test_drift_is_counted_while_it_lasts() -> None:
     condition = {"type": "DriftDetected", "status": "True", "reason": "DriftDetected"}
     tally, drifted = (
         ResourceMetrics(),

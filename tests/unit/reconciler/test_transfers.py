@@ -1,4 +1,4 @@
-"""A task that runs goes on running under its new owner, or somebody is told why it doesn't."""
+"""Tests that a running task keeps running after an ownership transfer, or that the failure is reported."""
 
 from __future__ import annotations
 
@@ -43,24 +43,24 @@ def task(rig: Rig) -> tuple[str, str]:
     return row["owner"], row["state"]
 
 
-async def test_it_is_suspended_given_away_and_resumed_as_planned(rig: Rig, key: Key) -> None:
+async def test_task_is_suspended_transferred_and_resumed_as_planned(rig: Rig, key: Key) -> None:
     assert (await rig.work(key, read_only=True), rig.stored(key)["status"]["plan"]) == ([], STEPS)
     assert (await rig.work(key, key), rig.trouble(key), task(rig)) == (STEPS, "", ("HEIR", "started"))
 
 
-async def test_one_that_is_suspended_stays_so(rig: Rig, key: Key) -> None:
+async def test_suspended_task_stays_suspended(rig: Rig, key: Key) -> None:
     rig.sql(SUSPEND, "R")
     assert await rig.work(key) == [GRANT]
 
 
 @pytest.mark.parametrize("privilege", ["EXECUTE TASK", "EXECUTE MANAGED TASK"])
-async def test_it_is_left_running_while_the_new_owner_could_not_run_it(rig: Rig, key: Key, privilege: str) -> None:
+async def test_transfer_waits_until_new_owner_can_run_task(rig: Rig, key: Key, privilege: str) -> None:
     rig.sql(f"REVOKE {privilege} ON ACCOUNT FROM ROLE HEIR")
     assert not await rig.work(key)
     assert f'GRANT {privilege} ON ACCOUNT TO ROLE "HEIR"' in rig.trouble(key)
 
 
-async def test_a_refused_resume_is_told_and_made_up_for(rig: Rig, key: Key) -> None:
+async def test_rejected_resume_is_reported_and_retried(rig: Rig, key: Key) -> None:
     rig.sql("REVOKE ROLE HEIR FROM ROLE R")
     assert await rig.work(key, key) == [SUSPEND, GRANT]
     assert "needs OPERATE on it" in rig.trouble(key)
@@ -80,20 +80,20 @@ async def crash(rig: Rig, key: Key, step: str) -> None:
 
 
 @pytest.mark.parametrize("step", STEPS)
-async def test_it_runs_under_the_new_owner_after_a_crash(rig: Rig, key: Key, step: str) -> None:
+async def test_task_runs_under_new_owner_after_crash(rig: Rig, key: Key, step: str) -> None:
     await crash(rig, key, step)
     await rig.work(key)
     assert (rig.trouble(key), task(rig)) == ("", ("HEIR", "started"))
 
 
-async def test_a_graph_that_runs_is_not_cut_apart(rig: Rig, key: Key) -> None:
+async def test_task_in_graph_is_not_transferred_alone(rig: Rig, key: Key) -> None:
     for each in (SUSPEND, "CREATE TASK D.PUBLIC.CHILD AFTER D.PUBLIC.T AS SELECT 1", RESUME):
         rig.sql(each, "R")
     assert not await rig.work(key)
     assert TOGETHER in rig.trouble(key)
 
 
-async def test_of_all_tasks_those_in_graphs_wait_until_somebody_has_moved_them_together(rig: Rig) -> None:
+async def test_bulk_transfer_skips_graph_tasks_until_moved_together(rig: Rig) -> None:
     for each in ("ROOT", "CHILD AFTER D.PUBLIC.ROOT"):
         rig.sql(f"CREATE TASK D.PUBLIC.{each} AS SELECT 1", "R")
     spec = {"all": {"objectTypePlural": "TASKS", "inDatabase": "D"}, "accountRole": "HEIR"}
@@ -112,7 +112,7 @@ async def lent(rig: Rig, key: Key) -> Key:
     return key
 
 
-async def test_it_returns_running_as_planned_with_what_others_have_granted_on_it(rig: Rig, lent: Key) -> None:
+async def test_revert_resumes_task_and_copies_grants_as_planned(rig: Rig, lent: Key) -> None:
     rig.sql("GRANT MONITOR ON TASK D.PUBLIC.T TO ROLE SYSADMIN")
     await rig.work(rig.delete(lent), read_only=True)
     assert rig.stored(lent)["status"]["plan"] == await rig.work(lent) == [SUSPEND, RETURN, RESUME]
@@ -121,26 +121,26 @@ async def test_it_returns_running_as_planned_with_what_others_have_granted_on_it
 
 
 @pytest.mark.parametrize("owner", ["SYSADMIN", "R"])
-async def test_what_was_passed_on_meanwhile_is_not_taken_back(rig: Rig, lent: Key, owner: str) -> None:
+async def test_externally_transferred_task_is_not_reverted(rig: Rig, lent: Key, owner: str) -> None:
     for each in (SUSPEND, f"GRANT OWNERSHIP ON TASK D.PUBLIC.T TO ROLE {owner}"):
         rig.sql(each, "R")
     assert (await rig.work(rig.delete(lent)), rig.stored(lent)) == ([], {})
 
 
 @pytest.mark.parametrize("wish", [{"deletionPolicy": "Orphan"}, {"onDelete": "Keep"}], ids=str)
-async def test_what_is_to_stay_is_not_taken_back(rig: Rig, lent: Key, wish: dict[str, str]) -> None:
+async def test_retained_ownership_is_not_reverted(rig: Rig, lent: Key, wish: dict[str, str]) -> None:
     rig.stored(lent)["spec"] |= wish
     assert (await rig.work(rig.delete(lent)), rig.stored(lent)) == ([], {})
 
 
-async def test_it_does_not_return_to_a_role_that_could_not_run_it(rig: Rig, lent: Key) -> None:
+async def test_revert_waits_until_role_can_run_task(rig: Rig, lent: Key) -> None:
     for each in ("ROLE HEIR", "EXECUTE TASK ON ACCOUNT"):
         rig.sql(f"REVOKE {each} FROM ROLE R")
     assert not await rig.work(rig.delete(lent))
     assert 'GRANT EXECUTE TASK ON ACCOUNT TO ROLE "R"' in rig.trouble(lent)
 
 
-async def test_a_return_is_no_way_around_what_a_role_may_be_given(rig: Rig, lent: Key) -> None:
+async def test_revert_respects_allowed_privileged_roles(rig: Rig, lent: Key) -> None:
     rig.provide(role="SECURITYADMIN")
     await rig.work(lent)
     assert rig.trouble(lent).startswith("PrivilegedRoleNotAllowed")
@@ -148,7 +148,7 @@ async def test_a_return_is_no_way_around_what_a_role_may_be_given(rig: Rig, lent
     assert "allowedPrivilegedRoles" in rig.trouble(lent)
 
 
-async def test_it_runs_after_a_crash_on_its_way_back(rig: Rig, lent: Key) -> None:
+async def test_task_is_resumed_after_crash_during_revert(rig: Rig, lent: Key) -> None:
     await crash(rig, rig.delete(lent), RESUME)
     assert not await rig.work(lent), "the GRANT may still be under way"
     rig.seconds += 3600

@@ -1,4 +1,4 @@
-"""What only CREATE says, and what it is put on: no change of it is passed over, though Snowflake shows nothing."""
+"""Tests for create-only fields that Snowflake does not return, and for unsupported target tables."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def order(rig: Rig, key: Key) -> None:
 
 
 @pytest.mark.parametrize(("kind", "before", "after", "said"), CHANGES, ids=str)
-async def test_a_change_is_refused_until_another_object_is_ordered(
+async def test_change_is_rejected_until_force_new_is_set(
     rig: Rig, kind: str, before: Tree, after: Tree, said: str
 ) -> None:
     old, new = (KINDS[kind].spec.model_validate(BASES[kind] | each) for each in (before, after))
@@ -65,7 +65,7 @@ async def test_a_change_is_refused_until_another_object_is_ordered(
     assert (await rig.work(key), rig.trouble(key)) == ([], "")
 
 
-async def test_nothing_is_dropped_where_it_is_not_remembered_what_was_said(rig: Rig) -> None:
+async def test_nothing_is_dropped_when_applied_hash_is_lost(rig: Rig) -> None:
     key = rig.apply("Sequence", "x", {**HERE, "start": 7})
     await rig.work(key)
     del rig.stored(key)["status"]
@@ -74,13 +74,13 @@ async def test_nothing_is_dropped_where_it_is_not_remembered_what_was_said(rig: 
 
 
 @pytest.mark.parametrize(("kind", "sort"), [("TableConstraint", "hybrid"), ("StreamOnTable", "event")])
-async def test_nothing_is_put_on_a_table_of_another_sort(
+async def test_unsupported_table_type_is_rejected(
     rig: Rig, monkeypatch: pytest.MonkeyPatch, kind: str, sort: str
 ) -> None:
     observe = SnowflakeClient.observe
 
     async def flagged(*given: Any, **named: Any) -> Observation | None:
-        """The endpoint has the column, and no such tables."""
+        """Set the flag in the row. The emulator returns the column but has no such tables."""
         seen = await observe(*given, **named)
         return Observation({**seen.row, f"is_{sort}": "Y"}) if seen and f"is_{sort}" in seen.row else seen
 

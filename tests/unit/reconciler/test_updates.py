@@ -1,4 +1,4 @@
-"""Updates and drift, on an account in memory: what is sent, what is told of it, and what stays in the user's hands."""
+"""Tests for updates and drift correction against an in-memory account."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def made(kind: str = "Database", **spec: Any) -> World:
     return World(Fuse(0, done=False), kind, spec)
 
 
-async def test_drift_that_cannot_be_corrected_is_told_while_it_lasts() -> None:
+async def test_uncorrectable_drift_is_reported_until_corrected() -> None:
     world = made()
     await world.settle()
     world.snowflake.rows["W"]["comment"] = "theirs"
@@ -38,7 +38,7 @@ async def test_drift_that_cannot_be_corrected_is_told_while_it_lasts() -> None:
     assert ("DriftCorrected", 'comment was "theirs", is "ours" now') in world.events
 
 
-async def test_drift_that_is_only_told_is_not_corrected_when_another_field_is_changed() -> None:
+async def test_detect_only_drift_is_not_corrected_by_unrelated_change() -> None:
     world = made("Warehouse", **DETECT)
     await world.settle()
     world.snowflake.rows["W"] |= {"comment": "theirs"}
@@ -50,8 +50,8 @@ async def test_drift_that_is_only_told_is_not_corrected_when_another_field_is_ch
     assert world.conditions["DriftDetected"]["message"] == 'comment is "theirs", should be "ours"'
 
 
-async def test_a_crash_between_statement_and_status_leaves_a_change_the_users() -> None:
-    """Else the next process would take it for drift, and detect-only would keep it from being made."""
+async def test_spec_change_is_applied_after_crash_before_status_update() -> None:
+    """Otherwise the next process would treat the change as drift, and detect-only would never apply it."""
     world = made("Warehouse", **DETECT)
     await world.settle()
     world.edit(comment="new")
@@ -61,7 +61,7 @@ async def test_a_crash_between_statement_and_status_leaves_a_change_the_users() 
     assert "DriftDetected" not in world.conditions
 
 
-async def test_a_change_that_is_taken_back_after_a_crash_is_the_users_too() -> None:
+async def test_spec_change_reverted_after_crash_is_applied() -> None:
     world = made("Warehouse", **DETECT)
     await world.settle()
     world.edit(comment="new")
@@ -78,7 +78,7 @@ async def test_a_change_that_is_taken_back_after_a_crash_is_the_users_too() -> N
     assert "DriftDetected" not in world.conditions
 
 
-async def test_drift_that_is_only_told_is_not_corrected_by_an_update_as_a_whole() -> None:
+async def test_detect_only_drift_is_not_corrected_by_create_or_alter() -> None:
     world = made(managementPolicies={"createOrAlter": True, "driftPolicy": "detect-only"}, logLevel="INFO")
     world.snowflake.parameters = {"LOG_LEVEL": Parameter("INFO", "DATABASE")}
     await world.settle()
@@ -91,7 +91,7 @@ async def test_drift_that_is_only_told_is_not_corrected_by_an_update_as_a_whole(
 
 
 @pytest.mark.parametrize("policies", [{}, DETECT])
-async def test_a_warehouse_that_vanished_is_told_of(policies: dict[str, object]) -> None:
+async def test_missing_warehouse_is_recreated_or_reported(policies: dict[str, object]) -> None:
     world = made("Warehouse", **policies)
     await world.settle()
     del world.snowflake.rows["W"]
@@ -105,7 +105,7 @@ async def test_a_warehouse_that_vanished_is_told_of(policies: dict[str, object])
         assert ("DriftCorrected", 'warehouse "W" had disappeared and was created anew') in world.events
 
 
-async def test_an_update_is_one_create_or_alter_where_that_is_wanted_and_loses_nothing() -> None:
+async def test_create_or_alter_is_used_when_enabled_and_lossless() -> None:
     world = made(**WHOLE)
     await world.settle()
     world.edit(comment="new")
@@ -116,7 +116,7 @@ async def test_an_update_is_one_create_or_alter_where_that_is_wanted_and_loses_n
 
 
 @pytest.mark.parametrize("restarted", [False, True])
-async def test_nothing_is_dropped_while_an_update_that_could_make_it_anew_may_be_under_way(restarted: bool) -> None:
+async def test_drop_waits_for_in_flight_create_or_alter(restarted: bool) -> None:
     world = made(**WHOLE)
     await world.settle()
     process = world.process()
@@ -136,7 +136,7 @@ async def test_nothing_is_dropped_while_an_update_that_could_make_it_anew_may_be
     assert not world.alive
 
 
-async def test_what_an_update_has_answered_is_dropped_at_once() -> None:
+async def test_drop_does_not_wait_for_completed_create_or_alter() -> None:
     world = made(**WHOLE)
     process = world.process()
     await process(world.key)
@@ -148,7 +148,7 @@ async def test_what_an_update_has_answered_is_dropped_at_once() -> None:
     assert not world.alive
 
 
-async def test_an_update_is_an_alter_where_something_else_is_set() -> None:
+async def test_alter_is_used_when_unmanaged_parameter_is_set() -> None:
     world = made(**WHOLE)
     await world.settle()
     world.snowflake.parameters = {"LOG_LEVEL": Parameter("INFO", "DATABASE")}
@@ -159,9 +159,7 @@ async def test_an_update_is_an_alter_where_something_else_is_set() -> None:
 
 
 @pytest.mark.parametrize(("number", "sqlstate"), [(1003, "42000"), (2, "0A000")])
-async def test_an_account_without_create_or_alter_gets_alter_in_the_same_pass_and_is_not_asked_again(
-    number: int, sqlstate: str
-) -> None:
+async def test_unsupported_create_or_alter_falls_back_to_alter_and_is_not_retried(number: int, sqlstate: str) -> None:
     world = made(**WHOLE)
     await world.settle()
     asked: list[str] = []
@@ -183,7 +181,7 @@ async def test_an_account_without_create_or_alter_gets_alter_in_the_same_pass_an
     assert world.kube.objects[world.place]["spec"]["managementPolicies"] == {"createOrAlter": True}
 
 
-async def test_what_the_spec_leaves_alone_is_told_in_status_and_never_written_into_the_spec() -> None:
+async def test_unmanaged_parameters_appear_in_status_but_not_in_spec() -> None:
     world = made()
     world.snowflake.parameters = {
         "LOG_LEVEL": Parameter("INFO", "ACCOUNT"),
@@ -199,7 +197,7 @@ async def test_what_the_spec_leaves_alone_is_told_in_status_and_never_written_in
 
 
 @pytest.mark.parametrize("policy", ["paused", "deletionPolicy"])
-async def test_policies_and_pauses_are_no_change_of_the_object(policy: str) -> None:
+async def test_policies_and_pause_do_not_change_spec_hash(policy: str) -> None:
     world = made()
     await world.settle()
     applied = world.status["lastAppliedSpecHash"]
@@ -211,7 +209,7 @@ async def test_policies_and_pauses_are_no_change_of_the_object(policy: str) -> N
     assert world.status["lastAppliedSpecHash"] != applied
 
 
-async def test_the_first_field_that_a_user_sets_is_no_drift() -> None:
+async def test_first_field_set_by_user_is_not_drift() -> None:
     world = made(comment=None)
     await world.settle()
     world.edit(transient=True)
@@ -219,8 +217,8 @@ async def test_the_first_field_that_a_user_sets_is_no_drift() -> None:
     assert world.reason == "ImmutableField"
 
 
-async def test_what_was_applied_anew_during_a_pass_is_not_told_the_earlier_ones_status() -> None:
-    """By what was sent for the earlier one, fields that the new one never had would count as removed from it."""
+async def test_status_is_not_written_to_resource_recreated_during_reconcile() -> None:
+    """With the old status, fields that the new resource never had would count as removed."""
     world = made("Warehouse")
 
     def apply_anew(text: str) -> None:

@@ -1,4 +1,4 @@
-"""Who is woken by what, what lies inside what, and which attempts may still be under way."""
+"""Tests for dependency tracking, the claim index and in-flight statements."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def handing_over(to: str) -> Object:
 
 
 CHANGES = [
-    # what happens, before, after, whether it wakes
+    # id, before, after, enqueues
     ("it appears", None, resource(DATABASE), True),
     ("it goes", resource(DATABASE), None, True),
     ("it becomes ready", resource(DATABASE, ready="False"), resource(DATABASE), True),
@@ -61,20 +61,20 @@ CHANGES = [
 
 
 @pytest.mark.parametrize(("before", "after", "wakes"), [pytest.param(*r[1:], id=r[0]) for r in CHANGES])
-def test_followers_are_woken_by_what_bears_on_them(before: Object | None, after: Object | None, wakes: bool) -> None:
+def test_dependents_are_enqueued_on_relevant_changes(before: Object | None, after: Object | None, wakes: bool) -> None:
     following = DependencyTracker()
     following.track(WAREHOUSE, DATABASE)
     assert [key for key, _ in following.keys_to_enqueue(before, after)] == ([WAREHOUSE] if wakes else [])
 
 
-def test_who_looks_anew_no_longer_follows_what_it_looked_at_before() -> None:
+def test_forgotten_dependent_is_not_enqueued() -> None:
     following = DependencyTracker()
     following.track(WAREHOUSE, DATABASE)
     following.forget(WAREHOUSE)
     assert not following.keys_to_enqueue(None, resource(DATABASE))
 
 
-def test_a_claim_wakes_by_its_holder_and_not_by_its_evidence() -> None:
+def test_claim_change_enqueues_only_if_holder_changes() -> None:
     following = DependencyTracker()
     following.track(WAREHOUSE, Key("Claim", "", "c"))
     before = claim("c", "D", "S")
@@ -84,7 +84,7 @@ def test_a_claim_wakes_by_its_holder_and_not_by_its_evidence() -> None:
     assert following.keys_to_enqueue(before, None)
 
 
-def test_a_claim_that_is_made_wakes_all_but_the_one_that_made_it() -> None:
+def test_new_claim_enqueues_all_dependents_except_its_holder() -> None:
     following, made = DependencyTracker(), claim("c", "D", "S")
     holder = made.spec["holder"]
     author, other = (Key(holder["kind"], holder["namespace"], name) for name in (holder["name"], "other"))
@@ -93,7 +93,7 @@ def test_a_claim_that_is_made_wakes_all_but_the_one_that_made_it() -> None:
     assert [key for key, _ in following.keys_to_enqueue(None, made)] == [other]
 
 
-def test_what_lies_inside_a_container_is_found_by_its_claims() -> None:
+def test_index_finds_claims_inside_container() -> None:
     inventory = ClaimIndex()
     for each in (
         claim("a", "D", "S"),
@@ -110,7 +110,7 @@ def test_what_lies_inside_a_container_is_found_by_its_claims() -> None:
     assert not list(inventory.children_of(Identity("R.A", "WAREHOUSE", Name(("D",)))))
 
 
-def test_what_a_resource_holds_is_found_by_its_name() -> None:
+def test_index_finds_claims_by_holder_name() -> None:
     inventory = ClaimIndex()
     mine = Holder(group="snowflake.freehold.dev", kind="Schema", namespace="n", name="x", uid="another")
     inventory.on_change(None, claim("a", "D", "S"))
@@ -125,21 +125,21 @@ def test_what_a_resource_holds_is_found_by_its_name() -> None:
     ]
 
 
-def test_an_attempt_may_be_under_way_until_its_time_is_up() -> None:
+def test_statement_is_in_flight_until_timeout() -> None:
     now = 1000.0
     attempts = InFlightStatements(timedelta(seconds=60), lambda: now)
     assert attempts.is_in_flight("uid", 1)
     assert attempts.is_in_flight("uid", "DROP")
     now += 65
     assert not attempts.is_in_flight("uid", 1)
-    # Another process may have sent these right before we heard of them.
+    # Another process may have sent these just before this process first saw them.
     assert attempts.is_in_flight("uid", 2)
     assert attempts.is_in_flight("uid of a later claim to the same name", 1)
     attempts.forget("uid")
     assert attempts.is_in_flight("uid", "DROP")
 
 
-def test_a_statement_of_a_kind_that_may_take_longer_may_be_under_way_for_longer() -> None:
+def test_longer_statement_timeout_extends_in_flight_window() -> None:
     now = 1000.0
     attempts = InFlightStatements(timedelta(seconds=60), lambda: now)
     longer, shorter = timedelta(seconds=300), timedelta(seconds=10)

@@ -1,4 +1,4 @@
-"""Snowflake and the API server in memory, in front of which processes die at a request that a test chooses."""
+"""In-memory Snowflake account and API server for reconciler tests, with crash injection at any request."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ from tests.harness.memory import MemoryKube, copied
 
 KEY = Key("Warehouse", "n", "x")
 LONGEST = (STATEMENT_TIMEOUT + MAX_TRANSIT_TIME).total_seconds()
-"""Seconds after which nothing that was sent is under way any more."""
+"""Seconds after which no statement can still be in flight."""
 BEGIN = datetime(2026, 11, 30, 12, tzinfo=UTC)
 SETTINGS = ConnectionSettings("n/default", "O-A", "host", 443, "U", "R", None, Password("Secret n/default", "p"))
 ACCOUNT = Account(key="R.A", name="O.A")
@@ -55,17 +55,17 @@ DEFINITIONS = ResourceType(
 
 
 class Died(Exception):
-    """The process is no more."""
+    """Simulates a crash of the controller process."""
 
 
 @dataclass
 class Fuse:
-    """Ends the process at one of its requests.
+    """Crashes the process at one request.
 
     Attributes:
-        at: number of the request, from 1.
-        done: whether the request is still carried out.
-        count: requests so far.
+        at: Number of the request, starting at 1. With 0, the process never crashes.
+        done: True to crash after the request is executed, False to crash before.
+        count: Number of requests so far.
     """
 
     at: int
@@ -87,10 +87,10 @@ class Fuse:
 
 
 class Api(MemoryKube):
-    """An API server with status, finalizers and deletion, in front of which processes die.
+    """An in-memory API server with status, finalizers, deletion and crash injection.
 
     Attributes:
-        turns: how many turns other tasks have before a request arrives.
+        delay_ticks: Returns the number of event loop iterations by which to delay a request.
     """
 
     def __init__(self, fuse: Fuse) -> None:
@@ -160,19 +160,19 @@ class Api(MemoryKube):
 
 
 class MemorySnowflake(SnowflakeClient):
-    """An account with objects of one name part, and a schema PUBLIC in each database.
+    """An account with top-level objects and a PUBLIC schema in each database.
 
     Attributes:
-        rows: objects by name.
-        snapshot: those that others have seen lately, as they were then.
-        looks: how often an object was asked for by itself.
-        sent: statements that were carried out or refused, with the answer.
-        texts: what they said.
-        content: what is found inside any object.
-        parameters: of any object.
-        owner: of what is created.
-        asked_what_it_sees: how often it was asked whether the role sees everything.
-        before: called with each statement before it is handled; may raise, or change what is stored.
+        rows: SHOW rows by object name.
+        cached_rows: Contents of the SHOW cache, which may be stale.
+        observations: Number of uncached observations.
+        sent: Verb and result of each executed or rejected statement.
+        texts: Full text of those statements.
+        content: Rows returned as the contents of any object.
+        parameters: Parameters returned for any object.
+        owner: Owner of newly created objects.
+        visibility_checks: Number of checks whether the role can see all objects.
+        before: Called before each statement. It may raise or change the stored rows.
     """
 
     def __init__(self, fuse: Fuse) -> None:
@@ -197,11 +197,11 @@ class MemorySnowflake(SnowflakeClient):
     def make(self, name: str, comment: str = "", owner: str = "R", options: str = "") -> None:
         born = next(self._now)
         self.rows[name] = {"name": name, "created_on": born, "owner": owner, "comment": comment, "options": options}
-        # What users have.
+        # Columns of SHOW USERS.
         self.rows[name] |= {"login_name": name.upper(), "has_password": True}
 
     def refuse(self, verb: str, error: SnowflakeError, *, times: int = 1000) -> None:
-        """Have statements that begin with a verb refused, the first few times."""
+        """Reject the next `times` statements that start with `verb`."""
         left = iter([error] * times)
 
         def before(text: str) -> None:
@@ -216,7 +216,7 @@ class MemorySnowflake(SnowflakeClient):
         statement: Sql,
         _tag: QueryTag,
         *,
-        timeout: timedelta | None = None,  # noqa: ARG002  # the parent's own word
+        timeout: timedelta | None = None,  # noqa: ARG002  # overridden signature
         precondition: Callable[[], None] = lambda: None,
     ) -> StatementResult:
         precondition()
@@ -224,7 +224,7 @@ class MemorySnowflake(SnowflakeClient):
         return await self.answer(statement)
 
     async def answer(self, statement: Sql) -> StatementResult:
-        """What Snowflake does and says, where whoever asks lives on."""
+        """Execute a statement after the pre-request crash point has passed."""
         self.before(statement.text)
         if statement.text.startswith("SHOW") or "PUBLIC" in statement.text:
             self._note(statement.text, statement.text, "ok")
@@ -259,7 +259,7 @@ class MemorySnowflake(SnowflakeClient):
         _depth: Depth,
         _tag: QueryTag,
         *,
-        details: Collection[str] = (),  # noqa: ARG002  # the parent's own word
+        details: Collection[str] = (),  # noqa: ARG002  # overridden signature
         not_before: float | None = None,
     ) -> Observation | None:
         self.fuse.before()
@@ -280,7 +280,7 @@ class MemorySnowflake(SnowflakeClient):
 
 
 class Copies(Reflector):
-    """The objects of a type as they were when the process began."""
+    """An informer cache that is frozen at the time of its creation."""
 
     def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
         super().__init__(kube, path)
@@ -293,7 +293,7 @@ class Copies(Reflector):
 
 
 class Notes(EventRecorder):
-    """Events that are only taken down, as (reason, note)."""
+    """Records events in a list as (reason, message)."""
 
     def __init__(self, events: list[tuple[str, str]]) -> None:
         self._events = events
@@ -303,10 +303,10 @@ class Notes(EventRecorder):
 
 
 class Access(Connector):
-    """A ProviderConfig that is always verified.
+    """A connector whose ProviderConfig is always verified.
 
     Attributes:
-        given: its intervals.
+        configured_intervals: Resync intervals of the ProviderConfig.
     """
 
     def __init__(self, account: Account) -> None:
@@ -321,10 +321,10 @@ class Access(Connector):
 
 
 class Held(SecretCache):
-    """Secrets that are there, by name: their uid and data.
+    """Serves Secrets from a mapping.
 
     Attributes:
-        data: what they hold; may change.
+        data: UID and values by Secret name. Tests may change it.
     """
 
     def __init__(self, data: Mapping[str, tuple[str, Mapping[str, str]]]) -> None:
@@ -348,7 +348,7 @@ def services(
     account: Account = ACCOUNT,
     secrets: Mapping[str, tuple[str, Mapping[str, str]]] | None = None,
 ) -> Dependencies:
-    """What a process that has just started works with."""
+    """Return the dependencies of a newly started controller process."""
     watched = (NAMESPACES, *(each.path for each in RESOURCES))
     reflectors = {path.kind: Reflector(kube, path) for path in watched}
     reflectors[PROVIDER_CONFIG.kind] = Copies(kube, PROVIDER_CONFIG.path)
@@ -376,7 +376,7 @@ def services(
 
 @dataclass
 class World:
-    """What outlives a process."""
+    """A resource with the API server and Snowflake account, which survive a controller crash."""
 
     fuse: Fuse
     kind: str = "Warehouse"
@@ -401,7 +401,7 @@ class World:
         self.declare()
 
     def define(self, **metadata: str) -> None:
-        """Apply the definition of the kind."""
+        """Apply the CRD of the kind."""
         self.kube.put(DEFINITIONS, f"{self.path.plural}.snowflake.freehold.dev", metadata=metadata)
 
     def declare(self) -> None:
@@ -423,7 +423,7 @@ class World:
         return ManagedReconciler(found)
 
     async def settle(self) -> None:
-        """Reconcile, by a new process whenever one has died, until one says that it is done."""
+        """Reconcile until done, with a new reconciler after each crash."""
         reconcile = self.process()
         for _ in range(30):
             try:
@@ -437,7 +437,7 @@ class World:
         raise AssertionError("never done")
 
     def delete(self) -> None:
-        """kubectl delete."""
+        """Delete the resource as `kubectl delete` does."""
         with suppress(KeyError):
             stored = self.kube.objects[self.place]
             stored["metadata"]["deletionTimestamp"] = "2026-11-30T13:00:00Z"
@@ -445,12 +445,12 @@ class World:
                 self.kube.remove(self.path, "x", "n")
 
     def annotate(self, **annotations: str) -> None:
-        """kubectl annotate, with our prefix and with hyphens for underscores."""
+        """Replace the annotations. Names get the freehold.dev/ prefix, and underscores become hyphens."""
         ours = {f"freehold.dev/{name.replace('_', '-')}": value for name, value in annotations.items()}
         self.kube.objects[self.place]["metadata"]["annotations"] = ours
 
     def join(self, **spec: Any) -> Key:
-        """Have another resource for the same object, in a namespace of its own, whose key is returned."""
+        """Create resource m/y for the same object and return its key."""
         config = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
         self.kube.put(PROVIDER_CONFIG.path, "default", "m", spec=config["spec"], status=config["status"])
         wanted = {**self.kube.objects[self.place]["spec"], **spec}
@@ -458,7 +458,7 @@ class World:
         return Key(self.kind, "m", "y")
 
     def edit(self, **spec: Any) -> str:
-        """kubectl edit; returns the hash that orders the object's recreation for the new spec."""
+        """Update the spec and return the force-new hash for it."""
         stored = self.kube.objects[self.place]
         stored["metadata"]["generation"] += 1
         stored["spec"] |= spec
@@ -466,19 +466,19 @@ class World:
         return fingerprint.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
 
     def learn(self) -> None:
-        """Let the live index of claims catch up."""
+        """Add all stored claims to the claim index."""
         for each in self.stored_claims:
             self.inventory.on_change(None, each)
 
     def provide(self, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
-        """Change the ProviderConfig."""
+        """Update the ProviderConfig's spec and replace its annotations."""
         stored = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
         stored["spec"] = {**stored["spec"], **spec}
         stored["metadata"]["annotations"] = dict(annotations or {})
 
     @property
     def recent_drops(self) -> list[str]:
-        """When objects that hold data were dropped, as the ProviderConfig has it."""
+        """Drop timestamps in the ProviderConfig's status."""
         stored = self.kube.objects[PROVIDER_CONFIG.path.plural, "n", "default"]
         return stored["status"].get("recentDrops") or []
 
@@ -511,7 +511,7 @@ class World:
 
     @property
     def alive(self) -> bool:
-        """Whether the resource is there."""
+        """True if the resource exists."""
         return self.place in self.kube.objects
 
     @property
@@ -520,7 +520,7 @@ class World:
 
     @property
     def written(self) -> list[tuple[str, str]]:
-        """What was sent to Snowflake that isn't only read, with the answers."""
+        """Verb and result of each statement other than SHOW."""
         return [each for each in self.snowflake.sent if not each[0].startswith("SHOW")]
 
     def answers(self, verb: str) -> list[str]:
@@ -528,11 +528,7 @@ class World:
 
 
 async def each_death(story: Callable[[World], Awaitable[None]], *, done: bool, kind: str = "Warehouse") -> int:
-    """Play a story as often as it has requests, each time with a death at another one.
-
-    Returns:
-        How many requests that were.
-    """
+    """Run a scenario once per request, crashing at that request, and return the number of requests."""
     for at in itertools.count(1):
         world = World(Fuse(at, done), kind)
         await story(world)
@@ -542,7 +538,7 @@ async def each_death(story: Callable[[World], Awaitable[None]], *, done: bool, k
 
 
 async def deleted_with_a_lost_answer() -> World:
-    """A world in which a DROP was sent whose answer was lost, and which hasn't dropped anything yet."""
+    """Return an environment in which a DROP lost its response and has not taken effect yet."""
     world = World(Fuse(0, done=False))
     await world.settle()
     world.delete()

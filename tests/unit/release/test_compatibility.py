@@ -1,4 +1,4 @@
-"""What is a break of a CRD, and what isn't."""
+"""Tests for the detection of breaking CRD changes."""
 
 import shutil
 from pathlib import Path
@@ -33,13 +33,13 @@ def told(old: str, new: str) -> list[str]:
         ("{}", f"{RULES}: [rule: self == oldSelf]", "spec: new rule self == oldSelf"),
     ],
 )
-def test_narrowing_is_a_break_and_widening_is_none(wide: str, narrow: str, line: str) -> None:
+def test_narrowing_is_breaking_and_widening_is_not(wide: str, narrow: str, line: str) -> None:
     assert told(wide, narrow) == [line]
     assert not told(narrow, wide)
 
 
 @pytest.mark.parametrize("keyword", ["type", "default", "pattern", "x-kubernetes-list-type"])
-def test_another_meaning_is_a_break(keyword: str) -> None:
+def test_changed_keyword_is_breaking(keyword: str) -> None:
     assert told(f"{keyword}: a", f"{keyword}: b") == [f"spec: {keyword} was a, is b"]
 
 
@@ -52,13 +52,13 @@ def test_another_meaning_is_a_break(keyword: str) -> None:
         f"{{properties: {{a: {{}}}}, {RULES}: [rule: '!has(self.a) || self.a > 1']}}",
     ],
 )
-def test_what_touches_no_older_resource_is_no_break(new: str) -> None:
+def test_change_that_affects_no_existing_resource_is_compatible(new: str) -> None:
     assert not told("{}", new)
 
 
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
-    """A checkout with one CRD, which is also its baseline."""
+    """Return a checkout with one CRD that equals its baseline."""
     for name in (f"{compatibility.CRDS}/{WAREHOUSES}", compatibility.ACCEPTED):
         (tmp_path / name).parent.mkdir()
         shutil.copy(REPOSITORY / name, tmp_path / name)
@@ -80,7 +80,7 @@ def edit(root: Path, old: str, new: str) -> None:
         ("scope: Namespaced", "scope: Cluster", "Warehouse: is now Warehouse, of scope Cluster"),
     ],
 )
-def test_a_break_fails_the_check_until_the_baseline_is_refreshed(root: Path, old: str, new: str, line: str) -> None:
+def test_breaking_change_fails_until_baseline_is_refreshed(root: Path, old: str, new: str, line: str) -> None:
     edit(root, old, new)
     with pytest.raises(SystemExit, match=f"^{line}\nThese changes may reject"):
         compatibility.check(root)
@@ -88,7 +88,7 @@ def test_a_break_fails_the_check_until_the_baseline_is_refreshed(root: Path, old
     compatibility.check(root)
 
 
-def test_a_break_passes_once_it_is_accepted(root: Path) -> None:
+def test_accepted_breaking_change_passes(root: Path) -> None:
     (root / compatibility.CRDS / WAREHOUSES).unlink()
     with pytest.raises(SystemExit, match="Warehouse: removed"):
         compatibility.check(root)
@@ -104,7 +104,7 @@ def test_a_refresh_drops_removed_kinds_and_accepted_changes(root: Path) -> None:
     assert (root / compatibility.ACCEPTED).read_text() == "# Header\n"
 
 
-def test_the_baseline_has_no_descriptions_but_keeps_a_field_of_that_name(root: Path) -> None:
+def test_baseline_strips_descriptions_but_keeps_field_named_description(root: Path) -> None:
     edit(root, " autoSuspend:", " description:")
     compatibility.refresh_baseline(root)
     assert (root / compatibility.BASELINE / WAREHOUSES).read_text().count("description:") == 1

@@ -1,4 +1,4 @@
-"""The version is set in one place."""
+"""Tests that the version is copied from a single source."""
 
 import shutil
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Members in memory, on virtual time: each has a network and clocks of its own."""
+"""Simulated replicas on virtual time, each with its own network link and clocks."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ TICK = 0.05
 
 
 class Link(KubeClient):
-    """A member's way to the API server.
+    """A replica's connection to the API server.
 
     Attributes:
-        cut: whether nothing gets through.
-        latency: most seconds that a request takes, and its answer. A request arrives even if nobody waits any more.
-        loss: part of the answers that are lost.
-        delays: further seconds that answers take, by verb; `search` is a list of all namespaces.
+        cut: True if all requests hang.
+        latency: Maximum seconds for a request and for its response. A canceled request still arrives.
+        loss: Fraction of responses that are lost.
+        delays: Extra response delay in seconds by verb. `search` is a list across all namespaces.
     """
 
     def __init__(self, world: World) -> None:
@@ -80,13 +80,13 @@ class Link(KubeClient):
 
 
 class Replica:
-    """A process.
+    """A simulated controller process.
 
     Attributes:
-        skew: seconds by which its time of day is wrong.
-        exits: codes with which it would have ended.
-        aborted: partitions whose pass was aborted.
-        losses: the partitions that it still held, each time that it was told of their loss.
+        skew: Offset of its wall clock in seconds.
+        exits: Exit codes with which it would have terminated.
+        aborted: Shards whose reconcile was aborted.
+        losses: Shards that it still held at each loss notification.
     """
 
     def __init__(self, world: World, namespace: str, works_in: frozenset[str], speed: float) -> None:
@@ -111,11 +111,11 @@ class Replica:
 
     @property
     def acting(self) -> frozenset[int]:
-        """Partitions in which a pass is under way, or could begin."""
+        """Shards in which a reconcile is running or could start."""
         return self.member.shards.open | self.member.shards.busy
 
     def begin(self, partition: int, work: Callable[[], Awaitable[object]]) -> asyncio.Task[None]:
-        """Begin a pass, if the partition is open."""
+        """Start a reconcile if the shard is open."""
 
         async def one_pass() -> None:
             if partition in self.member.shards.open:
@@ -134,7 +134,7 @@ class Replica:
         self.running.cancel()
 
     def watch(self, stored: dict[Place, dict[str, Any]]) -> None:
-        """Have its watch catch up."""
+        """Deliver pending Lease changes to the replica."""
         for place in stored | self._watched:
             before, after = self._watched.get(place), stored.get(place)
             if before is not after and place[1] == self.namespace:
@@ -143,22 +143,22 @@ class Replica:
 
 
 class World:
-    """An API server and replicas, of which no two may ever act on one partition.
+    """An API server and replicas. Each tick asserts that no two replicas act on the same shard.
 
     Attributes:
-        watching: whether watches tell anything.
+        watching: True if watches deliver events.
     """
 
     def __init__(self, runner: asyncio.Runner) -> None:
         self.runner = runner
-        self.random = random.Random(0)  # noqa: S311  # to be repeated, not a secret
+        self.random = random.Random(0)  # noqa: S311  # seeded for reproducibility
         self.kube = MemoryKube()
         self.watching = True
         self._replicas: list[Replica] = []
 
     @property
     def replicas(self) -> list[Replica]:
-        """Those that run."""
+        """Replicas that are still running."""
         return [each for each in self._replicas if not each.running.done()]
 
     def start(self, namespace: str = NAMESPACE, *works_in: str, speed: float = 1.0) -> Replica:
@@ -166,18 +166,18 @@ class World:
         return self._replicas[-1]
 
     def settled(self, count: int) -> list[Replica]:
-        """Replicas that have divided all partitions among them."""
+        """Start `count` replicas and wait until the shards are balanced."""
         started = [self.start() for _ in range(count)]
         self.until(self.even, 2)
         return started
 
     def even(self) -> bool:
-        """Whether all partitions are open, in equal shares."""
+        """Return True if all shards are open and evenly distributed."""
         shares = [len(each.member.shards.open) for each in self.replicas]
         return sum(shares) == SHARD_COUNT and max(shares) - min(shares) <= 1
 
     def until(self, condition: Callable[[], object], within: float) -> float:
-        """Let time pass until a condition holds; answers with the seconds that it took."""
+        """Advance time until the condition holds and return the elapsed seconds."""
 
         async def watch() -> float:
             for tick in range(1, round(within / TICK) + 1):

@@ -1,4 +1,4 @@
-"""What the kernel hasn't delivered when the Lease is lost, it never does."""
+"""Tests that data still queued in the kernel is discarded when the Lease is lost."""
 
 import socket
 import subprocess
@@ -13,7 +13,7 @@ Ends = tuple[socket.socket, socket.socket]
 
 @pytest.fixture
 def ends() -> Iterator[Ends]:
-    """Ours and the server's."""
+    """Yield the client and server sockets of one connection."""
     with (
         socket.create_server(("127.0.0.1", 0)) as server,
         socket.create_connection(server.getsockname()) as ours,
@@ -24,12 +24,12 @@ def ends() -> Iterator[Ends]:
 
 
 def reset(ours: socket.socket) -> None:
-    """In a process that has no other connection."""
+    """Run the reset in a subprocess that has no other connection."""
     program = "from freehold_controllers.runtime import connections; connections.reset_unacknowledged()"
     subprocess.run((sys.executable, "-c", program), pass_fds=[ours.fileno()], check=True)
 
 
-def test_what_is_still_queued_never_arrives(ends: Ends) -> None:
+def test_queued_data_is_not_delivered(ends: Ends) -> None:
     ours, theirs = ends
     written = received = 0
     with suppress(BlockingIOError):
@@ -43,7 +43,7 @@ def test_what_is_still_queued_never_arrives(ends: Ends) -> None:
     assert received < written
 
 
-def test_an_idle_connection_stays(ends: Ends) -> None:
+def test_idle_connection_stays_open(ends: Ends) -> None:
     ours, theirs = ends
     reset(ours)
     ours.send(b"?")

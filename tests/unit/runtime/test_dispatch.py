@@ -1,4 +1,4 @@
-"""Dispatch: a key is worked on, and remembered, only by the member to which its partition is open."""
+"""Tests that a replica reconciles and tracks a key only while it owns the key's shard."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SETTINGS = ManagerSettings("freehold-postgres", "freehold", "pod")
 
 
 class Desk:
-    """One member's side of it."""
+    """The queue, shards and dispatcher of one replica."""
 
     def __init__(self) -> None:
         self.passes: list[tuple[Key, int | None]] = []
@@ -54,7 +54,7 @@ async def desk() -> AsyncIterator[Desk]:
     await working
 
 
-async def test_who_takes_a_partition_begins_with_its_keys_and_no_others(desk: Desk) -> None:
+async def test_acquiring_shard_enqueues_only_its_keys(desk: Desk) -> None:
     desk.dispatch.enqueue([(B, Priority.CHANGE)])
     desk.hold({A: 1})
     await until(lambda: bool(desk.passes))
@@ -63,7 +63,7 @@ async def test_who_takes_a_partition_begins_with_its_keys_and_no_others(desk: De
     assert desk.passes == [(A, 1), (B, 2)]
 
 
-async def test_a_key_that_waits_in_the_queue_when_its_partition_goes_is_forgotten(desk: Desk) -> None:
+async def test_queued_key_is_forgotten_when_its_shard_is_lost(desk: Desk) -> None:
     desk.hold({A: 1})
     desk.hold({B: 2})
     await until(lambda: bool(desk.passes))

@@ -1,4 +1,4 @@
-"""Tenants that share one provider and its budget: queue, workers and budget together, on virtual time."""
+"""Tests for fairness between tenants that share a provider's queue, workers and rate limit, on virtual time."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ from tests.unit.snowflake.test_budget import ACCOUNT, LOGIN
 
 BUDGET = RateLimit(rate=10, burst=10)
 STATEMENTS = 3
-"""Of each reconcile: a look, a change, and another look."""
+"""Statements per reconcile: observe, change and observe again."""
 
 
 class Site:
-    """A controller at work.
+    """A running controller with a work queue and a rate limiter.
 
     Attributes:
-        latency: seconds that a tenant's statements take, where they aren't quick.
-        outcome: of a tenant's reconciles, where its resources stay.
-        done: keys that were reconciled.
+        latency: Statement duration in seconds by tenant, for slow tenants.
+        outcome: Reconcile result by tenant. Keys of other tenants are reconciled only once.
+        done: Reconciled keys.
     """
 
     def __init__(self, runner: asyncio.Runner) -> None:
@@ -60,7 +60,7 @@ class Site:
         return set(keys)
 
     def run(self, seconds: float) -> set[Key]:
-        """Let time pass; answers with what was reconciled in it."""
+        """Advance time and return the keys reconciled in that period."""
         self.done.clear()
         self._runner.run(asyncio.sleep(seconds))
         return set(self.done)
@@ -77,7 +77,7 @@ def site() -> Iterator[Site]:
     [("other", Priority.CHANGE), ("busy", Priority.CHANGE), ("other", Priority.CREATION)],
     ids=["another's edit", "its own edit", "another's new resource"],
 )
-def test_what_is_fresh_is_done_within_a_second_while_10000_resync_and_a_tenant_applies_5000(
+def test_new_work_finishes_within_a_second_behind_10000_resyncs_and_5000_creates(
     site: Site, tenant: str, priority: Priority
 ) -> None:
     site.add("busy", Priority.RESYNC, 10_000)
@@ -88,14 +88,14 @@ def test_what_is_fresh_is_done_within_a_second_while_10000_resync_and_a_tenant_a
 
 
 @pytest.mark.parametrize("priority", [Priority.CHANGE, Priority.CREATION, Priority.DELETION])
-def test_a_tenant_that_deletes_5000_holds_nobody_up(site: Site, priority: Priority) -> None:
+def test_5000_deletions_do_not_delay_other_tenants(site: Site, priority: Priority) -> None:
     site.add("busy", Priority.DELETION, 5_000)
     for _ in range(10):
         site.run(0.73)
         assert site.add("other", priority) <= site.run(1.0)
 
 
-def test_tenants_get_alike_however_much_each_has_applied(site: Site) -> None:
+def test_tenants_get_equal_throughput_regardless_of_backlog(site: Site) -> None:
     site.add("large", Priority.CREATION, 5_000)
     site.run(10)
     site.add("small", Priority.CREATION, 200)
@@ -106,7 +106,7 @@ def test_tenants_get_alike_however_much_each_has_applied(site: Site) -> None:
 
 
 @pytest.mark.parametrize("priority", [Priority.DELETION, Priority.RETRY, Priority.RESYNC])
-def test_nothing_starves_behind_a_tenant_that_applies_5000(site: Site, priority: Priority) -> None:
+def test_no_priority_starves_behind_5000_creates(site: Site, priority: Priority) -> None:
     site.add("busy", Priority.CREATION, 5_000)
     site.run(1)
     waiting = site.add("other", priority, 100)
@@ -114,7 +114,7 @@ def test_nothing_starves_behind_a_tenant_that_applies_5000(site: Site, priority:
     assert len(done & waiting) > len(done) / MAX_SKIPS / 2
 
 
-def test_hopeless_resources_leave_the_budget_to_the_healthy_ones(site: Site) -> None:
+def test_failing_resources_leave_rate_limit_to_healthy_ones(site: Site) -> None:
     site.outcome = {
         "terminal": Result(requeue_after=STALLED_RESYNC_INTERVAL),
         "recoverable": RetryableError,
@@ -131,13 +131,13 @@ def test_hopeless_resources_leave_the_budget_to_the_healthy_ones(site: Site) -> 
     assert sum(key.namespace == "healthy" for key in site.done) >= 0.95 * len(site.done)
 
 
-def test_a_tenant_whose_statements_are_slow_does_not_gather_all_workers(site: Site) -> None:
+def test_slow_tenant_does_not_occupy_all_workers(site: Site) -> None:
     site.latency["slow"] = 60
     site.add("slow", Priority.RESYNC, 1_000)
     assert site.add("quick", Priority.RESYNC, 100) <= site.run(40)
 
 
-def test_a_provider_that_hangs_is_no_stall(site: Site) -> None:
+def test_hanging_provider_is_not_a_stall(site: Site) -> None:
     site.latency["hangs"] = 1e6
     site.add("hangs", Priority.CREATION, 200)
     for _ in range(int(2 * STALLED_WORKER_SECONDS / 10)):

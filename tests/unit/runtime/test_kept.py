@@ -1,4 +1,4 @@
-"""Live copies keep what is read, and nothing else."""
+"""Tests that cache transforms keep only the fields that controllers read."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ STATUS = {**TOLD, "account": "O.A", "showOutput": {"name": "A"}}
         (kept.trim_crd, {}, {"spec": {"versions": [VERSION]}, "status": TOLD}),
     ],
 )
-def test_only_what_is_read_is_kept(
+def test_transform_keeps_only_used_fields(
     keep: Callable[[Object], Object], metadata: dict[str, Any], rest: dict[str, Any]
 ) -> None:
     whole = {**NAMED, **LIFE, "labels": MIXED, "annotations": MIXED, "ownerReferences": [{}], "managedFields": [{}]}

@@ -1,4 +1,4 @@
-"""Limits of accounts follow the ProviderConfigs that were verified for them, and whoever waits goes on by them."""
+"""Tests that an account's rate limits follow its verified ProviderConfigs."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def own(rate: int) -> RateLimits:
     ],
     ids=["not verified", "one", "the smallest of two", "changed", "moved", "gone", "one of two gone", "unreadable"],
 )
-def test_the_limits_of_an_account_are_those_of_its_provider_configs(
+def test_account_limits_follow_provider_configs(
     changes: list[tuple[Object | None, Object | None]], limits: Mapping[str, RateLimits]
 ) -> None:
     budgets = RateLimiter()
@@ -66,7 +66,7 @@ def test_the_limits_of_an_account_are_those_of_its_provider_configs(
     assert {account: budgets.limits(account) for account in (OURS, THEIRS)} == {OURS: USUAL, THEIRS: USUAL, **limits}
 
 
-async def test_a_change_of_an_accounts_only_provider_config_lets_go_on_who_waits_for_the_budget() -> None:
+async def test_waiter_proceeds_after_only_provider_config_changes() -> None:
     share = 0
     budgets = RateLimiter(lambda _: share)
     noted = AccountRateLimits(budgets)
@@ -79,7 +79,7 @@ async def test_a_change_of_an_accounts_only_provider_config_lets_go_on_who_waits
     await asyncio.wait_for(waiting, 10)
 
 
-def test_the_installations_budget_holds_for_what_no_provider_config_sets() -> None:
+def test_installation_default_applies_to_unset_limits() -> None:
     budgets, default = RateLimiter(), RateLimits(RateLimit(rate=1, burst=2), RateLimit(rate=3, burst=4))
     noted = AccountRateLimits(budgets, default)
     noted.on_change(None, config("a", OURS, 5))

@@ -1,4 +1,4 @@
-"""Who is next: urgency, turns among groups, and what is left for others whatever hangs."""
+"""Tests for priorities, round-robin between groups and worker limits of the fair queue."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def take_all(lines: FairQueue) -> list[Key]:
     return taken
 
 
-def test_groups_take_turns_and_each_goes_by_arrival() -> None:
+def test_groups_are_served_round_robin_and_keys_in_order() -> None:
     lines = FairQueue(WorkerLimits(reserved=100, pool=0, max_per_group=100))
     line_up(lines, "a", 4)
     line_up(lines, "b", 2)
@@ -36,14 +36,14 @@ def test_groups_take_turns_and_each_goes_by_arrival() -> None:
     assert [each.namespace + each.name for each in take_all(lines)] == ["a0", "b0", "c0", "a1", "b1", "a2", "a3"]
 
 
-def test_what_is_urgent_goes_first_whosever_turn_it_is() -> None:
+def test_priority_overrides_round_robin() -> None:
     lines = FairQueue(WorkerLimits(reserved=100, pool=0, max_per_group=100))
     line_up(lines, "a", 2, Priority.RESYNC)
     line_up(lines, "b", 2, Priority.RETRY)
     assert [each.namespace for each in take_all(lines)] == ["b", "b", "a", "a"]
 
 
-def test_a_key_stands_in_line_once_where_it_was_put_last() -> None:
+def test_adding_key_again_replaces_its_position() -> None:
     lines = FairQueue(WorkerLimits(reserved=100, pool=0, max_per_group=100))
     lines.add(key("a"), QueueEntry(Priority.RESYNC, "a", 0.0))
     lines.add(key("a"), QueueEntry(Priority.CHANGE, "b", 1.0))
@@ -53,7 +53,7 @@ def test_a_key_stands_in_line_once_where_it_was_put_last() -> None:
     assert lines.entry(key("a")) is None
 
 
-def test_a_full_group_lets_the_less_urgent_of_others_pass() -> None:
+def test_full_group_yields_to_lower_priority_of_other_groups() -> None:
     lines = FairQueue(WorkerLimits(reserved=1, pool=100, max_per_group=3))
     line_up(lines, "a", 10, Priority.CHANGE)
     line_up(lines, "b", 1, Priority.RESYNC)
@@ -63,7 +63,7 @@ def test_a_full_group_lets_the_less_urgent_of_others_pass() -> None:
 
 
 @pytest.mark.parametrize("hanging", [1, 2, 7, 19, 200])
-def test_however_many_groups_hang_the_next_one_has_its_own_workers(hanging: int) -> None:
+def test_new_group_has_own_workers_however_many_groups_hang(hanging: int) -> None:
     lines = FairQueue(WorkerLimits(reserved=4, pool=96, max_per_group=32))
     for number in range(hanging):
         line_up(lines, f"hangs{number}", 100)
@@ -74,7 +74,7 @@ def test_however_many_groups_hang_the_next_one_has_its_own_workers(hanging: int)
     assert len(mine) >= 4
 
 
-def test_a_group_takes_no_more_of_the_pool_than_it_leaves() -> None:
+def test_group_takes_at_most_half_of_free_pool() -> None:
     lines = FairQueue(WorkerLimits(reserved=4, pool=10, max_per_group=32))
     line_up(lines, "a", 100)
     assert len(take_all(lines)) == 4 + 5
@@ -85,7 +85,7 @@ def test_a_group_takes_no_more_of_the_pool_than_it_leaves() -> None:
     assert [each.namespace for each in take_all(lines)].count("a") == 4 + 3
 
 
-def test_spare_workers_are_few_and_for_tenants_that_have_none() -> None:
+def test_spare_workers_are_limited_to_tenants_without_workers() -> None:
     lines = FairQueue(WorkerLimits.from_max(16))
     line_up(lines, "a", 100)
     assert len(take_all(lines)) == 16
@@ -98,7 +98,7 @@ def test_spare_workers_are_few_and_for_tenants_that_have_none() -> None:
 
 
 @given(st.lists(st.tuples(st.sampled_from(["add", "take", "back"]), st.sampled_from(GROUPS), st.integers(0, 9))))
-def test_groups_keep_to_their_limits_and_nobody_idles_who_could_work(steps: list[tuple[str, str, int]]) -> None:
+def test_groups_respect_limits_and_no_eligible_key_waits(steps: list[tuple[str, str, int]]) -> None:
     lines = FairQueue(WorkerLimits(reserved=2, pool=4, max_per_group=5))
     working: list[Key] = []
     for step, group, number in steps:

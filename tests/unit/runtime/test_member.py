@@ -1,4 +1,4 @@
-"""Membership: every partition has a holder soon, and never two. All times are virtual."""
+"""Tests that every shard soon has an owner and never has two. All times are virtual."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ FOR_EVER = partial(asyncio.sleep, 1e6)
 
 @pytest.fixture
 def world(monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
-    """With all chance its own, so that each run is like the last."""
+    """Yield a simulation whose randomness is fully seeded, so that runs are reproducible."""
     with asyncio.Runner(loop_factory=Loop) as runner:
         made, module = World(runner), "freehold_controllers.runtime.member"
         monkeypatch.setattr(f"{module}.uuid4", lambda: UUID(int=made.random.getrandbits(128)))
@@ -53,9 +53,7 @@ def has_all(replica: Replica) -> bool:
 
 
 @pytest.mark.parametrize("count", [1, 3, 10])
-def test_members_that_start_where_nothing_ever_was_wait_for_no_lease_and_keep_their_shares(
-    world: World, count: int
-) -> None:
+def test_fresh_replicas_start_without_waiting_and_keep_their_shards(world: World, count: int) -> None:
     world.settled(count)
     world.wait(1)
     before = ShardAssignment.from_lease(stored(world))
@@ -64,7 +62,7 @@ def test_members_that_start_where_nothing_ever_was_wait_for_no_lease_and_keep_th
     assert ShardAssignment.from_lease(stored(world)) == before
 
 
-def test_a_partition_goes_to_a_new_member_when_it_has_drained_and_the_others_at_once(world: World) -> None:
+def test_idle_shards_move_immediately_and_busy_shard_after_draining(world: World) -> None:
     (first,) = world.settled(1)
     second = world.start()
     due = desired_shards(frozenset(each.member.identity for each in (first, second)))[second.member.identity]
@@ -79,7 +77,7 @@ def test_a_partition_goes_to_a_new_member_when_it_has_drained_and_the_others_at_
     assert second.member.shards.held[slow] > epoch
 
 
-def test_who_leaves_releases_partitions_as_they_drain_and_aborts_what_outlasts_the_grace(world: World) -> None:
+def test_leaving_replica_drains_shards_and_aborts_after_grace_period(world: World) -> None:
     first, second = world.settled(2)
     slow, endless, *_ = first.acting
     first.begin(slow, partial(asyncio.sleep, GRACE - 5))
@@ -92,7 +90,7 @@ def test_who_leaves_releases_partitions_as_they_drain_and_aborts_what_outlasts_t
     assert first.aborted == [endless]
 
 
-def test_the_last_members_leave_nothing_but_a_free_assignment(world: World) -> None:
+def test_last_replicas_leave_only_an_empty_assignment(world: World) -> None:
     for each in world.settled(3):
         each.terminate()
     world.until(lambda: not world.replicas, 1)
@@ -101,14 +99,14 @@ def test_the_last_members_leave_nothing_but_a_free_assignment(world: World) -> N
     world.settled(1)
 
 
-def test_a_lost_member_is_replaced_after_its_lease_and_cleared_away(world: World) -> None:
+def test_dead_replica_is_replaced_and_removed_after_lease_expires(world: World) -> None:
     first, second = world.settled(2)
     first.kill()
     assert world.until(partial(has_all, second), LEASE + 1) > LEASE - 1
     world.until(lambda: len(world.kube.objects) == 2, 1)
 
 
-def test_a_member_that_is_cut_off_aborts_well_before_another_begins_and_joins_again(world: World) -> None:
+def test_disconnected_replica_aborts_before_takeover_and_rejoins(world: World) -> None:
     first, second = world.settled(2)
     first.begin(min(first.acting), FOR_EVER)
     first.link.cut = True
@@ -120,7 +118,7 @@ def test_a_member_that_is_cut_off_aborts_well_before_another_begins_and_joins_ag
     world.until(world.even, LEASE)
 
 
-def test_a_member_tells_of_a_loss_before_it_aborts_and_of_no_hand_over(world: World) -> None:
+def test_loss_is_notified_before_abort_but_not_for_rebalance(world: World) -> None:
     (first,) = world.settled(1)
     world.settled(1)
     held, first.link.cut = first.acting, True
@@ -128,7 +126,7 @@ def test_a_member_tells_of_a_loss_before_it_aborts_and_of_no_hand_over(world: Wo
     assert first.losses == [held]
 
 
-def test_a_slow_member_keeps_working_although_quick_ones_mostly_write_first(world: World) -> None:
+def test_slow_replica_keeps_working_despite_write_conflicts(world: World) -> None:
     slow, *_ = world.settled(6)
     slow.begin(min(slow.acting), FOR_EVER)
     slow.link.latency = 0.8
@@ -145,9 +143,7 @@ def test_a_slow_member_keeps_working_although_quick_ones_mostly_write_first(worl
         pytest.param({"list": 4, "replace": 2, "get": 2}, id="renewals are answered late"),
     ],
 )
-def test_a_member_that_renews_but_finishes_no_round_leaves_its_partitions_to_others_until_it_does(
-    world: World, delays: dict[str, float]
-) -> None:
+def test_replica_that_renews_but_cannot_rebalance_yields_its_shards(world: World, delays: dict[str, float]) -> None:
     slow, other = world.settled(2)
     slow.link.delays = {"replace": LEASE}
     world.until(lambda: not slow.acting, LEASE)
@@ -161,7 +157,7 @@ def test_a_member_that_renews_but_finishes_no_round_leaves_its_partitions_to_oth
 
 @pytest.mark.parametrize("verb", ["list", "replace"])
 @pytest.mark.parametrize("count", [1, 3])
-def test_members_that_were_all_held_up_work_again_with_their_next_attempt(world: World, count: int, verb: str) -> None:
+def test_replicas_recover_on_next_attempt_after_common_delay(world: World, count: int, verb: str) -> None:
     for each in world.settled(count):
         each.link.delays = {verb: LEASE}
     world.wait(4 * LEASE)
@@ -171,7 +167,7 @@ def test_members_that_were_all_held_up_work_again_with_their_next_attempt(world:
     world.until(world.even, LEASE / 3 + 1)
 
 
-def test_the_fence_stops_a_pass_of_an_earlier_epoch(world: World) -> None:
+def test_fence_stops_reconcile_of_earlier_epoch(world: World) -> None:
     (only,) = world.settled(1)
     earlier = tenure.FencingToken(0, only.member.shards.held[0])
     with tenure.use_fencing_token(earlier):
@@ -184,7 +180,7 @@ def test_the_fence_stops_a_pass_of_an_earlier_epoch(world: World) -> None:
 
 
 @pytest.mark.parametrize("deleted", ["the assignment", "its own", "both"])
-def test_deleted_leases_give_nobody_what_a_member_that_is_cut_off_works_on(world: World, deleted: str) -> None:
+def test_deleted_leases_do_not_reassign_shards_of_disconnected_replica(world: World, deleted: str) -> None:
     first, _ = world.settled(2)
     first.link.cut = True
     if deleted != "its own":
@@ -199,9 +195,7 @@ def test_deleted_leases_give_nobody_what_a_member_that_is_cut_off_works_on(world
 
 
 @pytest.mark.parametrize("annotations", [{}, {ASSIGNMENT_ANNOTATION: "?"}], ids=["removed", "damaged"])
-def test_an_assignment_that_can_not_be_read_is_made_anew_with_later_epochs(
-    world: World, annotations: dict[str, str]
-) -> None:
+def test_unreadable_assignment_is_rebuilt_with_later_epochs(world: World, annotations: dict[str, str]) -> None:
     world.settled(3)
     before = stored(world)
     world.kube.put(LEASES, NAME, NAMESPACE, metadata={**before.metadata, "annotations": annotations}, spec=before.spec)
@@ -214,9 +208,7 @@ def test_an_assignment_that_can_not_be_read_is_made_anew_with_later_epochs(
 
 
 @pytest.mark.parametrize("end", ["goodbye", "lost", "deleted"])
-def test_members_wait_for_the_end_of_a_version_without_partitions_and_are_ready_meanwhile(
-    world: World, end: str
-) -> None:
+def test_replicas_stay_ready_while_waiting_for_unsharded_version(world: World, end: str) -> None:
     def hold(holder: str) -> None:
         spec = {"holderIdentity": holder, "leaseDurationSeconds": LEASE}
         world.kube.put(LEASES, NAME, NAMESPACE, metadata={"uid": "the same"}, spec=spec)
@@ -232,7 +224,7 @@ def test_members_wait_for_the_end_of_a_version_without_partitions_and_are_ready_
     assert (world.until(world.even, LEASE + 1) >= LEASE) == (end != "goodbye")
 
 
-def test_while_a_member_works_a_version_without_partitions_finds_its_lease_held_and_renewed(world: World) -> None:
+def test_lease_stays_held_and_renewed_for_unsharded_version(world: World) -> None:
     (only,) = world.settled(1)
     only.begin(0, FOR_EVER)
     only.terminate()
@@ -244,14 +236,14 @@ def test_while_a_member_works_a_version_without_partitions_finds_its_lease_held_
 
 
 @pytest.mark.parametrize(("jump", "exits"), [(LEASE - 1, []), (LEASE + 1, [70]), (-LEASE - 1, [70])])
-def test_a_clock_that_jumps_beyond_the_lease_ends_the_process(world: World, jump: int, exits: list[int]) -> None:
+def test_clock_jump_beyond_lease_duration_exits_process(world: World, jump: int, exits: list[int]) -> None:
     (only,) = world.settled(1)
     only.skew += jump
     only.member.require_active()
     assert only.exits == exits
 
 
-def test_work_that_cant_be_stopped_ends_the_process(world: World) -> None:
+def test_uncancelable_work_exits_process(world: World) -> None:
     async def stubborn() -> None:
         with suppress(asyncio.CancelledError):
             await FOR_EVER()
@@ -263,7 +255,7 @@ def test_work_that_cant_be_stopped_ends_the_process(world: World) -> None:
     world.until(lambda: only.exits, 3 * LEASE)
 
 
-def test_a_member_that_can_not_look_for_other_releases_does_not_begin(world: World) -> None:
+def test_replica_does_not_start_without_overlap_check(world: World) -> None:
     only = world.start()
     only.link.loss = 1.0
     world.wait(LEASE)
@@ -272,7 +264,7 @@ def test_a_member_that_can_not_look_for_other_releases_does_not_begin(world: Wor
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_of_releases_that_begin_at_once_one_works_and_the_next_when_that_has_ended(world: World, seed: int) -> None:
+def test_only_one_overlapping_installation_is_active_at_a_time(world: World, seed: int) -> None:
     world.random.seed(seed)
     releases = [world.start(namespace) for namespace in "abc"]
     world.wait(LEASE)
@@ -283,7 +275,7 @@ def test_of_releases_that_begin_at_once_one_works_and_the_next_when_that_has_end
     world.until(lambda: any(map(has_all, releases)), LEASE)
 
 
-def test_other_releases_are_told_of_the_namespaces_of_all_members(world: World) -> None:
+def test_assignment_lists_namespaces_of_all_replicas(world: World) -> None:
     world.start(NAMESPACE, "a")
     world.start(NAMESPACE, "b")
     world.until(world.even, 2)
@@ -310,9 +302,7 @@ def disturb(world: World, chance: random.Random) -> None:
 
 @pytest.mark.parametrize("deleting", ["assignments", "members"])
 @pytest.mark.parametrize("seed", range(3))
-def test_whatever_happens_no_two_act_on_a_partition_and_in_the_end_all_have_their_share(
-    world: World, seed: int, deleting: str
-) -> None:
+def test_random_faults_never_give_shard_two_owners_and_converge(world: World, seed: int, deleting: str) -> None:
     chance = world.random
     chance.seed(seed)
     for _ in range(40):

@@ -1,4 +1,4 @@
-"""A process from the inside: what wakes what, and what a type that can't be read does to the others."""
+"""Tests for the manager's watches, probes and shutdown."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ SETTINGS = ManagerSettings(
 
 
 class Server:
-    """Leases for real, and one answer to the list and the watch of each other type."""
+    """A fake API server that stores Leases and has a fixed list and watch response for each other type."""
 
     def __init__(self, **types: tuple[Answer, Answer]) -> None:
         self.leases = Store()
@@ -48,7 +48,7 @@ class Server:
 
 
 class Reconciled:
-    """Keys in the order of their reconciles."""
+    """A reconciler that records the keys it is called with, in order."""
 
     def __init__(self) -> None:
         self.keys: list[str] = []
@@ -63,7 +63,7 @@ def things(*names: str) -> Answer:
     return listed(*items, version="1")
 
 
-async def test_a_type_that_may_not_be_read_holds_up_no_other_and_is_named_by_readiness(unused_tcp_port: int) -> None:
+async def test_forbidden_type_fails_readiness_without_blocking_other_types(unused_tcp_port: int) -> None:
     settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     server = Server(things=(things("a"), watched(hold=True)), secrets=(refuse(403, "Forbidden"), watched(hold=True)))
     done = Reconciled()
@@ -80,7 +80,7 @@ async def test_a_type_that_may_not_be_read_holds_up_no_other_and_is_named_by_rea
         await running
 
 
-async def test_what_is_watched_wakes_what_depends_on_it(unused_tcp_port: int) -> None:
+async def test_watched_object_enqueues_its_dependents(unused_tcp_port: int) -> None:
     settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     changed = asyncio.Event()
 
@@ -107,7 +107,7 @@ async def test_what_is_watched_wakes_what_depends_on_it(unused_tcp_port: int) ->
     assert done.keys[2] == "Thing n/of-s"
 
 
-async def test_what_is_deleted_is_reconciled_once_more_so_that_it_is_forgotten(unused_tcp_port: int) -> None:
+async def test_deleted_object_is_reconciled_once_more(unused_tcp_port: int) -> None:
     settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     deleted = asyncio.Event()
 
@@ -128,7 +128,7 @@ async def test_what_is_deleted_is_reconciled_once_more_so_that_it_is_forgotten(u
         await running
 
 
-async def test_what_was_begun_may_end_and_nothing_more_is_begun_after_stop() -> None:
+async def test_stop_finishes_running_reconciles_and_starts_no_more() -> None:
     server = Server(things=(things("a", "b", "c"), watched(hold=True)))
     begun: list[str] = []
     ended: list[str] = []
@@ -152,13 +152,13 @@ async def test_what_was_begun_may_end_and_nothing_more_is_begun_after_stop() -> 
     assert server.leases.objects["freehold-test"]["spec"]["holderIdentity"] == ""
 
 
-async def test_nothing_is_watched_before_the_process_runs() -> None:
+async def test_watch_before_run_raises() -> None:
     async with client_of(Server().handle) as kube:
         with pytest.raises(RuntimeError):
             Manager(kube, SETTINGS, []).watch(Watch(SECRETS))
 
 
-async def test_a_process_works_in_its_own_namespaces(unused_tcp_port: int) -> None:
+async def test_only_watched_namespaces_are_reconciled(unused_tcp_port: int) -> None:
     settings = replace(SETTINGS, endpoints=Endpoints(unused_tcp_port), watch_namespaces=frozenset({"n"}))
     foreign = {**secret("b", "1"), "apiVersion": "g.dev/v1", "kind": "Thing"}
     foreign["metadata"] = {**foreign["metadata"], "namespace": "other"}
@@ -175,7 +175,7 @@ async def test_a_process_works_in_its_own_namespaces(unused_tcp_port: int) -> No
     assert done.keys == ["Thing n/a"]
 
 
-async def test_what_is_done_beside_the_queue_ends_with_the_work(unused_tcp_port: int) -> None:
+async def test_background_task_is_canceled_on_stop(unused_tcp_port: int) -> None:
     settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     server = Server(things=(things("a"), watched(hold=True)))
     done, begun, ended = Reconciled(), asyncio.Event(), asyncio.Event()
@@ -197,7 +197,7 @@ async def test_what_is_done_beside_the_queue_ends_with_the_work(unused_tcp_port:
     assert ended.is_set()
 
 
-async def test_what_one_member_does_for_all_goes_with_the_first_partition() -> None:
+async def test_singleton_task_follows_first_shard() -> None:
     doing: list[bool] = []
 
     async def chore() -> None:
@@ -216,7 +216,7 @@ async def test_what_one_member_does_for_all_goes_with_the_first_partition() -> N
     running.cancel()
 
 
-async def test_a_type_that_comes_back_is_noticed_by_its_definition(unused_tcp_port: int) -> None:
+async def test_missing_type_is_watched_again_when_its_crd_appears(unused_tcp_port: int) -> None:
     settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     back = asyncio.Event()
     asked: list[str] = []
@@ -242,7 +242,7 @@ async def test_a_type_that_comes_back_is_noticed_by_its_definition(unused_tcp_po
         await running
 
 
-async def test_a_process_that_is_alone_begins_before_a_long_list_has_ended() -> None:
+async def test_single_replica_reconciles_before_list_completes() -> None:
     go_on = asyncio.Event()
 
     async def pages(request: web.Request) -> web.StreamResponse:
@@ -263,7 +263,7 @@ async def test_a_process_that_is_alone_begins_before_a_long_list_has_ended() -> 
         await running
 
 
-async def test_a_long_list_pauses_for_work_on_its_first_page_only_where_nobody_else_works(
+async def test_list_pauses_after_first_page_only_without_other_replicas(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async def pages(request: web.Request) -> web.StreamResponse:
@@ -290,7 +290,7 @@ async def test_a_long_list_pauses_for_work_on_its_first_page_only_where_nobody_e
         ("freehold.kube.reflector.HANG_TIMEOUT_SECONDS", "hanging watches"),
     ],
 )
-async def test_a_process_that_makes_no_progress_is_not_alive(
+async def test_liveness_fails_without_progress(
     unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch, patience: str, why: str
 ) -> None:
     begun, go_on = asyncio.Event(), asyncio.Event()
@@ -316,7 +316,7 @@ async def test_a_process_that_makes_no_progress_is_not_alive(
         await running
 
 
-async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partitions(
+async def test_failed_watch_resumes_when_shards_are_acquired(
     unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("freehold.kube.reflector.Backoff", lambda **_: Backoff(initial=3600, maximum=3600))
@@ -339,7 +339,7 @@ async def test_a_watch_that_failed_is_resumed_as_soon_as_the_member_gets_partiti
         await running
 
 
-async def test_a_live_copy_holds_no_more_than_its_watch_keeps(unused_tcp_port: int) -> None:
+async def test_cache_stores_transformed_objects(unused_tcp_port: int) -> None:
     settings = ManagerSettings("freehold-test", "ns", "pod", Endpoints(unused_tcp_port))
     stored = secret("s", "1")
     stored["metadata"]["labels"] = {"team": "a", "freehold.dev/x": "y"}

@@ -1,4 +1,4 @@
-"""The keyed queue's contract."""
+"""Tests for the work queue."""
 
 from __future__ import annotations
 
@@ -64,13 +64,13 @@ async def ready(queue: WorkQueue) -> list[Key]:
         taken.append(task.result().key)
 
 
-async def test_a_key_is_in_the_queue_once(queue: WorkQueue) -> None:
+async def test_keys_are_deduplicated(queue: WorkQueue) -> None:
     for _ in range(20):
         queue.add(A)
     assert await ready(queue) == [A]
 
 
-async def test_what_a_user_applied_goes_first_and_equals_go_in_turn(queue: WorkQueue) -> None:
+async def test_keys_are_ordered_by_priority_then_arrival(queue: WorkQueue) -> None:
     keys = [Key("Thing", "n", str(number)) for number in range(6)]
     order = [Priority.RESYNC, Priority.RETRY, Priority.CHANGE, Priority.DELETION, Priority.CHANGE, Priority.RESYNC]
     for key, priority in zip(keys, order, strict=True):
@@ -79,7 +79,7 @@ async def test_what_a_user_applied_goes_first_and_equals_go_in_turn(queue: WorkQ
     assert [key.name for key in await ready(queue)] == ["2", "4", "3", "1", "0", "5"]
 
 
-async def test_a_waiting_key_moves_up_but_never_down(queue: WorkQueue) -> None:
+async def test_priority_of_queued_key_only_increases(queue: WorkQueue) -> None:
     queue.add(A, Priority.RESYNC)
     queue.add(B, Priority.RETRY)
     queue.add(A, Priority.CHANGE)
@@ -87,7 +87,7 @@ async def test_a_waiting_key_moves_up_but_never_down(queue: WorkQueue) -> None:
     assert await ready(queue) == [A, B]
 
 
-async def test_an_event_during_work_makes_the_key_ready_again_afterwards(queue: WorkQueue) -> None:
+async def test_key_added_during_processing_is_requeued(queue: WorkQueue) -> None:
     queue.add(A)
     assert await ready(queue) == [A]
     queue.add(A, Priority.RESYNC)
@@ -96,7 +96,7 @@ async def test_an_event_during_work_makes_the_key_ready_again_afterwards(queue: 
     assert await ready(queue) == [A]
 
 
-async def test_a_resync_comes_after_its_time(queue: WorkQueue, clock: Clock) -> None:
+async def test_resync_is_ready_after_its_delay(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await ready(queue)
     queue.done(A, requeue_after=300)
@@ -106,7 +106,7 @@ async def test_a_resync_comes_after_its_time(queue: WorkQueue, clock: Clock) -> 
     assert await ready(queue) == [A]
 
 
-async def test_failures_wait_longer_and_longer_until_a_success(queue: WorkQueue, clock: Clock) -> None:
+async def test_backoff_grows_until_success(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     for delay in (1, 2, 4, 8, 16, 32, 60, 60):
         assert await ready(queue) == [A]
@@ -123,7 +123,7 @@ async def test_failures_wait_longer_and_longer_until_a_success(queue: WorkQueue,
     assert await ready(queue) == [A]
 
 
-async def test_who_is_not_hurried_waits_long_at_once_and_longer_each_time(queue: WorkQueue, clock: Clock) -> None:
+async def test_delayed_first_retry_starts_later_in_backoff(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     for delay in (16, 32, 60):
         assert await ready(queue) == [A]
@@ -134,7 +134,7 @@ async def test_who_is_not_hurried_waits_long_at_once_and_longer_each_time(queue:
     assert await ready(queue) == [A]
 
 
-async def test_a_change_comes_at_once_and_makes_failures_forgotten(queue: WorkQueue, clock: Clock) -> None:
+async def test_change_bypasses_and_resets_backoff(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     for _ in range(5):
         await ready(queue)
@@ -147,7 +147,7 @@ async def test_a_change_comes_at_once_and_makes_failures_forgotten(queue: WorkQu
     assert await ready(queue) == [A]
 
 
-async def test_the_earlier_of_two_times_holds(queue: WorkQueue, clock: Clock) -> None:
+async def test_earlier_due_time_wins(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, Priority.RESYNC, after=10)
     queue.add(A, Priority.RETRY, after=20)
     queue.add(B, Priority.RESYNC, after=20)
@@ -160,13 +160,13 @@ async def test_the_earlier_of_two_times_holds(queue: WorkQueue, clock: Clock) ->
     assert await ready(queue) == []
 
 
-async def test_what_is_ready_isnt_put_off(queue: WorkQueue) -> None:
+async def test_ready_key_is_not_postponed(queue: WorkQueue) -> None:
     queue.add(A)
     queue.add(A, after=100)
     assert await ready(queue) == [A]
 
 
-async def test_a_worker_that_waits_is_woken_by_an_addition_and_by_a_due_time() -> None:
+async def test_waiting_worker_receives_added_and_due_keys() -> None:
     queue = WorkQueue(Backoff(initial=1, maximum=1), plenty())
     waiting = asyncio.create_task(queue.get())
     await asyncio.sleep(0)
@@ -178,12 +178,12 @@ async def test_a_worker_that_waits_is_woken_by_an_addition_and_by_a_due_time() -
 
 
 async def taken_at(queue: WorkQueue, clock: Clock, now: float) -> float:
-    """Take the one key that is ready at a time; returns the instant before which nothing that was seen counts."""
+    """Take the key that is ready at `now` and return the time before which cached observations are too old."""
     clock.now = now
     return (await asyncio.wait_for(queue.get(), 10)).not_before
 
 
-async def test_what_was_seen_before_an_event_tells_nothing_of_it(queue: WorkQueue, clock: Clock) -> None:
+async def test_not_before_is_time_of_latest_event(queue: WorkQueue, clock: Clock) -> None:
     clock.now = 1
     queue.add(A, Priority.RESYNC)
     clock.now = 5
@@ -191,9 +191,7 @@ async def test_what_was_seen_before_an_event_tells_nothing_of_it(queue: WorkQueu
     assert await taken_at(queue, clock, 9) == 5
 
 
-async def test_what_was_seen_before_a_turn_ended_tells_nothing_of_what_it_has_written(
-    queue: WorkQueue, clock: Clock
-) -> None:
+async def test_not_before_is_at_least_end_of_previous_reconcile(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await taken_at(queue, clock, 1)
     queue.add(A)
@@ -202,18 +200,14 @@ async def test_what_was_seen_before_a_turn_ended_tells_nothing_of_what_it_has_wr
     assert await taken_at(queue, clock, 9) == 7
 
 
-async def test_a_resync_is_content_with_what_was_seen_in_the_second_part_of_its_interval(
-    queue: WorkQueue, clock: Clock
-) -> None:
+async def test_resync_accepts_observations_from_later_part_of_interval(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await taken_at(queue, clock, 10)
     queue.done(A, requeue_after=100)
     assert await taken_at(queue, clock, 130) == 50
 
 
-async def test_a_retry_wants_to_see_what_has_become_of_it_when_its_time_has_come(
-    queue: WorkQueue, clock: Clock
-) -> None:
+async def test_not_before_of_retry_is_its_due_time(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await taken_at(queue, clock, 10)
     queue.done(A)
@@ -221,14 +215,14 @@ async def test_a_retry_wants_to_see_what_has_become_of_it_when_its_time_has_come
     assert await taken_at(queue, clock, 130) == 110
 
 
-async def test_an_event_while_a_resync_is_awaited_counts_from_its_own_time(queue: WorkQueue, clock: Clock) -> None:
+async def test_event_during_resync_delay_uses_event_time(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, Priority.RESYNC, after=100)
     clock.now = 20
     queue.add(A)
     assert await taken_at(queue, clock, 30) == 20
 
 
-async def test_closing_ends_all_who_wait(queue: WorkQueue) -> None:
+async def test_close_unblocks_all_workers(queue: WorkQueue) -> None:
     queue.add(A)
     taken = await ready(queue)
     waiting = [asyncio.create_task(queue.get()) for _ in range(3)]
@@ -245,9 +239,7 @@ async def all_held(queue: WorkQueue, *keys: Key) -> None:
         queue.park(key, retry_in=60)
 
 
-async def test_of_what_is_held_one_tries_again_and_the_others_follow_when_it_went_on(
-    queue: WorkQueue, clock: Clock
-) -> None:
+async def test_one_parked_key_probes_and_others_follow_when_it_proceeds(queue: WorkQueue, clock: Clock) -> None:
     await all_held(queue, A, B, C)
     clock.now = 59
     assert await ready(queue) == []
@@ -264,7 +256,7 @@ async def test_of_what_is_held_one_tries_again_and_the_others_follow_when_it_wen
     assert await ready(queue) == [C]
 
 
-async def test_what_is_held_follows_at_once_when_its_group_is_released(queue: WorkQueue) -> None:
+async def test_releasing_group_readies_its_parked_keys(queue: WorkQueue) -> None:
     other = Key("Other", "n", "x")
     await all_held(queue, A, B, C, other)
     queue.resume_group("Thing")
@@ -273,7 +265,7 @@ async def test_what_is_held_follows_at_once_when_its_group_is_released(queue: Wo
     assert await ready(queue) == []
 
 
-async def test_what_is_being_worked_on_when_its_group_is_released_is_not_held_thereafter(queue: WorkQueue) -> None:
+async def test_key_in_progress_during_release_is_not_parked(queue: WorkQueue) -> None:
     await all_held(queue, A)
     queue.add(B)
     assert await ready(queue) == [B]
@@ -282,9 +274,7 @@ async def test_what_is_being_worked_on_when_its_group_is_released_is_not_held_th
     assert await ready(queue) == [A, B]
 
 
-async def test_a_change_is_looked_at_also_while_its_key_is_held_and_leaves_it_to_the_same_one_to_try(
-    queue: WorkQueue, clock: Clock
-) -> None:
+async def test_changed_parked_key_is_processed_without_becoming_probe(queue: WorkQueue, clock: Clock) -> None:
     await all_held(queue, A, B)
     queue.add(B)
     assert await ready(queue) == [B]
@@ -293,7 +283,7 @@ async def test_a_change_is_looked_at_also_while_its_key_is_held_and_leaves_it_to
     assert await ready(queue) == [A]
 
 
-async def test_who_tries_for_others_and_goes_to_another_group_leaves_that_to_the_next(clock: Clock) -> None:
+async def test_next_key_probes_when_probe_changes_group(clock: Clock) -> None:
     groups = {A: "old", B: "old"}
     queue = WorkQueue(Backoff(initial=1, maximum=1), plenty(), group=lambda key: groups[key], clock=clock)
     await all_held(queue, A, B)
@@ -307,7 +297,7 @@ async def test_who_tries_for_others_and_goes_to_another_group_leaves_that_to_the
     assert sorted(await ready(queue)) == [A, B]
 
 
-async def test_a_worker_that_comes_back_serves_a_group_that_had_to_wait_for_it() -> None:
+async def test_freed_worker_serves_waiting_group() -> None:
     queue = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits(reserved=1, pool=0)))
     queue.add(A)
     queue.add(B)
@@ -319,7 +309,7 @@ async def test_a_worker_that_comes_back_serves_a_group_that_had_to_wait_for_it()
     assert (await asyncio.wait_for(waiting, 10)).key == B
 
 
-async def test_the_age_of_the_queue_is_that_of_the_oldest_ready_key(queue: WorkQueue, clock: Clock) -> None:
+async def test_queue_age_is_age_of_oldest_ready_key(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, Priority.RESYNC)
     queue.add(C, after=100)
     clock.now = 5
@@ -332,8 +322,8 @@ async def test_the_age_of_the_queue_is_that_of_the_oldest_ready_key(queue: WorkQ
 
 
 @pytest.mark.parametrize(("resync", "window"), [(300, 1000 / INITIAL_SYNC_KEYS_PER_SECOND), (4, 4)])
-async def test_a_first_pass_is_spread_but_for_what_is_urgent(clock: Clock, resync: int, window: float) -> None:
-    chance = Random(1)  # noqa: S311  # to be repeated
+async def test_initial_resyncs_are_spread_but_urgent_keys_are_not(clock: Clock, resync: int, window: float) -> None:
+    chance = Random(1)  # noqa: S311  # seeded for reproducibility
     queue = WorkQueue(
         Backoff(initial=1, maximum=1, random=chance.random), FairQueue(WorkerLimits(reserved=2000)), clock=clock
     )
@@ -341,19 +331,19 @@ async def test_a_first_pass_is_spread_but_for_what_is_urgent(clock: Clock, resyn
     queue.add_paced([*idle, (A, Priority.DELETION)], timedelta(seconds=resync))
     assert await ready(queue) == [A]
     for quarter in range(1, 5):
-        # A snapshot from the beginning serves them all.
+        # A SHOW cache entry from the start is fresh enough for all of them.
         assert await taken_at(queue, clock, window * quarter / 4) == 0
         assert 200 < len(await ready(queue)) < 300
 
 
-async def test_keys_that_are_listed_one_by_one_are_spread_as_well(queue: WorkQueue, clock: Clock) -> None:
+async def test_keys_listed_one_by_one_are_also_spread(queue: WorkQueue, clock: Clock) -> None:
     for number in range(INITIAL_SYNC_KEYS_PER_SECOND):
         queue.add_paced([(Key("Thing", "n", str(number)), Priority.RESYNC)], timedelta(minutes=5))
     clock.now = 0.499
     assert len(await ready(queue)) == INITIAL_SYNC_KEYS_PER_SECOND / 2
 
 
-async def test_a_queue_of_which_nobody_takes_what_is_due_is_stalled(queue: WorkQueue, clock: Clock) -> None:
+async def test_queue_is_stalled_when_due_keys_are_not_taken(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A, after=1000)
     for clock.now in (0, 999, 1000, 1000 + STALLED_QUEUE_SECONDS):
         assert queue.stall_reason() is None
@@ -364,7 +354,7 @@ async def test_a_queue_of_which_nobody_takes_what_is_due_is_stalled(queue: WorkQ
     assert queue.stall_reason() is None
 
 
-async def test_a_worker_that_outlives_its_cancellation_is_a_stall(queue: WorkQueue, clock: Clock) -> None:
+async def test_queue_is_stalled_when_worker_outlives_cancellation(queue: WorkQueue, clock: Clock) -> None:
     queue.add(A)
     await ready(queue)
     clock.now = STALLED_WORKER_SECONDS + 1
@@ -384,7 +374,7 @@ STEPS = st.lists(
 
 
 @given(STEPS)
-async def test_whatever_happens_no_key_is_with_two_workers_and_no_addition_is_lost(
+async def test_key_is_never_processed_concurrently_or_lost(
     steps: list[tuple[str, Key, Priority]],
 ) -> None:
     clock = Clock()
@@ -414,7 +404,7 @@ async def test_whatever_happens_no_key_is_with_two_workers_and_no_addition_is_lo
             owed |= {key} if step == "hold" else set()
     for key in working:
         queue.done(key)
-    # Each round at least the one comes that tries for those that are held.
+    # Each round yields at least the key that probes for the parked keys.
     for _ in range(3):
         clock.now += 1000
         for key in await ready(queue):

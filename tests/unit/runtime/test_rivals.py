@@ -1,4 +1,4 @@
-"""Releases in one cluster: where the namespaces of two overlap, one works, and the other says why it doesn't."""
+"""Tests for detecting another installation that watches the same namespaces."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ NAME = "freehold-account"
 
 
 def leased(namespace: str = "other", watches: str | None = "", **spec: Any) -> MemoryKube:
-    """A cluster with the Lease of one other release."""
+    """Return a cluster with the Lease of one other installation."""
     kube = MemoryKube()
     annotations = {} if watches is None else {WATCH_NAMESPACES_ANNOTATION: watches}
     held = {"holderIdentity": "them", "leaseDurationSeconds": 15, **spec}
@@ -33,7 +33,7 @@ def leased(namespace: str = "other", watches: str | None = "", **spec: Any) -> M
         (leased(watches=""), set(), "works in the same namespaces:"),
     ],
 )
-async def test_a_release_whose_namespaces_overlap_is_named(kube: MemoryKube, ours: set[str], where: str) -> None:
+async def test_overlapping_installation_is_reported(kube: MemoryKube, ours: set[str], where: str) -> None:
     why = await OverlappingInstallations(kube, "freehold", NAME, ours).find_overlap()
     assert why is not None
     assert f"the release in namespace other {where}" in why
@@ -49,14 +49,14 @@ async def test_a_release_whose_namespaces_overlap_is_named(kube: MemoryKube, our
     ],
     ids=["nobody", "elsewhere", "given up", "our own"],
 )
-async def test_whoever_works_elsewhere_or_not_at_all_is_no_rival(kube: MemoryKube, ours: set[str]) -> None:
+async def test_disjoint_or_inactive_installation_is_ignored(kube: MemoryKube, ours: set[str]) -> None:
     assert await OverlappingInstallations(kube, "freehold", NAME, ours).find_overlap() is None
 
 
-async def test_a_release_that_has_ceased_to_renew_is_no_rival_any_more() -> None:
+async def test_installation_with_expired_lease_is_ignored() -> None:
     kube = leased(leaseDurationSeconds=0)
     rivals = OverlappingInstallations(kube, "freehold", NAME, set())
-    assert await rivals.find_overlap()  # seen for the first time
+    assert await rivals.find_overlap()  # first observation of the Lease
     assert await rivals.find_overlap() is None
     kube.put(LEASES, NAME, "other", spec={"holderIdentity": "them", "leaseDurationSeconds": 0})
     assert await rivals.find_overlap()

@@ -1,4 +1,4 @@
-"""Shares of budgets go with Leases: used once they can be seen, free once their holder has surely come to its end."""
+"""Tests for rate limit shares in Leases. A share is usable once visible and free once its Lease has ended."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ EQUAL_OF_TWO = FULL_SHARE // 3
 
 
 class World:
-    """An API server, and members with Leases and one clock."""
+    """An API server and replicas that share one clock."""
 
     def __init__(self) -> None:
         self.kube = MemoryKube()
@@ -32,7 +32,7 @@ class World:
         return Member(self, name)
 
     async def held(self, name: str) -> Member:
-        """A member whose Lease is its own, and seen by itself."""
+        """Return a replica that has acquired its Lease and observed it."""
         self.kube.put(LEASES, name, "freehold", spec={"holderIdentity": ""})
         member = self.member(name)
         await member.renew()
@@ -41,7 +41,7 @@ class World:
 
 
 class Member:
-    """A process that shares budgets."""
+    """A replica that shares rate limits through its Lease."""
 
     def __init__(self, world: World, name: str) -> None:
         self._world = world
@@ -57,7 +57,7 @@ class Member:
         await self.lease.renew()
 
     async def look(self) -> None:
-        """Have the live copy catch up."""
+        """Deliver pending Lease changes to the replica."""
         async for page in self._world.kube.list(LEASES, "freehold"):
             for each in page.objects:
                 if each not in self._seen:
@@ -75,7 +75,7 @@ class Member:
         return DemandReport.model_validate_json(lease.annotations[SHARES_ANNOTATION])
 
 
-async def test_nothing_is_used_before_the_others_can_see_it() -> None:
+async def test_share_is_unusable_until_visible_to_peers() -> None:
     world = World()
     world.kube.put(LEASES, "a", "freehold", spec={"holderIdentity": ""})
     member = world.member("a")
@@ -86,7 +86,7 @@ async def test_nothing_is_used_before_the_others_can_see_it() -> None:
     assert member.share == FULL_SHARE // 2
 
 
-async def test_who_joins_finds_room_and_the_others_make_more() -> None:
+async def test_joining_replica_gets_share_and_peers_shrink() -> None:
     world = World()
     first = await world.held("a")
     second = await world.held("b")
@@ -95,7 +95,7 @@ async def test_who_joins_finds_room_and_the_others_make_more() -> None:
     assert first.share == EQUAL_OF_TWO
 
 
-async def test_a_renewal_tells_nothing_new_while_nothing_changes() -> None:
+async def test_report_is_stable_without_changes() -> None:
     world = World()
     members = [await world.held(name) for name in "ab"]
     for member in members * 2:
@@ -120,9 +120,9 @@ async def after_the_end_of_another(end: Callable[[World], Awaitable[None]]) -> t
     return world, first
 
 
-async def test_a_lost_members_share_is_free_after_the_time_of_its_lease() -> None:
+async def test_share_of_dead_replica_is_freed_after_lease_duration() -> None:
     async def lost(_: World) -> None:
-        """Nobody hears of it."""
+        """Do nothing, as a crashed replica does."""
 
     world, first = await after_the_end_of_another(lost)
     world.now += 14
@@ -137,9 +137,9 @@ async def test_a_lost_members_share_is_free_after_the_time_of_its_lease() -> Non
     assert first.share == FULL_SHARE // 2
 
 
-async def test_no_member_counts_as_lost_while_the_live_copy_is_behind() -> None:
+async def test_no_peer_expires_while_cache_is_stale() -> None:
     async def lost(_: World) -> None:
-        """Nobody hears of it."""
+        """Do nothing, as a crashed replica does."""
 
     world, first = await after_the_end_of_another(lost)
     for _ in range(4):
@@ -148,7 +148,7 @@ async def test_no_member_counts_as_lost_while_the_live_copy_is_behind() -> None:
     assert first.told.equal == EQUAL_OF_TWO
 
 
-async def test_a_deleted_lease_frees_nothing_at_once() -> None:
+async def test_deleted_lease_does_not_free_share_immediately() -> None:
     async def delete(world: World) -> None:
         world.kube.remove(LEASES, "b", "freehold")
 
@@ -159,7 +159,7 @@ async def test_a_deleted_lease_frees_nothing_at_once() -> None:
     assert first.share == EQUAL_OF_TWO
 
 
-async def test_whoever_says_good_bye_leaves_the_share_at_once() -> None:
+async def test_released_lease_frees_share_immediately() -> None:
     async def release(world: World) -> None:
         lease = await world.kube.get(LEASES, "b", "freehold")
         await world.kube.replace(LEASES, {**lease.raw, "spec": {**lease.spec, "holderIdentity": ""}})
@@ -172,7 +172,7 @@ async def test_whoever_says_good_bye_leaves_the_share_at_once() -> None:
     assert first.share == FULL_SHARE // 2
 
 
-async def test_a_lease_that_was_lost_is_begun_anew_with_nothing() -> None:
+async def test_reacquired_lease_starts_without_share() -> None:
     world = World()
     member = await world.held("a")
     world.now += 20
@@ -182,7 +182,7 @@ async def test_a_lease_that_was_lost_is_begun_anew_with_nothing() -> None:
     assert member.share == FULL_SHARE // 2
 
 
-async def test_leases_that_tell_nothing_of_budgets_are_nobodys() -> None:
+async def test_leases_without_valid_shares_are_ignored() -> None:
     world = World()
     member = await world.held("a")
     for name, told in (("turn", {}), ("odd", {SHARES_ANNOTATION: "?"})):
@@ -194,7 +194,7 @@ async def test_leases_that_tell_nothing_of_budgets_are_nobodys() -> None:
 
 
 async def hurried(member: Member) -> bool:
-    """Whether a member wants to renew its Lease ahead of its time; if so, it does."""
+    """Renew the Lease and return True if the replica requests an early renewal."""
     asked = asyncio.Event()
     await member.look()
     task = asyncio.create_task(member.sharing.run_early_renewals(asked.set))
@@ -206,7 +206,7 @@ async def hurried(member: Member) -> bool:
 
 
 async def come_to_rest(*members: Member) -> int:
-    """Renewals until nobody is in a hurry."""
+    """Run early renewals until none is requested, and return their number."""
     renewals = [sum([await hurried(each) for each in members]) for _ in range(5)]
     assert renewals[-1] == 0
     return sum(renewals)
@@ -214,7 +214,7 @@ async def come_to_rest(*members: Member) -> int:
 
 @contextmanager
 def short(member: Member) -> Iterator[None]:
-    """Have a statement wait for the account's budget."""
+    """Keep one statement waiting for the account's rate limit."""
     budgets = member.sharing.rate_limiter
     budgets.set_limits("account", RateLimits(per_account=RateLimit(rate=1, burst=1)))
     task = asyncio.create_task(budgets.take(replace(LOGIN, account_key="account")))
@@ -224,7 +224,7 @@ def short(member: Member) -> Iterator[None]:
         task.cancel()
 
 
-async def test_who_joins_a_member_that_uses_all_and_runs_short_has_half_before_any_renewal_is_due() -> None:
+async def test_early_renewals_rebalance_shares_for_joining_replica() -> None:
     world = World()
     first = await world.held("a")
     with short(first):
@@ -243,7 +243,7 @@ async def test_who_joins_a_member_that_uses_all_and_runs_short_has_half_before_a
             assert first.share == second.share == FULL_SHARE // 2
 
 
-async def test_renewals_in_their_time_hurry_nobody() -> None:
+async def test_regular_renewals_trigger_no_early_renewals() -> None:
     world = World()
     members = [await world.held(name) for name in "ab"]
     with short(members[0]):
@@ -253,7 +253,7 @@ async def test_renewals_in_their_time_hurry_nobody() -> None:
         assert await come_to_rest(*members) == 0
 
 
-async def test_who_has_nothing_to_spare_is_not_hurried() -> None:
+async def test_replica_without_spare_share_does_not_renew_early() -> None:
     world = World()
     busy, idle, other = members = [await world.held(name) for name in "abc"]
     with short(busy):

@@ -1,4 +1,4 @@
-"""What a controller's process asks for as it starts."""
+"""Tests for the resource limits that a controller sets at startup."""
 
 from __future__ import annotations
 
@@ -14,5 +14,5 @@ watches = [socket.socket() for _ in range(400)]
 """
 
 
-def test_a_process_may_have_more_connections_than_its_container_begins_with() -> None:
+def test_open_file_limit_is_raised() -> None:
     subprocess.run([sys.executable, "-c", PROGRAM], check=True)

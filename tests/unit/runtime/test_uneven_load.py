@@ -1,4 +1,4 @@
-"""Busy and quiet members on one budget, with Leases and renewals as they have them, on virtual time."""
+"""Simulates busy and quiet replicas that share one rate limit through Leases, on virtual time."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ SETTLING, MEASURED = 60, 30
 STATEMENT_SECONDS = 0.2
 WORKERS = 32
 IN_A_ROW = 4
-"""Statements of a quiet member's pass."""
+"""Statements per reconcile of a quiet replica."""
 
 
 @dataclass(frozen=True)
 class Load:
-    """Members that always have work, and others that have one pass in each period of so many seconds."""
+    """Numbers of busy replicas, which always have work, and quiet ones, which reconcile every `period` seconds."""
 
     budget: RateLimit
     busy: int
@@ -41,22 +41,22 @@ class Load:
 
 
 class Site:
-    """Members under a load.
+    """Replicas running under a load.
 
     Attributes:
-        sent: when each statement was.
-        waits: seconds that statements of quiet members have waited for the budget.
+        sent: Time of each statement.
+        waits: Seconds that statements of quiet replicas waited for the rate limiter.
     """
 
     def __init__(self, load: Load, seed: int) -> None:
-        self._load, self._random = load, Random(seed)  # noqa: S311  # to be repeated, not a secret
+        self._load, self._random = load, Random(seed)  # noqa: S311  # seeded for reproducibility
         self._kube, self._now = MemoryKube(), asyncio.get_running_loop().time
         self._members: list[RateLimitSharing] = []
         self.sent: list[float] = []
         self.waits: list[float] = []
 
     async def run(self) -> None:
-        """Until cancelled."""
+        """Run all replicas until canceled."""
         works = [self._flood] * self._load.busy + [self._trickle] * self._load.quiet
         await asyncio.gather(*(self._member(f"m{number}", work) for number, work in enumerate(works)))
 
@@ -104,7 +104,7 @@ class Site:
 
 
 async def settled(load: Load, seed: int) -> Site:
-    """What members have done once their shares have settled."""
+    """Run the simulation and return the measurements taken after the shares have settled."""
     site = Site(load, seed)
     running = asyncio.create_task(site.run())
     await asyncio.wait([running], timeout=SETTLING)
@@ -124,13 +124,13 @@ async def settled(load: Load, seed: int) -> Site:
     ],
     ids=["three busy", "one seldom", "five quiet"],
 )
-def test_the_budget_is_used_up_and_never_exceeded_and_quiet_members_hardly_wait(load: Load, seed: int) -> None:
+def test_rate_limit_is_saturated_but_not_exceeded_and_quiet_replicas_barely_wait(load: Load, seed: int) -> None:
     with asyncio.Runner(loop_factory=Loop) as runner:
         site = runner.run(settled(load, seed))
     rate, burst = load.budget.rate, load.budget.burst
     assert len(site.sent) >= 0.95 * rate * MEASURED
     assert mean(site.waits) < STATEMENT_SECONDS / 2
-    # In any stretch of time, no more than its tokens and the burst.
+    # No time window may contain more statements than its tokens plus the burst.
     least = math.inf
     for count, time in enumerate(site.sent):
         least = min(least, count - rate * time)

@@ -1,4 +1,4 @@
-"""Which change makes a resource's own reconcile how urgent."""
+"""Tests for the priority with which a change enqueues the changed resource."""
 
 from __future__ import annotations
 
@@ -72,11 +72,11 @@ def known(**spec: Any) -> Object:
         pytest.param(thing(SEEN), thing(uid="2"), Priority.CREATION, id="recreated"),
     ],
 )
-def test_urgency(before: Object | None, after: Object, expected: Priority | None) -> None:
+def test_priority_of_change(before: Object | None, after: Object, expected: Priority | None) -> None:
     assert change_priority(before, after) is expected
 
 
-def test_a_resource_with_the_status_that_its_definition_gives_it_is_new_and_no_edit() -> None:
+def test_resource_with_default_status_has_creation_priority() -> None:
     (version,) = build_crd(TABLE.resource)["spec"]["versions"]
     status = version["schema"]["openAPIV3Schema"]["properties"]["status"]["default"]
     assert change_priority(None, thing(status)) is Priority.CREATION

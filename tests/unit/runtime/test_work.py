@@ -1,4 +1,4 @@
-"""Workers: what becomes of a key after each way that a reconcile may end."""
+"""Tests for how workers requeue a key after each reconcile result."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ KEY = Key("Thing", "n", "a")
 
 @dataclass(frozen=True)
 class Back:
-    """How a key was given back."""
+    """Arguments with which a key was returned to the queue."""
 
     again: float | None = None
     failed: bool = False
@@ -30,7 +30,7 @@ class Back:
 
 
 class Given(WorkQueue):
-    """A queue that notes how keys are given back, and is closed then."""
+    """A queue that records how the first key is returned and then closes."""
 
     def __init__(self) -> None:
         super().__init__(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits(reserved=1, pool=0)))
@@ -67,7 +67,7 @@ async def outcome(result: ReconcileOutcome | BaseException) -> Back | None:
     ],
     ids=["default", "its own", "rarely"],
 )
-async def test_what_is_done_comes_back_at_a_spread_resync(result: Result, least: float, most: float) -> None:
+async def test_success_is_requeued_with_jitter(result: Result, least: float, most: float) -> None:
     for _ in range(20):
         back = await outcome(result)
         assert back is not None
@@ -75,14 +75,14 @@ async def test_what_is_done_comes_back_at_a_spread_resync(result: Result, least:
         assert least <= back.again <= most
 
 
-async def test_what_is_not_to_be_hurried_waits_half_a_minute_at_first_and_then_ever_longer() -> None:
+async def test_delayed_first_retry_waits_32_seconds() -> None:
     slow = await outcome(RetryableError("unheard of", delay_first_retry=True))
     assert slow is not None
     assert slow.failed
     assert replace(RETRY_BACKOFF, random=lambda: 0).delay(slow.earlier + 1) == 32
 
 
-async def test_what_is_gone_does_not_come_back() -> None:
+async def test_deleted_resource_is_not_requeued() -> None:
     assert await outcome(Forget()) == Back()
 
 
@@ -95,14 +95,14 @@ async def test_what_is_gone_does_not_come_back() -> None:
         (ZeroDivisionError(), True),
     ],
 )
-async def test_failures_back_off_and_only_bugs_leave_a_trace(
+async def test_failures_back_off_and_only_bugs_log_traceback(
     error: Exception, *, trace: bool, caplog: pytest.LogCaptureFixture
 ) -> None:
     assert await outcome(error) == Back(failed=True)
     assert ("Traceback" in caplog.text) is trace
 
 
-async def test_a_reconcile_that_hangs_gives_its_worker_back(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_hanging_reconcile_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("freehold_controllers.runtime.work.RECONCILE_TIMEOUT", timedelta(seconds=0.01))
 
     async def hang(_key: Key, _not_before: float) -> Result:
@@ -116,7 +116,7 @@ async def test_a_reconcile_that_hangs_gives_its_worker_back(monkeypatch: pytest.
 
 
 @pytest.mark.parametrize("priority", [Priority.CHANGE, Priority.RESYNC])
-async def test_what_a_key_is_worked_on_for_is_as_urgent_wherever_it_waits(priority: Priority) -> None:
+async def test_reconcile_runs_in_priority_context_of_its_key(priority: Priority) -> None:
     ranks: list[float] = []
 
     async def reconcile(_key: Key, _not_before: float) -> ReconcileOutcome:
@@ -130,7 +130,7 @@ async def test_what_a_key_is_worked_on_for_is_as_urgent_wherever_it_waits(priori
     assert urgency.current_priority().rank == 0
 
 
-async def test_a_step_of_an_edit_waits_for_one_resync_however_many_workers_are_free() -> None:
+async def test_each_step_of_a_change_waits_for_at_most_one_resync() -> None:
     queue, steps = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits())), list[str]()
 
     async def reconcile(key: Key, _not_before: float) -> Result:

@@ -1,4 +1,4 @@
-"""The circuit breaker: what opens it, what closes it, and how long nothing is sent."""
+"""Circuit breaker: opening, closing and backoff."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def outage() -> SnowflakeError:
 
 @dataclass
 class World:
-    """A breaker, its clock, and how often it has moved; pauses have no spread by default."""
+    """A circuit breaker, its clock and a count of its transitions. Delays have no jitter by default."""
 
     clock: Clock
     breaker: CircuitBreaker
@@ -54,7 +54,7 @@ class World:
         return self.breaker.state
 
     def end(self, error: BaseException | None = None) -> None:
-        """Let a statement pass, which ends well or in an error."""
+        """Run one statement through the breaker. It raises `error` if given."""
         with suppress(type(error or AssertionError())), self.breaker.attempt():
             if error:
                 raise error
@@ -65,7 +65,7 @@ class World:
 
     @contextmanager
     def under_way(self, error: SnowflakeError | None) -> Iterator[None]:
-        """A statement that is under way meanwhile, and ends in an error afterwards."""
+        """Keep a statement in flight during the block. It then raises `error` if given."""
         with suppress(SnowflakeError), self.breaker.attempt():
             yield
             if error:
@@ -112,7 +112,7 @@ ENDS: dict[str, tuple[Callable[[], BaseException | None], bool]] = {
 
 
 @pytest.mark.parametrize(("end", "opens"), ENDS.values(), ids=ENDS)
-def test_only_connection_and_service_open_it(
+def test_only_connection_and_service_errors_open_breaker(
     world: World, end: Callable[[], BaseException | None], *, opens: bool
 ) -> None:
     for _ in range(FAILURE_THRESHOLD):
@@ -126,21 +126,21 @@ def test_only_connection_and_service_open_it(
     [(None, False), (SnowflakeError("s", number=1003), False), (asyncio.CancelledError(), True)],
     ids=["success", "an answer", "cancelled"],
 )
-def test_any_answer_in_between_ends_the_row(world: World, between: BaseException | None, *, opens: bool) -> None:
+def test_any_response_resets_consecutive_failures(world: World, between: BaseException | None, *, opens: bool) -> None:
     world.fail(FAILURE_THRESHOLD - 1)
     world.end(between)
     world.fail(1)
     assert (world.state() is BreakerState.OPEN) is opens
 
 
-def test_one_log_in_that_fails_everybody_who_waits_for_it_is_one_failure(world: World) -> None:
+def test_login_error_shared_by_waiters_counts_as_one_failure(world: World) -> None:
     shared = outage()
     for _ in range(10 * FAILURE_THRESHOLD):
         world.end(shared)
     assert world.state() is BreakerState.CLOSED
 
 
-def test_an_open_one_lets_nothing_pass_and_says_why_how_long_and_what_to_do(world: World) -> None:
+def test_open_breaker_rejects_statements_with_cause_and_retry_time(world: World) -> None:
     world.fail()
     world.clock.now += 20
     with pytest.raises(CircuitOpen, match=r"attempts failed: no log-in to h:443\. Freehold tries again by") as told:
@@ -149,7 +149,7 @@ def test_an_open_one_lets_nothing_pass_and_says_why_how_long_and_what_to_do(worl
     assert world.moves == 1
 
 
-def test_the_pause_doubles_with_each_probe_that_fails_up_to_its_longest(world: World) -> None:
+def test_delay_doubles_after_each_failed_probe_up_to_maximum(world: World) -> None:
     world.fail()
     for pause in (60, 120, 240, 480, 900, 900):
         world.clock.now += pause - 1
@@ -161,7 +161,7 @@ def test_the_pause_doubles_with_each_probe_that_fails_up_to_its_longest(world: W
 
 
 @pytest.mark.parametrize(("random", "part"), [(0.0, 1 - JITTER), (0.5, 1.0), (1.0, 1 + JITTER)])
-def test_pauses_are_spread_within_the_longest(random: float, part: float) -> None:
+def test_delay_is_jittered_and_capped(random: float, part: float) -> None:
     world = made(lambda: random)
     world.fail()
     for pause in (60, 120, 240, 480, 900):
@@ -172,7 +172,7 @@ def test_pauses_are_spread_within_the_longest(random: float, part: float) -> Non
         world.fail(1)
 
 
-def test_one_probe_goes_ahead_and_its_success_closes_it(world: World) -> None:
+def test_single_probe_is_admitted_and_success_closes_breaker(world: World) -> None:
     world.fail()
     world.clock.now += INITIAL_OPEN_SECONDS
     with world.under_way(None), pytest.raises(CircuitOpen):
@@ -190,7 +190,7 @@ def test_one_probe_goes_ahead_and_its_success_closes_it(world: World) -> None:
     "end",
     [asyncio.CancelledError(), ZeroDivisionError(), CredentialsRefused("c", number=390100), LoginNotAttempted("n")],
 )
-def test_a_probe_that_tells_nothing_leaves_its_place_to_the_next_one(world: World, end: BaseException) -> None:
+def test_inconclusive_probe_allows_next_probe(world: World, end: BaseException) -> None:
     world.fail()
     world.clock.now += INITIAL_OPEN_SECONDS
     world.end(end)
@@ -200,7 +200,7 @@ def test_a_probe_that_tells_nothing_leaves_its_place_to_the_next_one(world: Worl
 
 
 @pytest.mark.parametrize("late", [None, outage()], ids=["success", "failure"])
-def test_what_began_before_it_opened_neither_closes_it_nor_opens_it_for_longer(
+def test_statement_started_before_opening_does_not_affect_open_breaker(
     world: World, late: SnowflakeError | None
 ) -> None:
     with world.under_way(late):
@@ -210,7 +210,7 @@ def test_what_began_before_it_opened_neither_closes_it_nor_opens_it_for_longer(
     assert told.value.retry_in == INITIAL_OPEN_SECONDS
 
 
-def test_asking_whether_a_statement_would_pass_is_no_probe(world: World) -> None:
+def test_checking_breaker_does_not_use_up_probe(world: World) -> None:
     world.fail()
     world.clock.now += INITIAL_OPEN_SECONDS
     world.breaker.check()
@@ -219,7 +219,7 @@ def test_asking_whether_a_statement_would_pass_is_no_probe(world: World) -> None
     assert world.state() is BreakerState.CLOSED
 
 
-def test_a_new_credential_or_address_begins_with_a_closed_one_and_another_role_shares_it() -> None:
+def test_breaker_is_shared_by_roles_and_reset_by_new_credential() -> None:
     told: list[str] = []
     breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
     breakers.add_listener(told.append)
@@ -238,7 +238,7 @@ def test_a_new_credential_or_address_begins_with_a_closed_one_and_another_role_s
     assert breakers.states == {"team/default": BreakerState.CLOSED}
 
 
-def test_whoever_still_logs_in_as_before_a_change_neither_brings_back_what_was_cured_nor_tells_of_it() -> None:
+def test_stale_settings_do_not_reopen_breaker_or_notify_listeners() -> None:
     told: list[str] = []
     breakers = CircuitBreakers(clock=Clock(), random=lambda: 0.5)
     breakers.add_listener(told.append)
@@ -251,7 +251,7 @@ def test_whoever_still_logs_in_as_before_a_change_neither_brings_back_what_was_c
     assert breakers.get(replace(cured, role="OTHER", as_of=3.0)) is present
     assert breakers.states == {"team/default": BreakerState.CLOSED}
     assert told == []
-    # Nor one that was read between two of the present ones; and a change back is one.
+    # Settings read between two reads of the current ones are also stale. A later revert counts as a change.
     breakers.get(replace(before, as_of=2.5))
     assert breakers.get(cured) is present
     assert breakers.get(replace(before, as_of=4.0)) is not present
@@ -260,11 +260,11 @@ def test_whoever_still_logs_in_as_before_a_change_neither_brings_back_what_was_c
 
 @dataclass(frozen=True)
 class Statement:
-    """A statement under way.
+    """A statement in flight.
 
     Attributes:
-        passing: its way through the breaker.
-        begun: the breaker's state when it began.
+        context: The breaker's context manager for this statement.
+        initial_state: The breaker's state when the statement started.
     """
 
     passing: AbstractContextManager[None]
@@ -276,7 +276,7 @@ class Statement:
 
 
 class Interleaved(RuleBasedStateMachine):
-    """Statements that begin and end in any order, at any time."""
+    """Statements that start and finish in any order and at any time."""
 
     statements = Bundle("statements")
 

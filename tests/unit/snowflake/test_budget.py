@@ -1,4 +1,4 @@
-"""Budgets: how many statements go out, in which order, and what is wanted of the account's."""
+"""Rate limiter: throughput, ordering of waiters and reported demand."""
 
 from __future__ import annotations
 
@@ -43,14 +43,12 @@ MANY = RateLimit(rate=10_000, burst=10_000)
         ),
     ],
 )
-def test_of_several_budgets_the_smallest_numbers_hold(
-    budgets: list[RateLimitSettings | None], limits: RateLimits
-) -> None:
+def test_strictest_rate_and_burst_apply(budgets: list[RateLimitSettings | None], limits: RateLimits) -> None:
     assert strictest_limits(budgets) == limits
 
 
 @given(st.lists(st.tuples(st.floats(0, 0.3), st.sampled_from(["take", "take", "less", "more"])), max_size=60))
-def test_no_more_tokens_are_taken_than_have_come_whatever_changes(steps: list[tuple[float, str]]) -> None:
+def test_tokens_taken_never_exceed_tokens_added_across_resizes(steps: list[tuple[float, str]]) -> None:
     now, most, rate = 0.0, 0.0, 10.0
     bucket = TokenBucket(0, now)
     bucket.resize(rate, 3, now)
@@ -66,7 +64,7 @@ def test_no_more_tokens_are_taken_than_have_come_whatever_changes(steps: list[tu
             most = min(rate * 0.3, most)
 
 
-def test_the_wait_is_until_the_next_token() -> None:
+def test_wait_returns_time_until_next_token() -> None:
     bucket = TokenBucket(1, 0.0)
     bucket.resize(4, 1, 0.0)
     assert bucket.delay(0.0) == 0
@@ -78,7 +76,7 @@ def test_the_wait_is_until_the_next_token() -> None:
 
 
 class World:
-    """Budgets with a share and a clock that tests set, and those who want to send."""
+    """A rate limiter whose share and clock are set by the test, and its waiting statements."""
 
     def __init__(self) -> None:
         self.now = 1000.0
@@ -89,7 +87,7 @@ class World:
         self.tasks: list[asyncio.Task[None]] = []
 
     async def ask(self, statements: int, rank: float = 0) -> None:
-        """Have so many more wait for their turn."""
+        """Queue more statements with the given priority."""
 
         async def take(number: int) -> None:
             with urgency.use_priority(rank):
@@ -100,7 +98,7 @@ class World:
         await self.wait(0.0)
 
     async def wait(self, seconds: float) -> None:
-        """Let time pass, and go on whoever may."""
+        """Advance the clock and let admitted statements proceed."""
         self.now += seconds
         self.budgets.resize()
         for _ in range(3 * len(self.tasks)):
@@ -115,7 +113,7 @@ async def world() -> AsyncIterator[World]:
         task.cancel()
 
 
-async def test_statements_go_in_the_order_in_which_they_came_and_who_gives_up_has_taken_nothing(world: World) -> None:
+async def test_statements_are_sent_in_order_and_canceled_waiter_takes_no_token(world: World) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=1, burst=1)))
     await world.ask(4)
     world.tasks[0].cancel()
@@ -126,17 +124,17 @@ async def test_statements_go_in_the_order_in_which_they_came_and_who_gives_up_ha
     assert world.sent == [1, 3]
 
 
-async def test_the_most_urgent_go_first_and_now_and_then_what_has_waited_longest(world: World) -> None:
+async def test_highest_priority_goes_first_without_starving_oldest_waiter(world: World) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=1, burst=1)))
     await world.ask(4, rank=3)
     await world.ask(10, rank=0)
     for _ in range(14):
         await world.wait(1.0)
-    # The first of four is whatever has waited longest.
+    # One statement in four is the oldest waiter.
     assert world.sent == [0, 4, 5, 6, 1, 7, 8, 9, 2, 10, 11, 12, 3, 13]
 
 
-async def test_what_becomes_more_urgent_while_it_waits_goes_first_from_then_on(world: World) -> None:
+async def test_priority_raised_while_waiting_takes_effect(world: World) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, FEW))
     await world.ask(1)
     await world.wait(1.0)
@@ -150,7 +148,7 @@ async def test_what_becomes_more_urgent_while_it_waits_goes_first_from_then_on(w
     assert world.sent == [0]
 
 
-async def test_nothing_goes_without_a_share_and_a_share_is_taken_up_at_once() -> None:
+async def test_statement_waits_without_share_and_proceeds_once_granted() -> None:
     share = 0
     budgets = RateLimiter(lambda _: share)
     task = asyncio.create_task(budgets.take(LOGIN))
@@ -172,14 +170,14 @@ async def test_nothing_goes_without_a_share_and_a_share_is_taken_up_at_once() ->
     ],
     ids=["per controller", "per account", "a share of the account's", "both", "a share that is less than a statement"],
 )
-async def test_as_many_statements_go_as_the_limits_say(
+async def test_throughput_matches_limits(
     world: World, limits: RateLimits, share: int, at_once: int, in_a_second: int
 ) -> None:
     world.share = share
     world.budgets.set_limits(ACCOUNT, limits)
     await world.ask(1)
     for _ in range(2):
-        await world.wait(60)  # the first has gone, the buckets are full
+        await world.wait(60)  # The first statement is sent and the buckets refill.
     await world.ask(20)
     assert len(world.sent) == 1 + at_once
     for _ in range(64):
@@ -187,14 +185,14 @@ async def test_as_many_statements_go_as_the_limits_say(
     assert len(world.sent) == 1 + at_once + in_a_second
 
 
-async def test_a_new_process_has_nothing_saved_up_of_the_accounts_budget(world: World) -> None:
+async def test_new_process_starts_with_empty_account_bucket(world: World) -> None:
     await world.ask(1)
     assert not world.sent
     await world.wait(0.01)
     assert world.sent
 
 
-async def test_other_limits_hold_for_whoever_waits_already(world: World) -> None:
+async def test_changed_limits_apply_to_existing_waiters(world: World) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, FEW))
     await world.ask(100)
     await world.wait(1.0)
@@ -204,7 +202,7 @@ async def test_other_limits_hold_for_whoever_waits_already(world: World) -> None
     assert len(world.sent) == 11
 
 
-async def test_accounts_do_not_wait_for_one_another_and_one_that_is_not_proven_waits_for_nothing(world: World) -> None:
+async def test_accounts_are_independent_and_unverified_account_is_not_limited(world: World) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, FEW))
     await world.ask(1)
     other = asyncio.create_task(world.budgets.take(replace(SETTINGS, account_key="AWS_EU_CENTRAL_1.OTHER")))
@@ -220,7 +218,7 @@ async def test_accounts_do_not_wait_for_one_another_and_one_that_is_not_proven_w
     [(0, 15, 0), (15, 15, 12_500), (60, 15, 50_000), (100, 10, FULL_SHARE), (115, 40, 35_938), (250, 10, FULL_SHARE)],
     ids=["idle", "some", "more", "all", "all for a moment", "more than there is"],
 )
-async def test_demand_is_what_was_sent_and_some_more_and_grows_with_what_was_held_up(
+async def test_demand_is_usage_plus_headroom_and_grows_with_waiters(
     world: World, statements: int, seconds: float, demand: int
 ) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=10, burst=110)))
@@ -237,7 +235,7 @@ async def test_demand_is_what_was_sent_and_some_more_and_grows_with_what_was_hel
     assert world.budgets.demands() == {ACCOUNT: 0}
 
 
-async def test_demand_follows_a_ripple_slowly_and_the_end_of_a_flood_at_once(world: World) -> None:
+async def test_demand_smooths_small_changes_but_drops_quickly_after_flood(world: World) -> None:
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=100, burst=1000)))
     await world.ask(1)
     await world.wait(60)
@@ -250,7 +248,7 @@ async def test_demand_follows_a_ripple_slowly_and_the_end_of_a_flood_at_once(wor
 
 
 @pytest.mark.parametrize(("waiting", "demand"), [(1, 8_000), (32, FULL_SHARE)])
-async def test_a_short_burst_asks_for_little_and_a_crowd_for_all(world: World, waiting: int, demand: int) -> None:
+async def test_demand_is_low_for_one_waiter_and_full_for_many(world: World, waiting: int, demand: int) -> None:
     world.share = 0
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=50, burst=100)))
     await world.ask(waiting)
@@ -258,7 +256,7 @@ async def test_a_short_burst_asks_for_little_and_a_crowd_for_all(world: World, w
     assert world.budgets.demands() == {ACCOUNT: demand}
 
 
-async def test_one_sender_who_is_held_up_again_and_again_asks_for_all(world: World) -> None:
+async def test_repeatedly_throttled_sender_demands_full_rate(world: World) -> None:
     world.share = FULL_SHARE // 3
     world.budgets.set_limits(ACCOUNT, RateLimits(MANY, RateLimit(rate=48, burst=1)))
     for _ in range(30):

@@ -1,4 +1,4 @@
-"""Statements: what is asked right before one goes out."""
+"""Checks that run just before a statement is sent."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ TAG = QueryTag(kind="Warehouse", namespace="n", name="x", uid="u")
 
 
 class Lost(Exception):
-    """The Lease is another's."""
+    """Another replica holds the Lease."""
 
 
 class SlowLogin(SnowflakeClient):
-    """A client whose log-in takes so long that the Lease is lost meanwhile."""
+    """A client that loses its Lease during login."""
 
     def __init__(self) -> None:
         super().__init__("test")
         self.active = True
         self.sent: list[str] = []
 
-    async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # the parent's own word
+    async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # Overrides the base method.
         self.active = False
 
         async def execute(statement: Sql, _tag: str, _limit: timedelta | None) -> StatementResult:
@@ -47,7 +47,7 @@ class SlowLogin(SnowflakeClient):
             raise Lost
 
 
-async def test_a_lease_that_is_lost_during_the_log_in_keeps_the_statement_back() -> None:
+async def test_lease_lost_during_login_blocks_statement() -> None:
     async with SlowLogin() as snowflake:
         with pytest.raises(Lost):
             await snowflake.execute(SETTINGS, keywords("CREATE DATABASE D"), TAG, precondition=snowflake.require_active)
@@ -59,7 +59,7 @@ async def test_a_lease_that_is_lost_during_the_log_in_keeps_the_statement_back()
 @pytest.mark.parametrize(
     ("given", "limit"), [(None, 60), (timedelta(seconds=20), 20), (timedelta(seconds=90), 60)], ids=str
 )
-async def test_a_session_opens_with_the_shortest_limit_that_anybody_sets(
+async def test_session_uses_shortest_configured_timeout(
     monkeypatch: pytest.MonkeyPatch, given: timedelta | None, limit: int
 ) -> None:
     opened: list[timedelta] = []

@@ -1,4 +1,4 @@
-"""Private keys as people store them: each form is read, or refused with the mistake's name and never its content."""
+"""Parsing of private keys and tokens. Errors name the mistake and never include the secret."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from freehold.snowflake.errors import ConfigurationError
 SOURCE = "Secret team/snowflake, key private_key.pem"
 RSA = rsa.generate_private_key(65537, 2048)
 EC = ec.generate_private_key(ec.SECP256R1())
-SHORT = rsa.generate_private_key(65537, 1024)  # noqa: S505 - to be refused
+SHORT = rsa.generate_private_key(65537, 1024)  # noqa: S505 - Must be rejected.
 BIG = rsa.generate_private_key(65537, 4096)
 PLAIN = NoEncryption()
 
@@ -76,7 +76,7 @@ def der(
         pytest.param(pem(RSA, BestAvailableEncryption(b"secret")), b"secret\n", RSA, id="passphrase from an editor"),
     ],
 )
-def test_a_private_key_is_read_in_every_usual_form(
+def test_private_key_is_parsed_in_every_common_format(
     stored: bytes, passphrase: bytes | None, key: rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey
 ) -> None:
     found = parse_key_pair(stored, passphrase, SOURCE)
@@ -108,9 +108,7 @@ def test_a_private_key_is_read_in_every_usual_form(
         pytest.param(pem(SHORT), None, "1024 bits", id="short"),
     ],
 )
-def test_an_unusable_key_is_refused_with_the_name_of_the_mistake(
-    stored: bytes, passphrase: bytes | None, mistake: str
-) -> None:
+def test_invalid_key_is_rejected_with_specific_message(stored: bytes, passphrase: bytes | None, mistake: str) -> None:
     with pytest.raises(ConfigurationError, match=mistake) as refusal:
         parse_key_pair(stored, passphrase, SOURCE)
 
@@ -120,12 +118,12 @@ def test_an_unusable_key_is_refused_with_the_name_of_the_mistake(
 
 
 @pytest.mark.parametrize("stored", [b"ey.J.0", b"ey.J.0\n", b"  ey.J.0\r\n"])
-def test_blanks_around_a_token_are_no_part_of_it(stored: bytes) -> None:
+def test_whitespace_around_token_is_stripped(stored: bytes) -> None:
     assert credentials.parse_token(stored, SOURCE) == "ey.J.0"
 
 
 @pytest.mark.parametrize("stored", [b"token: canary", b"canary\ncanary", b"canary\xff", "canaryé".encode()])
-def test_what_can_not_be_a_token_is_refused_without_being_shown(stored: bytes) -> None:
+def test_invalid_token_is_rejected_without_being_shown(stored: bytes) -> None:
     with pytest.raises(ConfigurationError, match=SOURCE) as refusal:
         credentials.parse_token(stored, SOURCE)
 
@@ -142,12 +140,12 @@ def test_what_can_not_be_a_token_is_refused_without_being_shown(stored: bytes) -
         ClientCredentials(SOURCE, "client", "canary", "https://idp.example/token", None),
     ],
 )
-def test_a_credential_prints_its_source_and_not_its_secret(credential: Credential) -> None:
+def test_credential_repr_shows_source_but_not_secret(credential: Credential) -> None:
     assert "canary" not in repr(credential)
     assert SOURCE in repr(credential)
 
 
-def test_a_key_is_checked_once_however_many_passes_ask_for_it() -> None:
+def test_key_is_parsed_only_once() -> None:
     with mock.patch.object(credentials, "load_der_private_key", wraps=load_der_private_key) as load:
         assert len({parse_key_pair(der(each), None, "Secret team/rotated") for each in (RSA, RSA, EC, EC)}) == 2
     assert load.call_count == 2

@@ -1,4 +1,4 @@
-"""The table of Snowflake's answers: every row has one class, and what isn't listed falls back by text and SQLSTATE."""
+"""The table of Snowflake error codes. Unlisted codes are classified by message, then by SQLSTATE."""
 
 from __future__ import annotations
 
@@ -16,25 +16,25 @@ from freehold_devstack.snowflake import errors as endpoint_errors
 ROWS = [row for rows in KNOWN_ERRORS.values() for row in rows]
 
 
-def test_no_number_and_no_text_and_no_sqlstate_is_listed_twice() -> None:
+def test_no_code_pattern_or_sqlstate_is_listed_twice() -> None:
     listed = Counter(each for row in ROWS for each in (*row.numbers, *filter(None, [row.pattern])))
     listed.update(state for states in SQLSTATES.values() for state in states)
 
     assert [each for each, times in listed.items() if times > 1] == []
 
 
-def test_every_class_but_unknown_has_rows() -> None:
+def test_every_class_except_unknown_has_rows() -> None:
     assert set(KNOWN_ERRORS) == set(ErrorClass) - {ErrorClass.UNKNOWN}
 
 
-def test_a_row_is_known_by_number_or_by_text_and_says_what_is_the_matter() -> None:
+def test_row_has_either_codes_or_pattern_and_a_description() -> None:
     for row in ROWS:
         assert bool(row.numbers) != bool(row.pattern)
         assert row.description
         assert re.compile(row.pattern)
 
 
-def test_advice_is_a_sentence() -> None:
+def test_remedy_is_a_sentence() -> None:
     assert [row.remedy for row in ROWS if row.remedy and not re.fullmatch(r"[A-Z].*\.", row.remedy)] == []
 
 
@@ -42,14 +42,12 @@ def test_advice_is_a_sentence() -> None:
     ("numbers", "kind"),
     [(errors.OUTCOME_UNKNOWN_NUMBERS, ErrorClass.TRANSIENT), (errors.NAME_TAKEN_NUMBERS, ErrorClass.EXISTS)],
 )
-def test_numbers_that_code_branches_on_have_the_class_that_it_expects(
-    numbers: frozenset[int], kind: ErrorClass
-) -> None:
+def test_codes_with_special_handling_have_expected_class(numbers: frozenset[int], kind: ErrorClass) -> None:
     assert {classify(number) for number in numbers} == {kind}
 
 
-def test_whatever_the_endpoint_refuses_has_a_row() -> None:
-    """The endpoint's numbers were gathered on their own, from what Snowflake is known to answer."""
+def test_every_emulator_error_code_has_a_row() -> None:
+    """The emulator's codes were collected independently from known Snowflake responses."""
     source = inspect.getsource(endpoint_errors)
     answered = {int(number) for number in re.findall(r"(?:SqlError|LoginError)\(\s*(\d+)", source)}
 
@@ -58,7 +56,7 @@ def test_whatever_the_endpoint_refuses_has_a_row() -> None:
 
 
 @pytest.mark.parametrize("number", [260009, 90101, 2032, 3022])
-def test_numbers_that_other_programs_made_up_are_unknown(number: int) -> None:
+def test_codes_invented_by_other_programs_are_unknown(number: int) -> None:
     assert classify(number) is ErrorClass.UNKNOWN
 
 
@@ -94,7 +92,7 @@ _LOCKS_OUT = (
         (None, None, "", ErrorClass.UNKNOWN),
     ],
 )
-def test_an_answer_is_classed_by_number_then_text_then_sqlstate(
+def test_error_is_classified_by_code_then_message_then_sqlstate(
     number: int | None, sqlstate: str | None, message: str, kind: ErrorClass
 ) -> None:
     assert classify(number, sqlstate, message) is kind
@@ -107,5 +105,5 @@ def test_an_answer_is_classed_by_number_then_text_then_sqlstate(
         "Cannot share a database role with future grants to it.",
     ],
 )
-def test_future_grants_of_a_shared_database_role_are_refused_for_good(message: str) -> None:
+def test_future_grant_to_shared_database_role_is_terminal(message: str) -> None:
     assert classify(None, message=message) is ErrorClass.TERMINAL

@@ -1,4 +1,4 @@
-"""Errors for people and for callers: what they print, advise and leave open."""
+"""Snowflake errors: message format, remedies, and whether the outcome of a write is known."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from freehold.snowflake.errors import SnowflakeError, suggest_remedy
         (errors.Unreachable("no log-in", error_class=ErrorClass.TRANSIENT), True),
     ],
 )
-def test_nothing_is_certain_about_a_write_unless_the_answer_says_so(error: SnowflakeError, known: bool) -> None:
+def test_write_outcome_is_known_only_for_definite_errors(error: SnowflakeError, known: bool) -> None:
     assert error.outcome_known is known
 
 
@@ -42,7 +42,7 @@ def test_nothing_is_certain_about_a_write_unless_the_answer_says_so(error: Snowf
         (None, None, "no answer", "no answer"),
     ],
 )
-def test_an_error_prints_number_text_and_advice_in_one_line(
+def test_error_formats_code_message_and_remedy_on_one_line(
     number: int | None, sqlstate: str | None, message: str, told: str
 ) -> None:
     text = str(SnowflakeError(message, number=number, sqlstate=sqlstate, query_id="01b2"))
@@ -68,16 +68,14 @@ def test_an_error_prints_number_text_and_advice_in_one_line(
     ],
 )
 @pytest.mark.parametrize("others", ["", " or one of your secondary roles"])
-def test_a_grant_that_the_server_names_is_told_as_the_statement_to_run(
-    number: int, lacking: str, advised: str, others: str
-) -> None:
+def test_missing_privilege_is_reported_as_grant_statement(number: int, lacking: str, advised: str, others: str) -> None:
     message = f"SQL access control error:\nInsufficient. Your primary role R{others} must have {lacking}."
 
     assert suggest_remedy(number, message) == advised
 
 
 @pytest.mark.parametrize("name", ["R2", '"my role"'])
-def test_a_role_that_the_server_quotes_is_quoted_once(name: str) -> None:
+def test_role_name_in_remedy_is_quoted_once(name: str) -> None:
     message = f"Your primary role {name} must have USAGE granted on WAREHOUSE W."
 
     assert suggest_remedy(3001, message).count('"') == 2
@@ -105,7 +103,9 @@ def test_a_role_that_the_server_quotes_is_quoted_once(name: str) -> None:
         ("no answer", None, "no answer", ""),
     ],
 )
-def test_what_differs_each_time_is_told_apart(message: str, query: str | None, told: str, trace: str) -> None:
+def test_query_and_incident_ids_are_separated_from_message(
+    message: str, query: str | None, told: str, trace: str
+) -> None:
     error = SnowflakeError(message, query_id=query)
     assert str(error) == told
     assert error.trace == trace

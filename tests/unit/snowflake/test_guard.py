@@ -1,4 +1,4 @@
-"""The log-in guard: what was refused isn't tried again by anybody, until it changes or half an hour has passed."""
+"""Login guard: no process retries a rejected credential until it changes or 30 minutes have passed."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ REFUSED = CredentialsRefused("wrong password", number=390100, error_class=ErrorC
 
 @dataclass
 class Account:
-    """An account, and processes that log in to it."""
+    """A fake account and the processes that log in to it."""
 
     now: datetime = datetime(2026, 11, 30, tzinfo=UTC)
     attempts: int = 0
@@ -50,7 +50,7 @@ def account() -> Account:
     return Account()
 
 
-async def test_many_processes_and_roles_with_a_wrong_password_make_one_attempt(account: Account) -> None:
+async def test_many_processes_and_roles_with_wrong_password_make_one_attempt(account: Account) -> None:
     processes = [account.process() for _ in range(5)]
     answers = await asyncio.gather(
         *(account.login(each, WRONG.with_role(role)) for each in processes for role in (None, "A", "B")),
@@ -76,7 +76,7 @@ async def test_many_processes_and_roles_with_a_wrong_password_make_one_attempt(a
     ],
 )
 @pytest.mark.parametrize("same_process", [True, False])
-async def test_what_was_refused_is_tried_again_once_it_has_changed_or_time_has_passed(
+async def test_rejected_login_is_retried_after_change_or_cooldown(
     account: Account, settings: ConnectionSettings, after: timedelta, tried: bool, same_process: bool
 ) -> None:
     first = account.process()
@@ -89,7 +89,7 @@ async def test_what_was_refused_is_tried_again_once_it_has_changed_or_time_has_p
     assert account.attempts == 1 + tried
 
 
-async def test_a_refusal_is_known_without_a_turn_and_a_success_is_none(account: Account) -> None:
+async def test_check_reports_only_rejected_logins_without_taking_lock(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
         await account.login(account.process())
     with pytest.raises(CredentialsRefused, match=str(REFUSED)):
@@ -100,7 +100,7 @@ async def test_a_refusal_is_known_without_a_turn_and_a_success_is_none(account: 
     await account.process().check(CHANGED)
 
 
-async def test_a_process_keeps_in_mind_what_it_could_not_leave_in_the_note_and_tells_it_with_the_next(
+async def test_rejection_lost_from_annotation_is_remembered_and_written_with_next(
     account: Account,
 ) -> None:
     process = account.process()
@@ -119,7 +119,7 @@ async def test_a_process_keeps_in_mind_what_it_could_not_leave_in_the_note_and_t
         await account.process().check(WRONG)
 
 
-async def test_the_earlier_refusal_of_another_provider_with_the_same_user_stays_known(account: Account) -> None:
+async def test_earlier_rejection_for_same_user_is_kept(account: Account) -> None:
     for settings in (WRONG, CHANGED):
         with pytest.raises(CredentialsRefused):
             await account.login(account.process(), settings)
@@ -129,13 +129,13 @@ async def test_the_earlier_refusal_of_another_provider_with_the_same_user_stays_
 
 
 @pytest.mark.parametrize("failure", [None, Unreachable("no")])
-async def test_whoever_is_not_refused_lets_the_next_one_try(account: Account, failure: Exception | None) -> None:
+async def test_login_that_is_not_rejected_allows_next_attempt(account: Account, failure: Exception | None) -> None:
     account.failure = failure
     await asyncio.gather(*(account.login(account.process()) for _ in range(3)), return_exceptions=True)
     assert account.attempts == 3
 
 
-async def test_a_log_in_that_is_cancelled_lets_the_next_one_try(account: Account) -> None:
+async def test_canceled_login_allows_next_attempt(account: Account) -> None:
     account.may_answer.clear()
     first, second = (asyncio.create_task(account.login(account.process())) for _ in range(2))
     await asyncio.sleep(0)
@@ -148,7 +148,7 @@ async def test_a_log_in_that_is_cancelled_lets_the_next_one_try(account: Account
     assert (first.cancelled(), account.attempts) == (True, 2)
 
 
-async def test_who_waits_too_long_for_others_is_told_so(account: Account, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_lock_wait_times_out_with_transient_error(account: Account, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(guards, "LOCK_TIMEOUT", timedelta(seconds=0.01))
     account.may_answer.clear()
     hanging = asyncio.create_task(account.login(account.process()))
@@ -163,7 +163,7 @@ async def test_who_waits_too_long_for_others_is_told_so(account: Account, monkey
         await hanging
 
 
-async def test_a_note_in_an_unknown_form_tells_of_no_refusal(account: Account) -> None:
+async def test_annotation_in_unknown_format_is_ignored(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
         await account.login(account.process())
     (name,) = account.turns._annotations
@@ -171,9 +171,9 @@ async def test_a_note_in_an_unknown_form_tells_of_no_refusal(account: Account) -
     await account.process().check(WRONG)
 
 
-async def test_nothing_of_the_secret_is_in_the_note(account: Account) -> None:
+async def test_annotation_does_not_contain_password(account: Account) -> None:
     with pytest.raises(CredentialsRefused):
         await account.login(account.process())
     ((name, note),) = account.turns._annotations.items()
     assert "wrong password" in note
-    assert SETTINGS.credential.password not in name + note  # type: ignore[union-attr]  # a password
+    assert SETTINGS.credential.password not in name + note  # type: ignore[union-attr]  # The credential is a Password.

@@ -1,4 +1,4 @@
-"""What is counted of statements and log-ins, and which series there are of what is gone: none."""
+"""Statement and login metrics, and removal of stale series."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def counted(name: str, **labels: str) -> float:
         (TypeError("a fault of ours"), "failed"),
     ],
 )
-def test_a_statement_is_counted_by_its_end(end: BaseException | None, result: str) -> None:
+def test_statement_is_counted_by_result(end: BaseException | None, result: str) -> None:
     labels = {"kind": "Warehouse", "verb": "ALTER", "result": result}
     before = counted("freehold_snowflake_statements_total", **labels)
     took = counted("freehold_snowflake_statement_duration_seconds_count", verb="ALTER")
@@ -42,21 +42,21 @@ def test_a_statement_is_counted_by_its_end(end: BaseException | None, result: st
     assert counted("freehold_snowflake_statement_duration_seconds_count", verb="ALTER") == took + 1
 
 
-def test_a_statement_that_serves_no_resource_has_no_kind() -> None:
+def test_statement_without_resource_has_empty_kind() -> None:
     before = counted("freehold_snowflake_statements_total", kind="", verb="SHOW", result="ok")
     with metrics.track_statement(sql("SHOW TABLES"), None):
         pass
     assert counted("freehold_snowflake_statements_total", kind="", verb="SHOW", result="ok") == before + 1
 
 
-def test_a_refused_log_in_is_counted_by_the_reason_that_its_condition_gives() -> None:
+def test_rejected_login_is_counted_by_condition_reason() -> None:
     before = counted("freehold_snowflake_logins_total", result="CredentialsError")
     with pytest.raises(CredentialsRefused), metrics.track_login():
         raise CredentialsRefused("no")
     assert counted("freehold_snowflake_logins_total", result="CredentialsError") == before + 1
 
 
-def test_what_is_gone_leaves_no_series() -> None:
+def test_removed_entry_leaves_no_series() -> None:
     there = {("team/a", "idle"): 1.0, ("team/b", "used"): 2.0}
     gauge = CallbackGauge("freehold_test_sessions", "For this test.", ["provider", "state"])
     try:

@@ -1,4 +1,4 @@
-"""The pool: one log-in however many ask, and sessions closed when idle, lost or outdated, never under a user."""
+"""Session pool: concurrent callers share one login. Idle, lost and outdated sessions are closed, but never in use."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ ROTATED = replace(SETTINGS, credential=Password("Secret", "two"), as_of=1.0)
 
 @dataclass
 class StubConnection:
-    """Stands in for a connection: the pool looks at `lost` and calls `close`."""
+    """The part of a connection that the pool uses: `lost` and `close`."""
 
     lost: bool = False
     closed: asyncio.Event = field(default_factory=asyncio.Event)
@@ -32,7 +32,7 @@ class StubConnection:
 
 @dataclass
 class Opener:
-    """Opens stub sessions, when it may, and counts."""
+    """Opens stub sessions once `may_open` is set, and records each attempt."""
 
     opened: list[ConnectionSettings] = field(default_factory=list)
     may_open: asyncio.Event = field(default_factory=asyncio.Event)
@@ -84,7 +84,7 @@ def provider(name: str) -> ConnectionSettings:
     return replace(SETTINGS, provider=name)
 
 
-async def test_many_tasks_at_once_log_in_once_and_share_the_session(pool: SessionPool, opener: Opener) -> None:
+async def test_concurrent_tasks_share_one_login_and_session(pool: SessionPool, opener: Opener) -> None:
     opener.may_open.clear()
     tasks = [asyncio.create_task(connection(pool)) for _ in range(20)]
     await asyncio.sleep(0)
@@ -94,9 +94,7 @@ async def test_many_tasks_at_once_log_in_once_and_share_the_session(pool: Sessio
     assert opener.opened == [SETTINGS]
 
 
-async def test_a_failed_log_in_fails_everybody_who_waited_and_the_next_one_tries_again(
-    pool: SessionPool, opener: Opener
-) -> None:
+async def test_failed_login_fails_all_waiters_and_next_caller_retries(pool: SessionPool, opener: Opener) -> None:
     opener.failure = Unreachable("no")
     results = await asyncio.gather(*(connection(pool) for _ in range(3)), return_exceptions=True)
     assert results == [opener.failure] * 3
@@ -107,7 +105,7 @@ async def test_a_failed_log_in_fails_everybody_who_waited_and_the_next_one_tries
     assert len(opener.opened) == 2
 
 
-async def test_a_waiter_that_gives_up_leaves_the_log_in_to_the_others(pool: SessionPool, opener: Opener) -> None:
+async def test_canceled_waiter_does_not_cancel_login(pool: SessionPool, opener: Opener) -> None:
     opener.may_open.clear()
     impatient = asyncio.create_task(connection(pool))
     patient = asyncio.create_task(connection(pool))
@@ -119,14 +117,14 @@ async def test_a_waiter_that_gives_up_leaves_the_log_in_to_the_others(pool: Sess
     assert len(opener.opened) == 1
 
 
-async def test_each_role_has_a_session_of_its_own(pool: SessionPool) -> None:
+async def test_each_role_has_own_session(pool: SessionPool) -> None:
     first = await connection(pool)
 
     assert await connection(pool, SETTINGS.with_role("OTHER")) is not first
     assert await connection(pool) is first
 
 
-async def test_a_lost_session_is_replaced_and_closed_after_its_last_user(pool: SessionPool) -> None:
+async def test_lost_session_is_replaced_and_closed_after_last_use(pool: SessionPool) -> None:
     async with pool.session(SETTINGS) as session:
         first = stub(session)
         first.lost = True
@@ -138,9 +136,7 @@ async def test_a_lost_session_is_replaced_and_closed_after_its_last_user(pool: S
         await first.closed.wait()
 
 
-async def test_sessions_of_an_older_secret_are_closed_once_the_newer_one_has_logged_in(
-    pool: SessionPool, opener: Opener
-) -> None:
+async def test_sessions_of_old_secret_are_closed_after_new_secret_logs_in(pool: SessionPool, opener: Opener) -> None:
     async with pool.session(SETTINGS) as session:
         old = stub(session)
         opener.failure = CredentialsRefused("no", number=390144)
@@ -156,21 +152,21 @@ async def test_sessions_of_an_older_secret_are_closed_once_the_newer_one_has_log
         await old.closed.wait()
 
 
-async def test_a_new_secret_of_one_provider_leaves_the_sessions_of_others_alone(pool: SessionPool) -> None:
+async def test_new_secret_does_not_affect_sessions_of_other_providers(pool: SessionPool) -> None:
     other = await connection(pool, provider("team/other"))
     await connection(pool, ROTATED)
 
     assert await connection(pool, provider("team/other")) is other
 
 
-async def test_who_began_with_the_older_secret_leaves_the_sessions_of_the_newer_one_alone(pool: SessionPool) -> None:
+async def test_caller_with_old_secret_does_not_close_sessions_of_new_secret(pool: SessionPool) -> None:
     newer = await connection(pool, ROTATED)
     await connection(pool, SETTINGS)
 
     assert await connection(pool, ROTATED) is newer
 
 
-async def test_a_secret_that_was_put_back_is_the_newer_one(pool: SessionPool) -> None:
+async def test_reverted_secret_counts_as_newer(pool: SessionPool) -> None:
     await connection(pool, SETTINGS)
     rotated = await connection(pool, ROTATED)
     await connection(pool, replace(SETTINGS, as_of=2.0))
@@ -179,7 +175,7 @@ async def test_a_secret_that_was_put_back_is_the_newer_one(pool: SessionPool) ->
         await rotated.closed.wait()
 
 
-async def test_a_session_that_is_to_be_forgotten_is_closed_after_its_last_user(pool: SessionPool) -> None:
+async def test_evicted_session_is_closed_after_last_use(pool: SessionPool) -> None:
     async with pool.session(SETTINGS) as session:
         pool.evict(SETTINGS)
         assert await connection(pool) is not stub(session)
@@ -189,7 +185,7 @@ async def test_a_session_that_is_to_be_forgotten_is_closed_after_its_last_user(p
         await stub(session).closed.wait()
 
 
-async def test_an_unused_session_is_closed_after_its_time_though_nothing_else_is_opened(opener: Opener) -> None:
+async def test_idle_session_is_closed_without_other_activity(opener: Opener) -> None:
     pool = SessionPool(opener, capacity=2, idle_seconds=0.01)
     async with pool.session(SETTINGS) as session, asyncio.timeout(1):
         other = await connection(pool, provider("team/other"))
@@ -200,7 +196,7 @@ async def test_an_unused_session_is_closed_after_its_time_though_nothing_else_is
         await stub(session).closed.wait()
 
 
-async def test_the_longest_unused_session_makes_room(pool: SessionPool, clock: Clock) -> None:
+async def test_least_recently_used_session_is_evicted(pool: SessionPool, clock: Clock) -> None:
     oldest = await connection(pool, provider("a"))
     clock.now = 1
     newer = await connection(pool, provider("b"))
@@ -211,14 +207,14 @@ async def test_the_longest_unused_session_makes_room(pool: SessionPool, clock: C
     assert await connection(pool, provider("b")) is newer
 
 
-async def test_sessions_in_use_never_make_room(pool: SessionPool) -> None:
+async def test_sessions_in_use_are_never_evicted(pool: SessionPool) -> None:
     async with pool.session(provider("a")) as first, pool.session(provider("b")) as second:
         await connection(pool, provider("c"))
 
         assert not any(stub(each).closed.is_set() for each in (first, second))
 
 
-async def test_closing_the_pool_logs_out_everywhere_and_gives_up_log_ins(pool: SessionPool, opener: Opener) -> None:
+async def test_closing_pool_closes_sessions_and_cancels_logins(pool: SessionPool, opener: Opener) -> None:
     first = await connection(pool)
     opener.may_open.clear()
     waiting = asyncio.create_task(connection(pool, provider("b")))
@@ -231,7 +227,7 @@ async def test_closing_the_pool_logs_out_everywhere_and_gives_up_log_ins(pool: S
         await waiting
 
 
-async def test_sessions_are_told_by_provider_and_state_and_those_of_a_provider_that_is_gone_are_closed(
+async def test_sessions_are_counted_by_provider_and_closed_when_provider_is_removed(
     pool: SessionPool, opener: Opener
 ) -> None:
     other = replace(SETTINGS, provider="team/other")

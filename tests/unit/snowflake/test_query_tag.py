@@ -1,4 +1,4 @@
-"""The query tag names installation and resource, and fits."""
+"""The query tag identifies the installation and the resource within Snowflake's length limit."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import json
 from freehold.snowflake.query_tag import QueryTag, session_tag
 
 
-def test_the_tag_names_installation_and_resource() -> None:
+def test_tag_identifies_installation_and_resource() -> None:
     tag = QueryTag("Database", "team", "sales", "0b5e").render("prod")
 
     assert json.loads(tag) == {
@@ -15,12 +15,12 @@ def test_the_tag_names_installation_and_resource() -> None:
     }  # fmt: skip
 
 
-def test_what_a_provider_adds_is_in_every_tag() -> None:
+def test_provider_tag_is_included_in_every_tag() -> None:
     tags = QueryTag("Database", "team", "sales", "0b5e").render("prod", "Köln"), session_tag("prod", "Köln")
 
     assert [json.loads(each)["text"] for each in tags] == ["Köln"] * 2
 
 
-def test_the_longest_names_of_kubernetes_fit_and_the_longest_text_beside_them() -> None:
+def test_longest_names_and_provider_tag_fit_length_limit() -> None:
     tag = QueryTag("K" * 63, "n" * 63, "x" * 253, "u" * 36).render("i" * 253, "é" * 1000)
     assert len(tag) <= 2000

@@ -1,4 +1,4 @@
-"""The way to an account: what is reached directly, what through a proxy, and that nothing else is."""
+"""Driver proxy options: hosts reached directly, hosts reached through a proxy, and blocking of all others."""
 
 from __future__ import annotations
 
@@ -28,18 +28,18 @@ def environment(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.delenv(name, raising=False)
 
 
-def test_without_a_proxy_nothing_is_reached_but_the_host_its_domains_and_the_storage_of_its_region() -> None:
+def test_without_proxy_only_account_hosts_and_regional_storage_are_reachable() -> None:
     assert proxy_options(replace(HERE, domains=())) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
     known = replace(HERE, account_key="AWS_EU_CENTRAL_1.XY12345")
     reached = "acme.snowflakecomputing.com,.snowflakecomputing.com,.s3.amazonaws.com,.s3.eu-central-1.amazonaws.com"
     assert proxy_options(known) == {**NOWHERE, "no_proxy": reached}
 
 
-def test_all_goes_through_the_proxy_of_the_provider_also_what_others_would_be_reached_directly() -> None:
+def test_provider_proxy_handles_all_traffic() -> None:
     assert proxy_options(replace(HERE, proxy=PROXY)) == THROUGH
 
 
-def test_a_host_that_bypasses_the_proxy_is_the_only_one() -> None:
+def test_only_account_host_is_reachable_when_it_bypasses_proxy() -> None:
     around = replace(HERE, proxy=replace(PROXY, bypass="internal.example.com, ACME.snowflakecomputing.com"), domains=())
     assert proxy_options(around) == {**NOWHERE, "no_proxy": "acme.snowflakecomputing.com"}
 
@@ -52,7 +52,7 @@ def test_a_host_that_bypasses_the_proxy_is_the_only_one() -> None:
         ("ALL_PROXY", "http://proxy", {"proxy_host": "proxy", "proxy_port": 80, "proxy_scheme": "http"}),
     ],
 )
-def test_the_proxy_of_the_environment_leads_to_all_but_the_hosts_that_need_none(
+def test_environment_proxy_is_used_unless_no_proxy_matches(
     name: str, value: str, proxy: dict[str, object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv(name, value)
@@ -72,9 +72,9 @@ def test_the_proxy_of_the_environment_leads_to_all_but_the_hosts_that_need_none(
         ("", []),
     ],
 )
-def test_large_results_are_in_the_storage_of_the_accounts_cloud(key: str, hosts: list[str]) -> None:
+def test_result_storage_hosts_depend_on_cloud_and_region(key: str, hosts: list[str]) -> None:
     assert list(result_storage_domains(key)) == hosts
 
 
-def test_an_account_in_azure_has_its_results_in_blobs() -> None:
+def test_azure_account_uses_blob_storage() -> None:
     assert ".blob.core.windows.net" in list(result_storage_domains("AZURE_WESTEUROPE.A"))

@@ -1,4 +1,4 @@
-"""Scopes: the SHOW of each, its pages, and when the whole is cheaper than its parts."""
+"""SHOW cache scopes: their queries, pagination, and the choice between a full read and single lookups."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ USAGE = GRANT.target_for(slots.grant("USAGE", slots.object_part("DATABASE", "D")
         ),
     ],
 )
-def test_an_object_is_looked_for_in_what_contains_it(kind: str, parts: tuple[str, ...], first: str, next_: str) -> None:
+def test_object_scope_is_its_container(kind: str, parts: tuple[str, ...], first: str, next_: str) -> None:
     scope = enclosing_scope(KINDS[kind], KINDS[kind].target(parts))
     assert (scope.page_query(None).text, scope.page_query("it's").text) == (first, next_)
 
 
-def test_a_slot_is_looked_for_among_all_that_its_query_tells_of_on_one_page() -> None:
+def test_binding_scope_is_its_unpaginated_list_query() -> None:
     scope = enclosing_scope(GRANT, USAGE)
     assert {scope.page_query(None).text, scope.page_query("X").text} == {'SHOW GRANTS ON DATABASE "D"'}
     assert scope.name_column == "grantee_name"
@@ -59,9 +59,9 @@ def test_a_slot_is_looked_for_among_all_that_its_query_tells_of_on_one_page() ->
         pytest.param(127, PAGE_SIZE * 25, True, id="is worth it for as many askers as are remembered"),
     ],
 )
-def test_a_whole_scope_is_read_where_that_costs_less(askers: int, rows: int | None, worth: bool) -> None:
+def test_whole_scope_is_read_when_cheaper(askers: int, rows: int | None, worth: bool) -> None:
     assert should_cache(ShowScope(keywords("SHOW TABLES")), askers, rows) is worth
 
 
-def test_grants_cannot_be_asked_for_by_less_than_the_whole() -> None:
+def test_grants_are_always_read_as_whole_scope() -> None:
     assert should_cache(enclosing_scope(GRANT, USAGE), 1, 10_000)

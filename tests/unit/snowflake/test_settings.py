@@ -1,4 +1,4 @@
-"""From ProviderConfig and Secret to connection settings: every mistake is named before a packet is sent."""
+"""Connection settings from a ProviderConfig and its Secret. Mistakes are reported before connecting."""
 
 from __future__ import annotations
 
@@ -46,17 +46,17 @@ def settings(
         ({"host": "x.privatelink.snowflakecomputing.com"}, "x.privatelink.snowflakecomputing.com"),
     ],
 )
-def test_the_host_follows_from_the_account_unless_it_is_given(fields: dict[str, object], host: str) -> None:
+def test_host_is_derived_from_account_unless_set(fields: dict[str, object], host: str) -> None:
     found = settings(spec(**fields))
 
     assert (found.host, found.port) == (host, 443)
 
 
-def test_the_line_break_that_editors_leave_is_no_part_of_a_password() -> None:
+def test_trailing_newline_is_stripped_from_password() -> None:
     assert settings(spec()).credential == Password("Secret team/snowflake, key password", "pa55")
 
 
-def test_a_host_that_the_installation_does_not_allow_is_refused() -> None:
+def test_host_outside_allowlist_is_rejected() -> None:
     with pytest.raises(HostNotAllowed, match=r"evil\.example"):
         settings(spec(host="evil.example"))
 
@@ -79,7 +79,7 @@ NEEDING = {
         "proxy": {"host": "p.snowflakecomputing.com", "port": 80, "credentialsRef": CREDENTIALS["secretRef"]},
     },
 }
-"""What logs in with the key `password` of the Secret, or gets past the proxy with it."""
+"""Configurations that read the Secret key `password`, for the login or for the proxy."""
 
 
 @pytest.mark.parametrize("fields", NEEDING.values(), ids=NEEDING)
@@ -93,14 +93,14 @@ NEEDING = {
         ({"password": b"\n"}, "value of key password is empty"),
     ],
 )
-def test_a_missing_secret_key_or_value_is_named(
+def test_missing_secret_key_or_value_is_reported(
     fields: dict[str, object], secret: dict[str, bytes] | None, message: str
 ) -> None:
     with pytest.raises(SecretNotFound, match=message):
         settings(spec(**fields), secret)
 
 
-def test_a_missing_passphrase_is_named() -> None:
+def test_missing_passphrase_is_reported() -> None:
     with pytest.raises(SecretNotFound, match="no key passphrase"):
         settings(spec(authenticationType="KeyPair", credentials=CREDENTIALS | {"passphraseKey": "passphrase"}))
 
@@ -122,21 +122,21 @@ def test_a_missing_passphrase_is_named() -> None:
         ),
     ],
 )
-def test_what_the_api_server_should_have_refused_is_refused_all_the_same(
+def test_invalid_spec_that_bypassed_api_validation_is_rejected(
     fields: dict[str, object], secret: dict[str, bytes] | None, message: str
 ) -> None:
     with pytest.raises(ConfigurationError, match=message):
         settings(spec(**fields), secret)
 
 
-def test_a_workload_identity_that_the_installation_has_not_is_not_supported() -> None:
+def test_workload_identity_is_not_supported_unless_enabled() -> None:
     policy = LoginPolicy(SNOWFLAKE_HOSTS, frozenset({"team"}))
     wanted = spec(authenticationType="WorkloadIdentity", credentials=None, user=None)
     with pytest.raises(NotSupported, match=r"workloadIdentity\.enabled"):
         build_connection_settings(wanted, namespace="team", name="default", secret=None, policy=policy)
 
 
-def test_limits_parameters_tag_and_proxy_are_part_of_the_session() -> None:
+def test_settings_include_timeouts_parameters_tag_and_proxy() -> None:
     found = settings(
         spec(
             loginTimeoutSeconds=7,
@@ -155,21 +155,21 @@ def test_limits_parameters_tag_and_proxy_are_part_of_the_session() -> None:
     assert hash(found)
 
 
-def test_a_ca_bundle_without_certificate_is_refused() -> None:
+def test_ca_bundle_without_valid_certificate_is_rejected() -> None:
     broken = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
 
     with pytest.raises(ConfigurationError, match="caBundle"):
         settings(spec(caBundle=broken))
 
 
-def test_settings_that_differ_in_the_role_share_a_login_and_those_that_differ_in_the_secret_do_not() -> None:
+def test_same_login_ignores_role_but_not_secret() -> None:
     before = settings(spec(role="A"))
 
     assert before.same_login(before.with_role("B"))
     assert not before.same_login(settings(spec(role="A"), {"password": b"other"}))
 
 
-def test_acting_as_no_role_in_particular_keeps_the_role() -> None:
+def test_role_override_of_none_keeps_role() -> None:
     before = settings(spec(role="A"))
 
     assert before.with_role(None) is before

@@ -1,4 +1,4 @@
-"""Shares: the sum is never more than the whole, whoever listens late, and they follow what members want."""
+"""Rate shares follow each replica's demand, and their sum never exceeds the limit, even with stale reads."""
 
 from __future__ import annotations
 
@@ -13,21 +13,19 @@ from hypothesis import strategies as st
 from freehold.snowflake.shares import FULL_SHARE, DemandReport, RateShares, fair_share
 
 Board = Mapping[int, tuple[int, DemandReport]]
-"""What every member has announced, and the version of that."""
+"""Version and demand report of each replica."""
 
 ACCOUNT = "AWS_EU_CENTRAL_1.XY12345"
 
 
 @dataclass
 class Member:
-    """One that takes part.
+    """A simulated replica.
 
     Attributes:
-        shares: what is tested.
-        demands: what it wants.
-        alive: whether it uses anything.
-        late: a write under way, and the version that it is based on.
-        over: by who has noticed that it came to its end, its version by then.
+        alive: False if the replica has stopped and uses no share.
+        delayed_write: A write in flight, with the version that it is based on.
+        expired_at: For each peer that noticed this replica stop, the replica's version at that time.
     """
 
     shares: RateShares = field(default_factory=RateShares)
@@ -38,7 +36,7 @@ class Member:
 
 
 class World:
-    """Members that listen and write, lose answers, hear old news, end and come back."""
+    """Replicas that read and write reports, lose writes, read stale data, stop and restart."""
 
     def __init__(self, members: int) -> None:
         self.members = {each: Member() for each in range(members)}
@@ -49,7 +47,7 @@ class World:
         return self.history[-1]
 
     def renew(self, name: int, lost: str = "") -> None:
-        """Hear the others, and write the announcement; the `request` or, for now, the write may be `lost`."""
+        """Read the peers' reports and write our own. `lost` is "request" to drop the write, or "for now" to delay it."""
         member = self.members[name]
         if not member.alive:
             member.alive = True
@@ -62,13 +60,13 @@ class World:
             self._put(name, *write)
 
     def arrive(self, name: int) -> None:
-        """A write that was lost arrives."""
+        """Deliver a delayed write."""
         if late := self.members[name].late:
             self.members[name].late = None
             self._put(name, *late)
 
     def listen(self, name: int, ago: int = 0) -> None:
-        """Hear what everybody had announced so many changes ago."""
+        """Read all reports as they were `ago` changes earlier."""
         member, board = self.members[name], self.history[max(0, len(self.history) - 1 - ago)]
         others = [
             announcement
@@ -78,7 +76,7 @@ class World:
         member.shares.update_peers(board[name][1].revision if name in board else None, member.demands, others)
 
     def expire(self, name: int, by: int) -> None:
-        """Somebody notices an end."""
+        """Let the peer `by` notice that the replica has stopped."""
         if not self.members[name].alive and name in self.board:
             self.members[name].over[by] = self.board[name][0]
 
@@ -86,7 +84,7 @@ class World:
         return [each.shares.usable_share(account) if each.alive else 0 for each in self.members.values()]
 
     def settle(self, **demands: int) -> list[int]:
-        """Let everybody want something, `_0=...`, and be heard; answers with what is used in the end."""
+        """Set demands, given as `_0=...`, renew until stable, and return the shares in use."""
         for name, demand in demands.items():
             self.members[int(name[1:])].demands[ACCOUNT] = demand
         for _ in range(4):
@@ -95,13 +93,13 @@ class World:
         return self.used()
 
     def _put(self, name: int, based_on: int, announcement: DemandReport) -> None:
-        """Compare and set."""
+        """Write a report with compare-and-set."""
         version = self.board.get(name, (0, None))[0]
         if version == based_on:
             self.history.append({**self.board, name: (version + 1, announcement)})
 
     def step(self, random: Random) -> None:
-        """Anything that may happen."""
+        """Perform one random action."""
         name, other = random.sample(list(self.members), 2)
         member = self.members[name]
         match random.choice(["renew", "renew", "renew", "lose", "arrive", "listen", "want", "want", "end", "expire"]):
@@ -123,7 +121,7 @@ class World:
 
 @given(st.randoms(use_true_random=True), st.integers(2, 4))
 @settings(max_examples=60)
-def test_the_sum_is_never_more_than_the_whole(random: Random, members: int) -> None:
+def test_sum_of_shares_never_exceeds_limit(random: Random, members: int) -> None:
     world = World(members)
     for _ in range(120):
         world.step(random)
@@ -137,7 +135,7 @@ def settled(*demands: int) -> World:
     return world
 
 
-def test_less_is_used_before_it_is_announced() -> None:
+def test_lower_share_applies_before_it_is_reported() -> None:
     world = settled(FULL_SHARE, 0)
     before = world.used()[0]
     world.members[0].demands[ACCOUNT] = 0
@@ -146,20 +144,20 @@ def test_less_is_used_before_it_is_announced() -> None:
     assert world.board[0][1].for_account(ACCOUNT).share == before
 
 
-def test_more_is_used_only_after_it_was_announced_and_all_others_were_heard() -> None:
+def test_higher_share_applies_only_after_reporting_and_reading_peers() -> None:
     world = settled(0, 0)
     before = world.used()[0]
     world.members[0].demands[ACCOUNT] = FULL_SHARE
     world.renew(0, "request")
     world.listen(0)
-    assert world.used()[0] == before  # not announced
+    assert world.used()[0] == before  # Not reported yet.
     world.renew(0)
-    assert world.used()[0] == before  # not heard
+    assert world.used()[0] == before  # Peers not read yet.
     world.listen(0)
     assert world.used()[0] > before
 
 
-def test_who_comes_back_uses_nothing_before_the_others_could_hear_of_it() -> None:
+def test_restarted_replica_uses_nothing_until_its_report_is_visible() -> None:
     world = settled(FULL_SHARE, 0)
     world.members[0].alive = False
     world.renew(0, "request")
@@ -182,37 +180,35 @@ def test_who_comes_back_uses_nothing_before_the_others_could_hear_of_it() -> Non
         ((FULL_SHARE, 0, 0, 0), (97_750, 750, 750, 750)),
     ],
 )
-def test_shares_follow_demand_and_leave_everybody_enough_to_begin_with(
-    demands: tuple[int, ...], shares: tuple[int, ...]
-) -> None:
+def test_shares_follow_demand_with_minimum_for_idle_replicas(demands: tuple[int, ...], shares: tuple[int, ...]) -> None:
     assert tuple(settled(*demands).used()) == shares
 
 
-def test_a_demand_that_ends_gives_its_share_back() -> None:
+def test_share_is_returned_when_demand_ends() -> None:
     world = settled(FULL_SHARE, FULL_SHARE)
     assert world.settle(_0=0) == [1_500, 98_500]
     assert world.settle(_1=0) == [33_333, 33_333]
 
 
-def test_a_member_that_has_come_to_its_end_leaves_its_share_to_the_others() -> None:
+def test_share_of_stopped_replica_goes_to_others() -> None:
     world = settled(FULL_SHARE, FULL_SHARE)
     world.members[1].alive = False
     world.renew(0)
-    assert world.used()[0] == 50_000  # not before that is noticed
+    assert world.used()[0] == 50_000  # The stop is not noticed yet.
     world.expire(1, by=0)
     for _ in range(2):
         world.renew(0)
     assert world.used() == [FULL_SHARE, 0]
 
 
-def test_who_joins_may_use_an_equal_share_at_once() -> None:
+def test_new_replica_gets_equal_share_immediately() -> None:
     world = World(2)
     for name in (0, 0, 1, 1):
         world.renew(name)
     assert world.used()[1] == 33_333
 
 
-def test_nothing_new_is_announced_while_nothing_changes() -> None:
+def test_report_is_unchanged_while_demand_is_stable() -> None:
     world = settled(FULL_SHARE, 20_000)
     before = [each.shares.report for each in world.members.values()]
     world.settle()
@@ -220,6 +216,6 @@ def test_nothing_new_is_announced_while_nothing_changes() -> None:
 
 
 @given(st.lists(st.integers(0, FULL_SHARE), min_size=1, max_size=40))
-def test_fair_shares_fill_the_whole_and_no_more(demands: list[int]) -> None:
+def test_fair_shares_add_up_to_limit(demands: list[int]) -> None:
     shares = [fair_share(each, [*demands[:place], *demands[place + 1 :]]) for place, each in enumerate(demands)]
     assert FULL_SHARE - len(demands) <= sum(shares) <= FULL_SHARE

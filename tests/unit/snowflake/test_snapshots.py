@@ -1,4 +1,4 @@
-"""Snapshots: who shares which reading of a scope, and what becomes of it, in a time that tests put forward."""
+"""SHOW cache: shared reads, freshness, pagination and eviction, with a fake clock."""
 
 from __future__ import annotations
 
@@ -28,13 +28,12 @@ OTHERS = enclosing_scope(KINDS["Table"], KINDS["Table"].target(("D", "OTHER", "T
 
 
 class Account:
-    """An account that answers when a test lets it.
+    """A fake account that responds only when the test calls `respond`.
 
     Attributes:
-        now: the time.
-        asked: queries so far, with whom they were asked as.
-        names: what the scopes hold, in their order.
-        urgency: of the latest query.
+        queries: Connection settings and SQL of each query so far.
+        names: Object names in every scope, in order.
+        priority: Priority of the latest query.
     """
 
     def __init__(self) -> None:
@@ -59,7 +58,7 @@ class Account:
         return self._page(query.text) if found is None else found
 
     async def answer(self, found: Sequence[Row] | SnowflakeError | None = None, *, after: float = 1.0) -> None:
-        """Answer the oldest query with what there is, with given rows, or with an error; then let everybody go on."""
+        """Complete the oldest query with the given rows or error, or with `names` by default. Then run pending tasks."""
         await self.settle()
         self.now += after
         answer = self._answers.pop(0)
@@ -70,7 +69,7 @@ class Account:
         await self.settle()
 
     async def settle(self) -> None:
-        """Let everybody do what they can."""
+        """Run pending tasks."""
         for _ in range(10):
             await asyncio.sleep(0)
 
@@ -97,14 +96,14 @@ def asks(
     return asyncio.create_task(found.get(settings, scope, not_before))
 
 
-async def test_a_thousand_who_ask_at_a_time_share_one_reading(account: Account, found: ShowCache) -> None:
+async def test_concurrent_requesters_share_one_read(account: Account, found: ShowCache) -> None:
     waiting = [asks(found, 100) for _ in range(1000)]
     await account.answer()
     assert len({id(each) for each in await asyncio.gather(*waiting)}) == 1
     assert len(account.asked) == 1
 
 
-async def test_what_was_read_lately_is_not_read_again(account: Account, found: ShowCache) -> None:
+async def test_fresh_entry_is_not_read_again(account: Account, found: ShowCache) -> None:
     waiting = asks(found, 100)
     await account.answer()
     assert await found.get(SETTINGS, TABLES, 100) is await waiting
@@ -112,9 +111,7 @@ async def test_what_was_read_lately_is_not_read_again(account: Account, found: S
     assert (await waiting).rows_named("a") == ()
 
 
-async def test_who_has_written_while_a_scope_was_being_read_shares_a_later_reading(
-    account: Account, found: ShowCache
-) -> None:
+async def test_writers_during_read_share_a_later_read(account: Account, found: ShowCache) -> None:
     first = asks(found, 100)
     await account.settle()
     account.now = 105
@@ -129,7 +126,7 @@ async def test_who_has_written_while_a_scope_was_being_read_shares_a_later_readi
     assert len(account.asked) == 2
 
 
-async def test_who_has_written_before_the_second_page_shares_a_later_reading(
+async def test_writer_before_second_page_gets_a_later_read(
     account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scopes, "PAGE_SIZE", 2)
@@ -146,7 +143,7 @@ async def test_who_has_written_before_the_second_page_shares_a_later_reading(
     assert [query.rpartition(" LIMIT ")[2] for _, query in account.asked] == ["2", "2 FROM 'B'", "2", "2 FROM 'B'"]
 
 
-async def test_an_instant_that_is_yet_to_come_means_now(account: Account, found: ShowCache) -> None:
+async def test_future_timestamp_is_treated_as_now(account: Account, found: ShowCache) -> None:
     waiting = asks(found, float("inf"))
     await account.answer()
     assert waiting.result().started_at == 100
@@ -162,7 +159,7 @@ async def test_an_instant_that_is_yet_to_come_means_now(account: Account, found:
     ],
     ids=["role", "account", "user", "secret"],
 )
-async def test_what_another_has_read_is_never_used(
+async def test_entries_are_not_shared_between_logins(
     account: Account, found: ShowCache, other: ConnectionSettings
 ) -> None:
     mine, theirs = asks(found, 100), asks(found, 100, settings=other)
@@ -173,7 +170,7 @@ async def test_what_another_has_read_is_never_used(
     assert [settings for settings, _ in account.asked] == [SETTINGS, other]
 
 
-async def test_a_failure_is_that_of_all_who_wait_and_of_nobody_else(account: Account, found: ShowCache) -> None:
+async def test_failure_affects_only_current_waiters(account: Account, found: ShowCache) -> None:
     waiting = [asks(found, 100) for _ in range(3)]
     await account.answer(SnowflakeError("no", number=2043))
     assert {str(each.exception()) for each in waiting} == {"002043: no"}
@@ -182,9 +179,7 @@ async def test_a_failure_is_that_of_all_who_wait_and_of_nobody_else(account: Acc
     assert again.result().size == 2
 
 
-async def test_who_gives_up_leaves_the_others_waiting_and_the_last_ends_the_reading(
-    account: Account, found: ShowCache
-) -> None:
+async def test_read_is_canceled_only_with_its_last_waiter(account: Account, found: ShowCache) -> None:
     waiting = [asks(found, 100) for _ in range(3)]
     await account.settle()
     for each in waiting[:2]:
@@ -196,7 +191,7 @@ async def test_who_gives_up_leaves_the_others_waiting_and_the_last_ends_the_read
     assert account.aborted == 1
 
 
-async def test_a_failure_that_nobody_waits_for_any_more_is_no_news() -> None:
+async def test_failure_without_waiters_is_not_logged() -> None:
     async def read(*_: object) -> Sequence[Row]:
         try:
             await asyncio.Event().wait()
@@ -216,7 +211,7 @@ async def test_a_failure_that_nobody_waits_for_any_more_is_no_news() -> None:
     assert told == []
 
 
-async def test_who_comes_while_an_abandoned_reading_ends_has_one_of_its_own(account: Account, found: ShowCache) -> None:
+async def test_requester_during_cancellation_gets_new_read(account: Account, found: ShowCache) -> None:
     gone = asks(found, 100)
     await account.settle()
     gone.cancel()
@@ -228,7 +223,7 @@ async def test_who_comes_while_an_abandoned_reading_ends_has_one_of_its_own(acco
     assert waiting.result().size == 2
 
 
-async def test_who_gives_up_at_once_leaves_nothing_behind(account: Account, found: ShowCache) -> None:
+async def test_immediately_canceled_requester_leaves_no_state(account: Account, found: ShowCache) -> None:
     gone = asks(found, 100)
     await asyncio.sleep(0)
     gone.cancel()
@@ -239,7 +234,7 @@ async def test_who_gives_up_at_once_leaves_nothing_behind(account: Account, foun
     assert waiting.result().size == 2
 
 
-async def test_pages_are_joined_and_a_row_that_comes_twice_counts_once(
+async def test_pages_are_joined_and_deduplicated(
     account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scopes, "PAGE_SIZE", 3)
@@ -253,7 +248,7 @@ async def test_pages_are_joined_and_a_row_that_comes_twice_counts_once(
     assert snapshot.size == 4
 
 
-async def test_pages_that_lead_nowhere_end_it(
+async def test_pagination_stops_without_progress(
     account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scopes, "PAGE_SIZE", 2)
@@ -263,7 +258,7 @@ async def test_pages_that_lead_nowhere_end_it(
     assert waiting.result().rows_named("B")
 
 
-async def test_pages_that_dont_end_are_not_read_to_their_end(
+async def test_pagination_stops_at_size_limit(
     account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scopes, "PAGE_SIZE", 2)
@@ -275,7 +270,7 @@ async def test_pages_that_dont_end_are_not_read_to_their_end(
     assert waiting.result().size == 4
 
 
-async def test_a_row_that_cant_be_read_is_left_out_and_told_of_once(
+async def test_unreadable_row_is_skipped_and_logged_once(
     account: Account, found: ShowCache, caplog: pytest.LogCaptureFixture
 ) -> None:
     account.names = ["A", None, "C"]
@@ -286,7 +281,7 @@ async def test_a_row_that_cant_be_read_is_left_out_and_told_of_once(
     assert len([each for each in caplog.records if each.levelno == logging.WARNING]) == 1
 
 
-async def test_of_what_is_too_much_the_longest_unused_goes_first(account: Account, found: ShowCache) -> None:
+async def test_least_recently_used_entry_is_evicted(account: Account, found: ShowCache) -> None:
     account.names = list("ABCD")
     third = ShowScope(keywords("SHOW TABLES IN ACCOUNT"))
     for scope in (TABLES, OTHERS, TABLES, third):
@@ -302,9 +297,7 @@ async def test_of_what_is_too_much_the_longest_unused_goes_first(account: Accoun
     assert len(account.asked) == 4
 
 
-async def test_of_a_provider_that_is_gone_nothing_is_kept_nor_what_is_being_read(
-    account: Account, found: ShowCache
-) -> None:
+async def test_removed_provider_leaves_no_entries_even_from_read_in_flight(account: Account, found: ShowCache) -> None:
     other = replace(SETTINGS, provider="team/other")
     for settings in (SETTINGS, other):
         waiting = asks(found, 100, settings=settings)
@@ -318,7 +311,7 @@ async def test_of_a_provider_that_is_gone_nothing_is_kept_nor_what_is_being_read
     assert found._entries.keys() == {(other, TABLES)}
 
 
-async def test_what_is_old_is_let_go(account: Account, found: ShowCache) -> None:
+async def test_old_entry_expires(account: Account, found: ShowCache) -> None:
     for scope in (TABLES, OTHERS):
         waiting = asks(found, 100, scope=scope)
         await account.answer(after=1000)
@@ -328,7 +321,7 @@ async def test_what_is_old_is_let_go(account: Account, found: ShowCache) -> None
     assert again.result().started_at == 2100
 
 
-async def test_the_first_asks_alone_and_from_the_second_on_all_share(account: Account, found: ShowCache) -> None:
+async def test_first_requester_bypasses_cache_and_later_ones_share_read(account: Account, found: ShowCache) -> None:
     assert await found.get_if_cheaper(SETTINGS, TABLES, 100, "A") is None
     shared = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 100, name)) for name in "BCDEF"]
     await account.answer()
@@ -336,19 +329,19 @@ async def test_the_first_asks_alone_and_from_the_second_on_all_share(account: Ac
     assert len(account.asked) == 1
 
 
-async def test_one_that_asks_again_is_still_one(account: Account, found: ShowCache) -> None:
+async def test_repeated_requester_counts_once(account: Account, found: ShowCache) -> None:
     assert [await found.get_if_cheaper(SETTINGS, TABLES, 100, "A") for _ in range(3)] == [None] * 3
     assert account.asked == []
 
 
-async def test_who_asked_before_the_instant_that_matters_doesnt_count(account: Account, found: ShowCache) -> None:
+async def test_requests_before_freshness_bound_are_not_counted(account: Account, found: ShowCache) -> None:
     assert await found.get_if_cheaper(SETTINGS, TABLES, 100, "A") is None
     account.now = 200
     assert await found.get_if_cheaper(SETTINGS, TABLES, 199, "B") is None
     assert account.asked == []
 
 
-async def test_who_all_asked_an_interval_ago_will_do_so_again(account: Account, found: ShowCache) -> None:
+async def test_scope_shared_in_previous_interval_is_cached_immediately(account: Account, found: ShowCache) -> None:
     asking = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 100, name)) for name in "ABCD"]
     await account.answer()
     assert asking[-1].done()
@@ -368,7 +361,7 @@ async def test_who_all_asked_an_interval_ago_will_do_so_again(account: Account, 
     ],
     ids=["internal error", "too long", "no answer", "refused"],
 )
-async def test_what_the_server_cant_tell_as_a_whole_is_asked_for_one_by_one_for_a_while(
+async def test_server_failure_on_scope_falls_back_to_single_lookups_temporarily(
     account: Account, found: ShowCache, failure: SnowflakeError, alone: bool
 ) -> None:
     asking = [asyncio.create_task(found.get_if_cheaper(SETTINGS, TABLES, 100, name)) for name in "ABC"]
@@ -385,14 +378,14 @@ async def test_what_the_server_cant_tell_as_a_whole_is_asked_for_one_by_one_for_
     assert later[-1].result()
 
 
-async def test_what_fills_a_slot_is_told_as_a_whole_or_not_at_all(account: Account, found: ShowCache) -> None:
+async def test_binding_scope_has_no_fallback_to_single_lookups(account: Account, found: ShowCache) -> None:
     slots = ShowScope(keywords("SHOW GRANTS TO ROLE R"), "privilege", paginated=False, filterable=False)
     asking = asyncio.create_task(found.get_if_cheaper(SETTINGS, slots, 100, "SELECT"))
     await account.answer(OutcomeUnknown("internal error", number=603))
     assert isinstance(asking.exception(), OutcomeUnknown)
 
 
-async def test_a_few_in_a_scope_that_was_seen_to_be_huge_ask_alone(
+async def test_few_requesters_bypass_cache_for_huge_scope(
     account: Account, found: ShowCache, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(scopes, "PAGE_SIZE", 5000)
@@ -409,7 +402,7 @@ async def test_a_few_in_a_scope_that_was_seen_to_be_huge_ask_alone(
     assert shared.result()
 
 
-async def test_a_scope_is_read_as_urgently_as_the_most_urgent_of_those_who_wait_for_it(account: Account) -> None:
+async def test_read_has_highest_priority_of_its_waiters(account: Account) -> None:
     shared = ShowCache(account.read, lambda: account.now)
 
     async def ask(rank: float) -> None:

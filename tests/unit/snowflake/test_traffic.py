@@ -1,4 +1,4 @@
-"""The one way of every statement: in which order what may hold it back is asked, and what is tried again."""
+"""Statement executor: the order of checks before a statement is sent, and retries."""
 
 from __future__ import annotations
 
@@ -33,16 +33,15 @@ def lost() -> SnowflakeError:
 
 @dataclass
 class World:
-    """Everything that a statement passes, which notes that it does.
+    """Fakes the pool, rate limiter and connection of an executor, and records their calls.
 
     Attributes:
-        passed: what was passed, in order.
-        ends: errors that the next statements end in; None for success, which all further ones have.
-        login: error of a log-in.
-        takes: seconds that a statement takes.
-        waits: what the budget waits for.
-        limit: time limit of the latest statement.
-        opened: whether there is a session already.
+        outcomes: Errors for the next statements. None means success, as does an empty list.
+        login_error: Creates the error that a login raises.
+        duration: Seconds that each statement takes.
+        rate_limit_gate: If set, the rate limiter waits for this event.
+        limit: Timeout of the latest statement.
+        opened: Whether a session is already open.
     """
 
     clock: Clock = field(default_factory=Clock)
@@ -98,7 +97,7 @@ class World:
         await self.traffic.read(SETTINGS, ASK, None)
 
     async def fail(self) -> None:
-        """Open the breaker."""
+        """Open the circuit breaker."""
         self.login = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
         for _ in range(FAILURE_THRESHOLD):
             with suppress(Unreachable):
@@ -119,12 +118,12 @@ def world() -> World:
     return World()
 
 
-async def test_the_last_thing_that_is_asked_before_a_statement_goes_out_is_whether_it_still_may(world: World) -> None:
+async def test_precondition_is_checked_last_before_sending(world: World) -> None:
     await world.write()
     assert world.passed == ["budget", "session", "require", WRITE.text]
 
 
-async def test_the_fence_is_asked_before_each_attempt_to_read_as_well(world: World) -> None:
+async def test_fence_is_checked_before_each_read_attempt(world: World) -> None:
     pool, pauses = cast("SessionPool", world), Backoff(initial=0.0, maximum=0.0)
     traffic = Executor(pool, "test", breakers=world.breakers, rate_limiter=world, fence=world.require, backoff=pauses)
     world.ends = [SnowflakeError("the session has ended", error_class=ErrorClass.SESSION)]
@@ -132,21 +131,21 @@ async def test_the_fence_is_asked_before_each_attempt_to_read_as_well(world: Wor
     assert world.passed == ["budget", "session", "require", ASK.text] * 2
 
 
-async def test_who_waits_for_a_session_has_taken_nothing_from_the_budget_yet(world: World) -> None:
-    """Whatever has waited meanwhile would go out at once."""
+async def test_session_is_opened_before_rate_limit_token_is_taken(world: World) -> None:
+    """Otherwise, all statements that waited for the login would be sent in one burst."""
     world.opened = False
     await world.write()
     assert world.passed == ["session", "budget", "session", "require", WRITE.text]
 
 
-async def test_where_the_circuit_is_open_nothing_is_taken_from_the_budget_and_no_log_in_is_tried(world: World) -> None:
+async def test_open_circuit_takes_no_token_and_attempts_no_login(world: World) -> None:
     await world.fail()
     with pytest.raises(CircuitOpen):
         await world.write()
     assert world.passed == []
 
 
-async def test_a_read_that_opens_the_circuit_is_told_what_all_others_are(world: World) -> None:
+async def test_read_that_opens_circuit_raises_circuit_open(world: World) -> None:
     world.login = lambda: Unreachable("no log-in", error_class=ErrorClass.TRANSIENT)
     for _ in range(FAILURE_THRESHOLD - 1):
         with pytest.raises(Unreachable):
@@ -159,7 +158,7 @@ async def test_a_read_that_opens_the_circuit_is_told_what_all_others_are(world: 
     assert world.sent == 0
 
 
-async def test_a_circuit_that_opens_while_a_statement_waits_for_its_budget_stops_it(world: World) -> None:
+async def test_circuit_that_opens_during_rate_limit_wait_stops_statement(world: World) -> None:
     world.waits = asyncio.Event()
     waiting = asyncio.create_task(world.write())
     await asyncio.sleep(0)
@@ -170,7 +169,7 @@ async def test_a_circuit_that_opens_while_a_statement_waits_for_its_budget_stops
     assert world.sent == 0
 
 
-async def test_a_probe_that_is_cancelled_or_may_not_be_sent_leaves_its_place_to_the_next(world: World) -> None:
+async def test_probe_that_is_not_sent_allows_next_probe(world: World) -> None:
     await world.fail()
     world.clock.now += INITIAL_OPEN_SECONDS
 
@@ -184,7 +183,7 @@ async def test_a_probe_that_is_cancelled_or_may_not_be_sent_leaves_its_place_to_
     assert world.state() is BreakerState.CLOSED
 
 
-async def test_who_waits_for_the_budget_is_no_probe(world: World) -> None:
+async def test_statement_waiting_for_rate_limit_is_not_a_probe(world: World) -> None:
     await world.fail()
     world.clock.now += INITIAL_OPEN_SECONDS
     world.waits = asyncio.Event()
@@ -194,7 +193,7 @@ async def test_who_waits_for_the_budget_is_no_probe(world: World) -> None:
     waiting.cancel()
 
 
-async def test_a_write_is_never_sent_twice(world: World) -> None:
+async def test_write_is_never_sent_twice(world: World) -> None:
     for error in (lost(), SnowflakeError("e", number=390112), OutcomeUnknown("i", number=603)):
         world.passed.clear()
         world.ends = [error]
@@ -215,7 +214,7 @@ async def test_a_write_is_never_sent_twice(world: World) -> None:
     ],
     ids=["no answer", "internal error", "session ended", "wrong SQL", "throttled", "unknown"],
 )
-async def test_a_read_is_repeated_a_few_times_where_that_may_help_at_once(
+async def test_read_is_retried_only_for_transient_errors(
     world: World, error: Callable[[], SnowflakeError], sent: int
 ) -> None:
     world.ends = [error() for _ in range(10)]
@@ -230,14 +229,14 @@ async def test_a_read_is_repeated_a_few_times_where_that_may_help_at_once(
     assert world.sent == min(2, sent)
 
 
-async def test_a_read_that_has_taken_its_time_is_not_repeated(world: World) -> None:
+async def test_slow_read_is_not_retried(world: World) -> None:
     world.ends, world.takes = [lost()], READ_RETRY_WINDOW_SECONDS + 1
     with pytest.raises(OutcomeUnknown):
         await world.read()
     assert world.sent == 1
 
 
-async def test_a_session_that_ended_while_a_read_waited_for_its_budget_is_opened_anew_all_the_same(
+async def test_slow_read_is_retried_if_session_expired(
     world: World,
 ) -> None:
     world.ends, world.takes = [SnowflakeError("e", number=390112)], READ_RETRY_WINDOW_SECONDS + 1
@@ -249,7 +248,7 @@ async def test_a_session_that_ended_while_a_read_waited_for_its_budget_is_opened
     "login",
     [lambda: Unreachable("r", error_class=ErrorClass.TRANSIENT), lambda: CredentialsRefused("c", number=390100)],
 )
-async def test_a_log_in_is_not_repeated(world: World, login: Callable[[], SnowflakeError]) -> None:
+async def test_login_is_not_retried(world: World, login: Callable[[], SnowflakeError]) -> None:
     world.login = login
     with pytest.raises(type(login())):
         await world.read()

@@ -1,4 +1,4 @@
-"""Which grants let a role see everything."""
+"""Grants that make all objects visible to a role."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def grant(privilege: str, granted_on: str, name: str) -> Row:
 
 
 @pytest.mark.parametrize("privilege", ["RESOLVE ALL", "MANAGE GRANTS"])
-def test_resolve_all_or_manage_grants_on_the_account_shows_everything(privilege: str) -> None:
+def test_resolve_all_or_manage_grants_on_account_gives_full_visibility(privilege: str) -> None:
     assert (
         privileges_on_account([grant("USAGE", "WAREHOUSE", "W"), grant(privilege, "ACCOUNT", "XY12345")])
         & FULL_VISIBILITY_PRIVILEGES
@@ -28,11 +28,11 @@ def test_resolve_all_or_manage_grants_on_the_account_shows_everything(privilege:
         grant("MONITOR USAGE", "ACCOUNT", "XY12345"),
     ],
 )
-def test_no_other_grant_shows_everything(other: Row) -> None:
+def test_other_grants_do_not_give_full_visibility(other: Row) -> None:
     assert not privileges_on_account([other]) & FULL_VISIBILITY_PRIVILEGES
 
 
-def test_only_account_roles_are_inherited_and_their_names_lose_their_quotes() -> None:
+def test_only_account_roles_are_inherited_and_names_are_unquoted() -> None:
     grants = [
         grant("USAGE", "ROLE", "PLAIN"),
         grant("USAGE", "ROLE", '"with "" quote"'),

@@ -1,4 +1,4 @@
-"""Admission of every class of identity, whether or not a release has such kinds."""
+"""Fixtures for admission tests."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.harness.declarations import ALL_KINDS
 
 @pytest.fixture
 def all_kinds(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Have admission know the kinds of `tests.harness.declarations`."""
+    """Register the kinds of `tests.harness.declarations`, which cover every class of identity, with admission."""
     for module in ("freehold.resolve", "freehold.claim_liveness", "freehold_webhook.admission"):
         monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)
     paths = (PROVIDER_CONFIG.path, *(kind.resource.path for kind in ALL_KINDS.values()))

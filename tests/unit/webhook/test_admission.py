@@ -1,4 +1,4 @@
-"""Decisions about requests, on an API server in memory: what is allowed, denied, warned about, read and written."""
+"""Tests for admission decisions, warnings and claim writes against an in-memory API server."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ ANALYTICS = Identity(ACCOUNT["key"], "DATABASE", Name(("ANALYTICS",)))
 
 
 class World:
-    """An API server with a verified ProviderConfig platform/default, open to all, and a webhook in front of it."""
+    """Admission with an in-memory API server. The verified ProviderConfig platform/default allows all namespaces."""
 
     def __init__(self) -> None:
         self.kube = MemoryKube()
@@ -67,7 +67,7 @@ class World:
         status: dict[str, Any] | None = None,
         **metadata: Any,
     ) -> AdmissionResult:
-        """What a request for a resource is answered; an update when there is an old spec."""
+        """Review a CREATE request, or an UPDATE request if `old` is given."""
         path = PROVIDER_CONFIG.path if kind == "ProviderConfig" else KINDS[kind].resource.path
         provider = {} if kind == "ProviderConfig" else {"providerRef": {"name": "default", "namespace": "platform"}}
 
@@ -90,17 +90,17 @@ class World:
         return await self.admission.review(request)
 
     async def database(self, namespace: str, database: str = "ANALYTICS", **options: Any) -> AdmissionResult:
-        """Ask for a Database named `db` in Kubernetes."""
+        """Review a request for a Database resource named `db`."""
         return await self.ask("Database", namespace, "db", {"name": database}, **options)
 
     def stored(self, namespace: str, database: str = "ANALYTICS", **spec: Any) -> None:
-        """Store such a Database, as the API server does after the answer."""
+        """Store the Database resource `db`, as the API server does after admission."""
         body = {"name": database, "providerRef": {"name": "default", "namespace": "platform"}, **spec}
         self.kube.put(DATABASE, "db", namespace, spec=body)
 
     @property
     def claims(self) -> dict[str, str]:
-        """FQN to holder of all claims."""
+        """Holder of each claim by FQN."""
         specs = [
             ClaimSpec.model_validate(body["spec"])
             for (plural, _, _), body in self.kube.objects.items()
@@ -114,12 +114,12 @@ def world() -> World:
     return World()
 
 
-async def test_the_first_owner_is_admitted_and_holds_the_claim(world: World) -> None:
+async def test_first_owner_is_admitted_and_gets_claim(world: World) -> None:
     assert (await world.database("a")).outcome is Outcome.ALLOWED
     assert world.claims == {'"ANALYTICS"': "Database a/db"}
 
 
-async def test_a_second_owner_in_the_same_namespace_is_told_who_owns_it(world: World) -> None:
+async def test_conflict_in_same_namespace_names_owner(world: World) -> None:
     await world.database("a")
     verdict = await world.ask("Database", "a", "second", {"name": "ANALYTICS"})
     assert verdict.outcome is Outcome.DENIED
@@ -128,7 +128,7 @@ async def test_a_second_owner_in_the_same_namespace_is_told_who_owns_it(world: W
     assert world.claims == {'"ANALYTICS"': "Database a/db"}
 
 
-async def test_a_second_owner_elsewhere_learns_kind_and_name_of_the_object_alone(world: World) -> None:
+async def test_conflict_in_another_namespace_hides_owner(world: World) -> None:
     await world.database("secret-team")
     verdict = await world.database("b")
     assert verdict.outcome is Outcome.DENIED
@@ -136,7 +136,7 @@ async def test_a_second_owner_elsewhere_learns_kind_and_name_of_the_object_alone
     assert "secret-team" not in verdict.message
 
 
-async def test_two_names_that_differ_in_case_are_two_objects(world: World) -> None:
+async def test_names_differing_in_case_do_not_conflict(world: World) -> None:
     await world.database("a", "ANALYTICS")
     assert (await world.database("b", "analytics")).outcome is Outcome.ALLOWED
 
@@ -147,7 +147,7 @@ async def test_two_accounts_never_conflict(world: World) -> None:
     assert (await world.database("b")).outcome is Outcome.ALLOWED
 
 
-async def test_the_installation_decides_what_is_told_of_an_owner(world: World) -> None:
+async def test_conflict_detail_controls_owner_disclosure(world: World) -> None:
     await world.database("a")
     world.admission = AdmissionValidator(
         world.store, live_getter(world.kube), allowed_hosts=[], conflict_detail=OwnerDetail.FULL
@@ -160,7 +160,7 @@ async def test_the_installation_decides_what_is_told_of_an_owner(world: World) -
     assert "is owned by another resource" in verdict.message
 
 
-async def test_of_a_holder_that_can_not_be_read_no_more_is_told_than_of_an_owner(world: World) -> None:
+async def test_unreadable_holder_in_another_namespace_is_hidden(world: World) -> None:
     def fail(verb: str, plural: str, _name: str) -> None:
         if (verb, plural) == ("get", DATABASE.plural):
             raise Unavailable(0, "", "connection lost")
@@ -174,7 +174,7 @@ async def test_of_a_holder_that_can_not_be_read_no_more_is_told_than_of_an_owner
     assert "secret-team" not in verdict.message
 
 
-async def test_a_dry_run_is_answered_the_same_and_writes_nothing(world: World) -> None:
+async def test_dry_run_gives_same_result_and_writes_nothing(world: World) -> None:
     assert (await world.database("a", dry_run=True)).outcome is Outcome.ALLOWED
     assert world.claims == {}
     await world.database("a")
@@ -185,13 +185,13 @@ async def test_a_dry_run_is_answered_the_same_and_writes_nothing(world: World) -
     assert world.kube.writes == []
 
 
-async def test_creating_what_exists_is_left_to_the_api_server(world: World) -> None:
+async def test_create_of_existing_resource_is_left_to_api_server(world: World) -> None:
     world.stored("a")
     assert (await world.database("a", "SOMETHING_ELSE")).outcome is Outcome.ALLOWED
     assert world.kube.writes == []
 
 
-async def test_an_update_that_claims_nothing_new_writes_nothing(world: World) -> None:
+async def test_update_without_new_claims_writes_nothing(world: World) -> None:
     await world.database("a")
     world.stored("a")
     world.kube.writes.clear()
@@ -200,7 +200,7 @@ async def test_an_update_that_claims_nothing_new_writes_nothing(world: World) ->
     assert world.kube.writes == []
 
 
-async def test_leaving_observe_only_claims(world: World) -> None:
+async def test_disabling_observe_only_acquires_claim(world: World) -> None:
     observing = {"name": "ANALYTICS", "managementPolicies": {"observeOnly": True}}
     assert (await world.ask("Database", "a", "db", observing)).outcome is Outcome.ALLOWED
     assert world.claims == {}
@@ -208,14 +208,14 @@ async def test_leaving_observe_only_claims(world: World) -> None:
     assert world.claims == {'"ANALYTICS"': "Database a/db"}
 
 
-async def test_an_observer_may_watch_what_another_one_owns(world: World) -> None:
+async def test_observe_only_does_not_conflict(world: World) -> None:
     await world.database("a")
     observing = {"name": "ANALYTICS", "managementPolicies": {"observeOnly": True}}
     assert (await world.ask("Database", "b", "db", observing)).outcome is Outcome.ALLOWED
     assert (await world.database("b", old=observing)).outcome is Outcome.DENIED
 
 
-async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(world: World) -> None:
+async def test_claim_of_missing_holder_is_acquired_after_grace_period(world: World) -> None:
     await world.database("a")
     world.kube.advance(GRACE_PERIOD - timedelta(seconds=1))
     assert (await world.database("b")).outcome is Outcome.DENIED
@@ -224,7 +224,7 @@ async def test_the_claim_of_a_vanished_holder_is_taken_after_the_grace(world: Wo
     assert world.claims == {'"ANALYTICS"': "Database b/db"}
 
 
-async def test_a_schema_is_claimed_below_the_database_that_it_refers_to(world: World) -> None:
+async def test_schema_claim_uses_referenced_database_name(world: World) -> None:
     world.stored("a")
     assert (
         await world.ask("Schema", "a", "s", {"name": "S", "databaseRef": {"name": "db"}})
@@ -241,18 +241,18 @@ async def test_a_schema_is_claimed_below_the_database_that_it_refers_to(world: W
         ("Database", {"name": "D", "providerRef": {"name": "none"}}, "ProviderConfig a/none in spec.providerRef"),
     ],
 )
-async def test_what_refers_to_nothing_is_admitted_with_a_warning(
+async def test_missing_reference_is_admitted_with_warning(
     world: World, kind: str, spec: dict[str, Any], missing: str
 ) -> None:
     verdict = await world.ask(kind, "a", "x", spec)
     assert verdict.outcome is Outcome.UNDECIDED
     assert verdict.message == f"{missing} doesn't exist; until that changes, what refers to it isn't checked"
-    # In the same words for all that refer to it, of which kubectl prints one.
+    # The message is the same for all referring resources, so kubectl prints it only once.
     assert (await world.ask(kind, "a", "y", {**spec, "name": "E"})).message == verdict.message
     assert world.claims == {}
 
 
-async def test_a_provider_that_is_closed_to_a_namespace_is_refused_at_once(world: World) -> None:
+async def test_provider_closed_to_namespace_is_denied(world: World) -> None:
     closed = {"authenticationType": "KeyPair"}
     world.kube.put(PROVIDER_CONFIG.path, "x", "platform", spec=closed, status={"account": ACCOUNT})
     spec = {"name": "D", "providerRef": {"name": "x", "namespace": "platform"}}
@@ -265,7 +265,7 @@ async def test_a_provider_that_is_closed_to_a_namespace_is_refused_at_once(world
 
 
 @pytest.mark.parametrize("there", [None, {"authenticationType": 7}], ids=["missing", "unreadable"])
-async def test_a_provider_of_another_namespace_may_come_later_than_what_uses_it(
+async def test_missing_or_unreadable_provider_in_another_namespace_is_undecided(
     world: World, there: dict[str, Any] | None
 ) -> None:
     if there:
@@ -280,7 +280,7 @@ async def test_a_provider_of_another_namespace_may_come_later_than_what_uses_it(
     assert world.claims == {}
 
 
-async def test_what_owns_an_object_keeps_it_when_it_is_pointed_to_a_provider_that_is_not_there_yet() -> None:
+async def test_claim_is_kept_when_provider_ref_changes_to_missing_provider() -> None:
     world = Moving()
     await world.database("a")
     world.owns()
@@ -289,7 +289,7 @@ async def test_what_owns_an_object_keeps_it_when_it_is_pointed_to_a_provider_tha
 
 
 class Moving(World):
-    """A world with two more ProviderConfigs: one of the same account, and one of another."""
+    """Adds two ProviderConfigs: `rotated` for the same account and `elsewhere` for another account."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -299,7 +299,7 @@ class Moving(World):
             self.kube.put(PROVIDER_CONFIG.path, name, "platform", spec=spec, status={"account": account})
 
     def owns(self) -> None:
-        """Let the claim tell that there is an object."""
+        """Add proof of ownership to the only claim."""
         (claim,) = [body for (plural, _, _), body in self.kube.objects.items() if plural == CLAIM.path.plural]
         now = "2026-11-30T12:00:00Z"
         claim["spec"]["evidence"] = {"how": "created", "createdOn": now, "role": "R", "time": now}
@@ -317,7 +317,7 @@ class Moving(World):
         ("rotated", True, Outcome.ALLOWED),
     ],
 )
-async def test_what_owns_an_object_is_not_pointed_to_another_account(to: str, owns: bool, outcome: Outcome) -> None:
+async def test_owner_cannot_switch_to_another_account(to: str, owns: bool, outcome: Outcome) -> None:
     world = Moving()
     await world.database("a")
     if owns:
@@ -333,21 +333,21 @@ async def test_what_owns_an_object_is_not_pointed_to_another_account(to: str, ow
         assert len(world.claims) == 1
 
 
-async def test_what_another_resource_owns_pins_nobody_else() -> None:
+async def test_object_owned_by_another_resource_does_not_pin_account() -> None:
     world = Moving()
     await world.database("b")
     world.owns()
     assert (await world.move("elsewhere")).outcome is Outcome.ALLOWED
 
 
-async def test_a_confirmation_of_deletions_that_cannot_be_read_is_warned_of(world: World) -> None:
+async def test_invalid_deletion_confirmation_warns(world: World) -> None:
     spec = {"authenticationType": "KeyPair", "account": "ACME-PROD", "user": "U"}
     verdict = await world.ask("ProviderConfig", "a", "p", spec, annotations={CONFIRMED_UNTIL: "tomorrow"})
     assert verdict.outcome is Outcome.ALLOWED
     assert f"annotation {CONFIRMED_UNTIL} is 'tomorrow', which is no time" in verdict.warnings[-1]
 
 
-async def test_an_account_that_is_not_proven_claims_nothing(world: World) -> None:
+async def test_unverified_provider_creates_no_claim(world: World) -> None:
     world.provider(verified=False)
     verdict = await world.database("a")
     assert verdict.outcome is Outcome.UNDECIDED
@@ -366,7 +366,7 @@ async def test_an_account_that_is_not_proven_claims_nothing(world: World) -> Non
         ({}, "Database", {"name": "D", "useRole": "ACCOUNTADMIN"}, "allowedRoles"),
     ],
 )
-async def test_what_the_provider_does_not_allow_is_denied(
+async def test_allowlist_violation_is_denied(
     world: World, lists: dict[str, Any], kind: str, spec: dict[str, Any], field: str
 ) -> None:
     world.provider(**lists)
@@ -383,9 +383,7 @@ async def test_what_the_provider_does_not_allow_is_denied(
         ({"after": [{"name": "B"}, {"ref": {"name": "root"}}]}, "after[1].ref"),
     ],
 )
-async def test_what_must_lie_beside_an_object_is_refused_elsewhere(
-    world: World, given: dict[str, Any], field: str
-) -> None:
+async def test_task_reference_to_another_schema_is_denied(world: World, given: dict[str, Any], field: str) -> None:
     def task(schema: str) -> dict[str, Any]:
         return {"databaseName": "D", "schemaName": schema, "name": "T", "sqlStatement": "SELECT 1"}
 
@@ -398,7 +396,7 @@ async def test_what_must_lie_beside_an_object_is_refused_elsewhere(
     assert f"Task a/root in spec.{field} lies in schema" in verdict.message
     assert '"D"."ELSEWHERE", and not in "D"."R"' in verdict.message
     assert not [each for each in world.claims if '"R"' in each]
-    # Whoever mends something else of it isn't held up.
+    # An unrelated update is still allowed.
     changed = await world.ask("Task", "a", "x", task("S") | given | {"comment": "c"}, old=task("S") | given)
     assert changed.outcome is Outcome.ALLOWED
     assert any("ELSEWHERE" in each for each in changed.warnings)
@@ -407,7 +405,7 @@ async def test_what_must_lie_beside_an_object_is_refused_elsewhere(
 
 
 @pytest.mark.parametrize(("allowed", "outcome"), [([], Outcome.DENIED), (["ACCOUNTADMIN"], Outcome.ALLOWED)])
-async def test_only_the_installation_opens_the_way_to_a_privileged_role(
+async def test_privileged_role_requires_installation_allowlist(
     world: World, allowed: list[str], outcome: Outcome
 ) -> None:
     world.provider(allowedRoles=["*"])
@@ -419,7 +417,7 @@ async def test_only_the_installation_opens_the_way_to_a_privileged_role(
     assert len(world.claims) == len(allowed)
 
 
-async def test_what_the_provider_does_not_allow_is_denied_before_a_log_in(world: World) -> None:
+async def test_allowlists_apply_before_provider_is_verified(world: World) -> None:
     world.provider(verified=False, allowedKinds=["Schema"])
     assert (await world.database("a")).outcome is Outcome.DENIED
 
@@ -432,7 +430,7 @@ async def test_namespaces_are_selected_by_their_labels(world: World) -> None:
     assert (await world.database("b", "OTHER")).outcome is Outcome.DENIED
 
 
-async def test_a_resource_that_lost_its_permission_can_still_be_paused(world: World) -> None:
+async def test_disallowed_resource_can_still_be_paused(world: World) -> None:
     world.stored("a")
     world.provider(allowedKinds=["Schema"])
     verdict = await world.ask("Database", "a", "db", {"name": "ANALYTICS", "paused": True}, old={"name": "ANALYTICS"})
@@ -440,7 +438,7 @@ async def test_a_resource_that_lost_its_permission_can_still_be_paused(world: Wo
     assert any("allowedKinds" in warning for warning in verdict.warnings)
 
 
-async def test_a_field_that_only_recreation_can_change_is_refused_with_both_values(world: World) -> None:
+async def test_immutable_change_is_denied_with_both_values(world: World) -> None:
     verdict = await world.ask("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"})
     assert verdict.outcome is Outcome.DENIED
     assert "spec.transient can't change from not set to true" in verdict.message
@@ -448,9 +446,7 @@ async def test_a_field_that_only_recreation_can_change_is_refused_with_both_valu
 
 
 @pytest.mark.parametrize(("order", "outcome"), [(ORDER, Outcome.ALLOWED), ("true", Outcome.DENIED)])
-async def test_a_recreation_is_admitted_when_the_same_object_orders_it_for_exactly_this_spec(
-    world: World, order: str, outcome: Outcome
-) -> None:
+async def test_recreation_requires_matching_force_new_hash(world: World, order: str, outcome: Outcome) -> None:
     annotations = {"freehold.dev/force-new": order}
     verdict = await world.ask("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"}, annotations=annotations)
     assert verdict.outcome is outcome
@@ -468,7 +464,7 @@ async def test_a_recreation_is_admitted_when_the_same_object_orders_it_for_exact
         ({"columns": [{"name": "A", "type": "INT; X"}]}, {"comment": "c"}, Outcome.ALLOWED),
     ],
 )
-async def test_every_change_of_a_table_is_decided_about_whatever_was_wrong_before(
+async def test_table_update_is_validated_even_if_old_spec_is_invalid(
     world: World, before: dict[str, Any], after: dict[str, Any], outcome: Outcome
 ) -> None:
     spec = {"databaseName": "D", "schemaName": "S", "name": "T", "columns": [{"name": "A", "type": "INT"}]}
@@ -478,9 +474,7 @@ async def test_every_change_of_a_table_is_decided_about_whatever_was_wrong_befor
 
 
 @pytest.mark.parametrize("stalled", [False, True])
-async def test_who_takes_a_refused_change_back_is_not_warned_of_a_change_that_was_never_made(
-    world: World, stalled: bool
-) -> None:
+async def test_reverting_stalled_change_does_not_warn(world: World, stalled: bool) -> None:
     spec = {"databaseName": "D", "schemaName": "S", "name": "T"}
     told = {
         "type": "Stalled",
@@ -500,7 +494,7 @@ async def test_who_takes_a_refused_change_back_is_not_warned_of_a_change_that_wa
     assert any("columns[A].type" in each for each in verdict.warnings) is not stalled
 
 
-async def test_a_value_that_no_statement_can_hold_is_refused(world: World) -> None:
+async def test_invalid_value_is_denied(world: World) -> None:
     spec = {"name": "W", "warehouseType": "INTERACTIVE", "tables": ["a..b"]}
     verdict = await world.ask("Warehouse", "a", "w", spec)
     assert verdict.outcome is Outcome.DENIED
@@ -508,13 +502,13 @@ async def test_a_value_that_no_statement_can_hold_is_refused(world: World) -> No
     assert world.claims == {}
 
 
-async def test_what_is_likely_wrong_is_warned_about(world: World) -> None:
+async def test_lowercase_name_warns(world: World) -> None:
     verdict = await world.database("a", "analytics")
     assert verdict.outcome is Outcome.ALLOWED
     assert any("double quotes" in warning for warning in verdict.warnings)
 
 
-async def test_a_data_type_that_may_be_misspelt_is_warned_of(world: World) -> None:
+async def test_unknown_data_type_warns(world: World) -> None:
     columns = [{"name": "A", "type": "NUMBRE"}, {"name": "B", "type": "DATE"}]
     table = {"name": "T", "databaseName": "D", "schemaName": "S", "columns": columns}
     verdict = await world.ask("Table", "a", "t", table)
@@ -522,8 +516,8 @@ async def test_a_data_type_that_may_be_misspelt_is_warned_of(world: World) -> No
     assert [each.partition(":")[0] for each in verdict.warnings] == ["spec.columns[0].type"]
 
 
-async def test_a_refusal_rests_on_live_reads(world: World) -> None:
-    """A copy that is behind must not cost anybody an answer: its database was renamed (deleted and applied again)."""
+async def test_denial_is_confirmed_with_live_reads(world: World) -> None:
+    """A stale cache must not cause a denial. Here the Database was deleted and applied with another name."""
     await world.ask("Schema", "b", "s", {"name": "S", "databaseName": "OLD"})
     world.stored("a", "OLD")
     copy = await live_getter(world.kube)(DATABASE, "a", "db")
@@ -535,7 +529,7 @@ async def test_a_refusal_rests_on_live_reads(world: World) -> None:
     assert world.claims == {'"OLD"."S"': "Schema b/s", '"NEW"."S"': "Schema a/s"}
 
 
-async def test_a_refusal_contests_the_claim_once(world: World) -> None:
+async def test_denial_attempts_claim_once(world: World) -> None:
     def refused() -> float:
         return REGISTRY.get_sample_value("freehold_admission_claims_total", {"outcome": "refused"}) or 0.0
 
@@ -546,14 +540,14 @@ async def test_a_refusal_contests_the_claim_once(world: World) -> None:
     assert refused() == before + 1
 
 
-async def test_a_provider_that_has_just_logged_in_is_seen(world: World) -> None:
+async def test_newly_verified_provider_is_used_despite_stale_cache(world: World) -> None:
     world.copies["providerconfigs", "platform", "default"] = world.provider(verified=False)
     world.provider()
     assert (await world.database("a")).outcome is Outcome.ALLOWED
     assert world.claims == {'"ANALYTICS"': "Database a/db"}
 
 
-async def test_an_api_server_that_does_not_answer_leaves_it_undecided(world: World) -> None:
+async def test_unavailable_api_server_is_undecided(world: World) -> None:
     def fail(verb: str, _plural: str, _name: str) -> None:
         if verb == "create":
             raise Unavailable(0, "", "connection lost")
@@ -564,7 +558,7 @@ async def test_an_api_server_that_does_not_answer_leaves_it_undecided(world: Wor
     assert "connection lost" in verdict.message
 
 
-async def test_the_time_that_a_decision_may_take_is_bounded(world: World) -> None:
+async def test_review_times_out(world: World) -> None:
     async def never(_path: ResourceType, _namespace: str, _name: str) -> Object | None:
         await asyncio.Event().wait()
         return None
@@ -575,19 +569,19 @@ async def test_the_time_that_a_decision_may_take_is_bounded(world: World) -> Non
     assert "didn't answer within 0.01 s" in verdict.message
 
 
-async def test_a_spec_of_another_release_is_admitted_with_a_warning(world: World) -> None:
+async def test_spec_with_unknown_field_is_undecided(world: World) -> None:
     verdict = await world.ask("Database", "a", "db", {"name": "ANALYTICS", "fromTheFuture": 1})
     assert verdict.outcome is Outcome.UNDECIDED
     assert "fromTheFuture" in verdict.message
 
 
-async def test_a_spec_that_could_not_be_read_can_be_mended(world: World) -> None:
+async def test_unreadable_spec_can_be_corrected(world: World) -> None:
     verdict = await world.database("a", old={"name": "ANALYTICS", "fromThePast": 1})
     assert verdict.outcome is Outcome.ALLOWED
     assert world.claims == {'"ANALYTICS"': "Database a/db"}
 
 
-async def test_a_fault_of_ours_stops_nobody(world: World) -> None:
+async def test_internal_error_is_undecided(world: World) -> None:
     def fail(_verb: str, _plural: str, _name: str) -> None:
         raise ZeroDivisionError
 
@@ -595,16 +589,16 @@ async def test_a_fault_of_ours_stops_nobody(world: World) -> None:
     assert (await world.database("a")).outcome is Outcome.UNDECIDED
 
 
-async def test_a_terminating_resource_is_let_go_whatever_it_says(world: World) -> None:
-    """An update that only removes a finalizer must pass, though the spec may be invalid by now."""
+async def test_terminating_resource_is_admitted_with_invalid_spec(world: World) -> None:
+    """An update that only removes a finalizer must pass, even if the spec is no longer valid."""
     old = {"name": "ANALYTICS", "fromThePast": 1}
     verdict = await world.ask("Database", "a", "db", {"name": "A"}, old=old, deletionTimestamp="2026-11-30T12:00:00Z")
     assert verdict.outcome is Outcome.ALLOWED
     assert world.kube.writes == []
 
 
-async def test_a_terminating_resource_gets_no_other_provider_than_one_that_lets_it_in(world: World) -> None:
-    """Its DROP would be sent with the rights of that."""
+async def test_terminating_resource_cannot_switch_to_disallowed_provider(world: World) -> None:
+    """The DROP would run with the privileges of the new provider."""
     spec = {"authenticationType": "KeyPair", "role": "MIGHTY"}
     world.kube.put(PROVIDER_CONFIG.path, "mighty", "platform", spec=spec, status={"account": dict(ACCOUNT)})
     given = {"name": "ANALYTICS", "providerRef": {"name": "mighty", "namespace": "platform"}}
@@ -614,7 +608,7 @@ async def test_a_terminating_resource_gets_no_other_provider_than_one_that_lets_
     assert verdict.cause == "NamespaceNotAllowed"
 
 
-async def test_an_update_that_leaves_the_spec_alone_is_not_looked_at(world: World) -> None:
+async def test_update_without_spec_change_is_not_checked(world: World) -> None:
     world.provider(verified=False)
     assert (await world.database("a", old={"name": "ANALYTICS"})).outcome is Outcome.ALLOWED
 
@@ -627,9 +621,7 @@ async def test_an_update_that_leaves_the_spec_alone_is_not_looked_at(world: Worl
         ("evil.example", Outcome.DENIED),
     ],
 )
-async def test_a_provider_points_only_where_the_installation_lets_it(
-    world: World, host: str | None, expected: Outcome
-) -> None:
+async def test_provider_host_must_be_allowed(world: World, host: str | None, expected: Outcome) -> None:
     spec = {"account": "ACME-PROD", "authenticationType": "KeyPair", **({"host": host} if host else {})}
     verdict = await world.ask("ProviderConfig", "a", "default", spec)
     assert verdict.outcome is expected
@@ -650,7 +642,7 @@ PROXIED = {"account": "ACME-PROD", "authenticationType": "KeyPair", "proxy": {"h
 
 
 @pytest.mark.parametrize(("spec", "field"), [(CLIENT, "oauth.tokenRequestURL"), (PROXIED, "proxy.host")])
-async def test_a_foreign_token_url_or_proxy_is_denied_and_where_it_was_before_warned_of(
+async def test_disallowed_token_url_or_proxy_is_denied_but_only_warns_if_unchanged(
     world: World, spec: dict[str, Any], field: str
 ) -> None:
     verdict = await world.ask("ProviderConfig", "a", "default", spec)
@@ -662,7 +654,7 @@ async def test_a_foreign_token_url_or_proxy_is_denied_and_where_it_was_before_wa
 
 
 @pytest.mark.parametrize(("namespace", "outcome"), [("freehold", Outcome.ALLOWED), ("a", Outcome.DENIED)])
-async def test_only_listed_namespaces_log_in_as_the_installation_itself(
+async def test_workload_identity_is_limited_to_listed_namespaces(
     world: World, namespace: str, outcome: Outcome
 ) -> None:
     hosts = [".snowflakecomputing.com"]
@@ -677,7 +669,7 @@ async def test_only_listed_namespaces_log_in_as_the_installation_itself(
     assert kept.outcome is Outcome.ALLOWED
 
 
-async def test_pausing_is_admitted_even_where_the_spec_cannot_be_read(world: World) -> None:
+async def test_unreadable_spec_can_be_paused(world: World) -> None:
     unreadable = {"name": "a\0b", "of": "another release"}
     paused = await world.ask("Database", "a", "x", {**unreadable, "paused": True}, old=unreadable)
     assert paused.outcome is Outcome.ALLOWED
@@ -688,9 +680,7 @@ async def test_pausing_is_admitted_even_where_the_spec_cannot_be_read(world: Wor
     assert more.cause == Cause.UNREADABLE_SPEC
 
 
-async def test_a_spec_that_was_at_fault_before_can_still_be_paused(
-    world: World, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_invalid_spec_can_be_paused(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("freehold.validation.validate_spec", lambda _kind, _spec: ("spec.comment: impossible",))
     refused = await world.database("a")
     assert (refused.outcome, refused.cause) == (Outcome.DENIED, Cause.INVALID)
@@ -699,19 +689,19 @@ async def test_a_spec_that_was_at_fault_before_can_still_be_paused(
     assert "spec.comment: impossible" in verdict.warnings
 
 
-async def test_a_provider_that_gives_much_away_is_admitted_with_a_warning(world: World) -> None:
+async def test_provider_with_privileged_role_warns(world: World) -> None:
     verdict = await world.ask("ProviderConfig", "a", "p", {"authenticationType": "KeyPair", "role": "ACCOUNTADMIN"})
     assert verdict.outcome is Outcome.ALLOWED
     assert any("privileged" in warning for warning in verdict.warnings)
 
 
-async def test_a_provider_that_was_admitted_before_can_still_be_changed(world: World) -> None:
+async def test_provider_with_disallowed_host_can_change_unrelated_fields(world: World) -> None:
     old = {"authenticationType": "KeyPair", "host": "old.example"}
     assert (await world.ask("ProviderConfig", "a", "p", old | {"role": "R"}, old=old)).outcome is Outcome.ALLOWED
     assert (await world.ask("ProviderConfig", "a", "p", old | {"port": 1}, old=old)).outcome is Outcome.DENIED
 
 
-async def test_kinds_that_are_not_ours_are_none_of_our_business(world: World) -> None:
+async def test_unknown_kinds_and_subresources_are_allowed(world: World) -> None:
     resource = Object({"metadata": {"name": "x"}, "spec": {}})
     for group, kind, sub_resource in (
         ("snowflake.freehold.dev", "Spaceship", ""),
@@ -735,7 +725,7 @@ OF_NUMBER = {**FUNCTION, "arguments": [{"name": "X", "type": "NUMBER"}]}
         (None, "from (NUMBER) to ()"),
     ],
 )
-async def test_a_routine_of_other_argument_types_is_another_one(
+async def test_changing_argument_types_is_an_identity_change(
     world: World, arguments: list[dict[str, str]] | None, told: str, *, ordered: bool
 ) -> None:
     kind = KINDS["FunctionSQL"]
@@ -750,20 +740,20 @@ async def test_a_routine_of_other_argument_types_is_another_one(
     assert "force-new" not in verdict.message
 
 
-async def test_another_spelling_of_the_types_of_arguments_is_none(world: World) -> None:
+async def test_equivalent_argument_types_are_not_a_change(world: World) -> None:
     for type_ in ("NUMBER(10, 2)", "DECIMAL", "int"):
         new = {**FUNCTION, "arguments": [{"name": "X", "type": type_}]}
         assert (await world.ask("FunctionSQL", "a", "f", new, old=OF_NUMBER)).outcome is Outcome.ALLOWED
 
 
-async def test_another_name_of_an_argument_takes_the_same_function_anew(world: World) -> None:
+async def test_renaming_argument_requires_force_new(world: World) -> None:
     new = {**FUNCTION, "arguments": [{"name": "Y", "type": "NUMBER"}]}
     verdict = await world.ask("FunctionSQL", "a", "f", new, old=OF_NUMBER)
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.IMMUTABLE_FIELD)
     assert "freehold.dev/force-new" in verdict.message
 
 
-async def test_a_disabled_kind_and_a_new_reference_to_it_are_refused_and_nothing_is_claimed(world: World) -> None:
+async def test_disabled_kind_and_new_references_to_it_are_denied(world: World) -> None:
     world.admission = AdmissionValidator(
         world.store, live_getter(world.kube), allowed_hosts=[], disabled_kinds={"Database"}
     )

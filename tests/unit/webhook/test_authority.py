@@ -1,4 +1,4 @@
-"""What the Secret of self-managed certificates should hold, as time passes and things get lost."""
+"""Tests for rotating and repairing the self-signed CA and serving certificate."""
 
 from __future__ import annotations
 
@@ -41,12 +41,12 @@ def leaf(data: dict[str, bytes]) -> x509.Certificate:
 
 
 def verify(data: dict[str, bytes], trusted: dict[str, bytes], name: str = NAMES[0], at: datetime = NOW) -> None:
-    """Verify one Secret's leaf as a client does that trusts the other's bundle."""
+    """Verify the leaf in `data` as a client that trusts the bundle in `trusted`."""
     policy = PolicyBuilder().store(Store(bundle(trusted))).time(at)
     policy.build_server_verifier(x509.DNSName(name)).verify(leaf(data), [])
 
 
-def test_an_authority_of_ten_years_signs_a_leaf_of_ninety_days(fresh: dict[str, bytes]) -> None:
+def test_ten_year_ca_signs_ninety_day_leaf(fresh: dict[str, bytes]) -> None:
     verify(fresh, fresh)
     [authority] = bundle(fresh)
     for certificate, days in ((authority, 3650), (leaf(fresh), 90)):
@@ -62,14 +62,14 @@ def test_nothing_changes_while_nothing_is_due(fresh: dict[str, bytes], later: ti
 
 
 @pytest.mark.parametrize("later", [LEAF_LIFETIME - LEAF_RENEW_BEFORE + MOMENT, LEAF_LIFETIME + MOMENT])
-def test_a_leaf_that_is_due_is_replaced_below_the_same_authority(fresh: dict[str, bytes], later: timedelta) -> None:
+def test_due_leaf_is_renewed_by_same_ca(fresh: dict[str, bytes], later: timedelta) -> None:
     renewed = rotate(fresh, NAMES, NOW + later)
     assert (renewed[CA_BUNDLE], renewed[CA_KEY]) == (fresh[CA_BUNDLE], fresh[CA_KEY])
     assert leaf(renewed).not_valid_after_utc == NOW + later + LEAF_LIFETIME
     verify(renewed, fresh, at=NOW + later)
 
 
-def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_after(fresh: dict[str, bytes]) -> None:
+def test_ca_rotation_trusts_new_ca_before_use_and_old_ca_after(fresh: dict[str, bytes]) -> None:
     due = NOW + CA_LIFETIME - CA_RENEW_BEFORE + MOMENT
     old = rotate(fresh, NAMES, due - 2 * MOMENT)
     announced = rotate(old, NAMES, due)
@@ -83,7 +83,7 @@ def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_after(fresh:
     verify(announced, renewed, at=leaf_due)
 
 
-def test_a_leaf_that_is_due_waits_until_a_new_authority_has_settled(fresh: dict[str, bytes]) -> None:
+def test_due_leaf_waits_for_new_ca_to_propagate(fresh: dict[str, bytes]) -> None:
     due = NOW + CA_LIFETIME - CA_RENEW_BEFORE + MOMENT
     old = rotate(fresh, NAMES, due - LEAF_LIFETIME + LEAF_RENEW_BEFORE - MOMENT)
     announced = rotate(old, NAMES, due)
@@ -92,7 +92,7 @@ def test_a_leaf_that_is_due_waits_until_a_new_authority_has_settled(fresh: dict[
     assert rotate(announced, NAMES, due + CA_PROPAGATION_DELAY)[LEAF] != old[LEAF]
 
 
-def test_an_authority_that_has_expired_is_trusted_no_more(fresh: dict[str, bytes]) -> None:
+def test_expired_ca_is_removed_from_bundle(fresh: dict[str, bytes]) -> None:
     late = NOW + CA_LIFETIME + MOMENT
     renewed = rotate(fresh, NAMES, late)
     assert len(bundle(renewed)) == 1
@@ -101,7 +101,7 @@ def test_an_authority_that_has_expired_is_trusted_no_more(fresh: dict[str, bytes
 
 @pytest.mark.parametrize("broken", [None, b"", b"nonsense"])
 @pytest.mark.parametrize("part", [LEAF, LEAF_KEY])
-def test_a_leaf_that_is_missing_or_broken_is_replaced_below_the_same_authority(
+def test_missing_or_broken_leaf_is_reissued_by_same_ca(
     fresh: dict[str, bytes], part: str, broken: bytes | None
 ) -> None:
     repaired = rotate(with_part(fresh, part, broken), NAMES, NOW)
@@ -110,16 +110,14 @@ def test_a_leaf_that_is_missing_or_broken_is_replaced_below_the_same_authority(
 
 
 @pytest.mark.parametrize("broken", [None, b"nonsense"])
-def test_without_its_key_an_authority_is_followed_by_a_new_one_and_still_trusted(
-    fresh: dict[str, bytes], broken: bytes | None
-) -> None:
+def test_ca_without_key_is_replaced_but_still_trusted(fresh: dict[str, bytes], broken: bytes | None) -> None:
     repaired = rotate(with_part(fresh, CA_KEY, broken), NAMES, NOW)
     assert repaired[LEAF] == fresh[LEAF]
     assert bundle(repaired)[1:] == bundle(fresh)
     verify(fresh, repaired)
 
 
-def test_pieces_of_different_pairs_are_replaced(fresh: dict[str, bytes]) -> None:
+def test_mismatched_leaf_and_key_are_replaced(fresh: dict[str, bytes]) -> None:
     other = rotate({}, NAMES, NOW)
     for part in (LEAF, LEAF_KEY):
         repaired = rotate(with_part(fresh, part, other[part]), NAMES, NOW)
@@ -135,6 +133,6 @@ def test_a_leaf_for_other_names_is_replaced(fresh: dict[str, bytes]) -> None:
 
 
 def with_part(data: dict[str, bytes], part: str, content: bytes | None) -> dict[str, bytes]:
-    """The data with one part replaced, or without it."""
+    """Return the data with one key replaced, or removed if `content` is None."""
     rest = {key: value for key, value in data.items() if key != part}
     return rest if content is None else {**rest, part: content}

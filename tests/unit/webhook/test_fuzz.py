@@ -1,4 +1,4 @@
-"""Whatever is sent to the webhook, it gives a well-formed answer or calls the request a bad one, and goes on."""
+"""Fuzz test: the webhook answers every request with a valid review or HTTP 400."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from tests.harness.memory import MemoryKube
 CASES = int(os.environ.get("FUZZ_CASES", "2000"))
 SEED = os.environ.get("FUZZ_SEED", "0")
 PATIENCE = 30.0
-"""Seconds for an answer, however busy the machine is; what takes longer hangs."""
+"""Seconds to wait for a response. This is generous enough for a busy machine, so a timeout means a hang."""
 
 IN_SCHEMA = {"databaseName": "D", "schemaRef": {"name": "s", "namespace": "n"}, "name": "X"}
 SPECS: dict[str, dict[str, Any]] = {
@@ -59,7 +59,7 @@ BYTES = (
 
 
 def request(rng: random.Random) -> dict[str, Any]:
-    """A review as an API server sends them, often of resources that there are."""
+    """Return a valid AdmissionReview, often for a resource that already exists."""
     kind = rng.choice(list(SPECS))
     path = PROVIDER_CONFIG.path if kind == "ProviderConfig" else ALL_KINDS[kind].resource.path
 
@@ -91,7 +91,7 @@ def request(rng: random.Random) -> dict[str, Any]:
 
 
 def places(tree: Any) -> Iterator[tuple[Any, Any]]:
-    """(container, key or index) of everything in a tree."""
+    """Yield (container, key or index) for every node of a tree."""
     keys = tree if isinstance(tree, dict) else range(len(tree)) if isinstance(tree, list) else ()
     for key in keys:
         yield tree, key
@@ -99,7 +99,7 @@ def places(tree: Any) -> Iterator[tuple[Any, Any]]:
 
 
 def junk(rng: random.Random) -> Any:
-    """A value of any type."""
+    """Return a random value of any type."""
     nested: Any = "x"
     for _ in range(rng.choice([1, 3, 40])):
         nested = [nested] if rng.random() < 0.5 else {"x": nested}
@@ -116,7 +116,7 @@ def remove(_rng: random.Random, container: Any, key: Any) -> None:
 
 
 def add(rng: random.Random, container: Any, key: Any) -> None:
-    """Something unknown, or something known in another place."""
+    """Insert an unknown field, a misplaced known field or a list item."""
     if isinstance(container, dict):
         container[rng.choice(["name", "spec", "deletionTimestamp", "paused", "useRole", *TEXTS])] = junk(rng)
     else:
@@ -124,7 +124,7 @@ def add(rng: random.Random, container: Any, key: Any) -> None:
 
 
 def enlarge(rng: random.Random, container: Any, key: Any) -> None:
-    """As much as the API server takes, in one text or in very many."""
+    """Replace a value with one string or many fields, as large as the API server accepts."""
     size = 3 * 2**20
     container[key] = "x" * size if rng.random() < 0.5 else {f"field{i}": i for i in range(size // 20)}
 
@@ -133,7 +133,7 @@ CHANGES: tuple[Callable[[random.Random, Any, Any], None], ...] = (replace, repla
 
 
 def body(rng: random.Random) -> bytes:
-    """What is sent: a review with some changes to its tree, to its bytes, or none."""
+    """Return a request body with random mutations of its tree or its bytes, or with none."""
     tree = request(rng)
     changes = [rng.choice(CHANGES) for _ in range(rng.choice([0, 1, 1, 2, 5]))]
     for change in (*changes, enlarge) if rng.random() < 0.01 else changes:
@@ -148,7 +148,7 @@ def body(rng: random.Random) -> bytes:
 
 
 def check(status: int, text: bytes, sent: bytes) -> None:
-    """An answer is HTTP 400, or an AdmissionReview that answers this request and tells of no fault of ours."""
+    """Assert that the response is HTTP 400, or an AdmissionReview for this request without an internal error."""
     if status == 400:
         return
     assert status == 200
@@ -175,7 +175,7 @@ def kube() -> MemoryKube:
 
 
 @pytest.mark.usefixtures("all_kinds")
-async def test_every_request_is_answered_or_called_a_bad_one(kube: MemoryKube, tmp_path: Path) -> None:
+async def test_every_request_gets_review_or_bad_request(kube: MemoryKube, tmp_path: Path) -> None:
     authority = Authority()
     authority.issue("webhook", names=["127.0.0.1"]).write(tmp_path, "tls")
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
@@ -188,7 +188,7 @@ async def test_every_request_is_answered_or_called_a_bad_one(kube: MemoryKube, t
         aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=trust)) as client,
     ):
         for case in range(CASES):
-            sent = body(random.Random(f"{SEED}/{case}"))  # noqa: S311  # to be repeated, not a secret
+            sent = body(random.Random(f"{SEED}/{case}"))  # noqa: S311  # reproducible seed
             try:
                 timeout = aiohttp.ClientTimeout(PATIENCE)
                 async with client.post(

@@ -1,4 +1,4 @@
-"""Admission claims whatever a kind stands for: objects of one name space, overloads, slots, several at once."""
+"""Tests that admission claims every class of identity: shared namespaces, overloads and bindings."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ AT: dict[str, Any] = {"databaseName": "D", "schemaName": "S"}
 
 
 class World:
-    """An API server with a verified ProviderConfig for all namespaces, a Schema platform/s, and admission."""
+    """Admission with a Schema platform/s and a verified ProviderConfig that allows all namespaces."""
 
     def __init__(self) -> None:
         self.kube = MemoryKube()
@@ -50,7 +50,7 @@ class World:
     async def apply(
         self, kind: Kind, namespace: str, *, old: dict[str, Any] | None = None, dry_run: bool = False, **spec: Any
     ) -> AdmissionResult:
-        """Ask for a resource `x`, or its update when there is an old spec, and store it when it is allowed."""
+        """Review a CREATE of resource `x`, or an UPDATE if `old` is given, and store the resource if allowed."""
         path = kind.resource.path
         provider = {"providerRef": {"name": "default", "namespace": "platform"}}
         body = {**provider, **spec}
@@ -79,7 +79,7 @@ class World:
 
     @property
     def claims(self) -> dict[str, str]:
-        """FQN to namespace of the holder."""
+        """Holder namespace of each claim by FQN."""
         stored = [body["spec"] for (plural, _, _), body in self.kube.objects.items() if plural == "claims"]
         specs = [ClaimSpec.model_validate(each) for each in stored]
         return {spec.identity.fqn: spec.holder.namespace for spec in specs}
@@ -95,7 +95,7 @@ async def test_a_view_cannot_have_the_name_of_a_table(world: World) -> None:
     assert (await world.apply(VIEW, "b", name="X", **AT)).outcome is Outcome.DENIED
 
 
-async def test_overloads_have_their_owners_and_spellings_of_one_do_not(world: World) -> None:
+async def test_overloads_are_claimed_by_normalized_signature(world: World) -> None:
     async def function(namespace: str, type_: str) -> Outcome:
         arguments = [{"name": "N", "type": type_}]
         return (await world.apply(FUNCTION, namespace, name="F", arguments=arguments, **AT)).outcome
@@ -107,7 +107,7 @@ async def test_overloads_have_their_owners_and_spellings_of_one_do_not(world: Wo
     assert world.claims == {'"D"."S"."F"(NUMBER)': "a", '"D"."S"."F"(VARCHAR)': "b"}
 
 
-async def test_what_is_no_data_type_is_denied_with_what_to_write_instead(world: World) -> None:
+async def test_ambiguous_data_type_is_denied_with_alternative(world: World) -> None:
     verdict = await world.apply(FUNCTION, "a", name="F", arguments=[{"name": "N", "type": "TIMESTAMP"}], **AT)
     assert verdict.outcome is Outcome.DENIED
     assert "TIMESTAMP_NTZ" in verdict.message
@@ -131,7 +131,7 @@ async def test_what_is_no_data_type_is_denied_with_what_to_write_instead(world: 
         ),
     ],
 )
-async def test_what_no_statement_can_hold_is_denied_whatever_else_is_known(
+async def test_invalid_spec_is_denied_even_without_provider(
     world: World, kind: Kind, spec: dict[str, Any], fault: str
 ) -> None:
     world.kube.remove(PROVIDER_CONFIG.path, "default", "platform")
@@ -140,14 +140,14 @@ async def test_what_no_statement_can_hold_is_denied_whatever_else_is_known(
     assert fault in verdict.message
 
 
-async def test_a_policy_whose_strings_and_comments_hold_what_would_be_unsafe_elsewhere_is_admitted(
+async def test_unsafe_sql_in_strings_and_comments_is_allowed(
     world: World,
 ) -> None:
     body = "CASE WHEN CURRENT_ROLE() = 'DROP TABLE t; --' THEN val ELSE $$;$$ END -- GRANT ;"
     assert (await world.apply(MASKING_POLICY, "a", name="P", body=body, **AT)).outcome is Outcome.ALLOWED
 
 
-async def test_a_privilege_that_may_be_misspelt_is_warned_of(world: World) -> None:
+async def test_unknown_privilege_warns(world: World) -> None:
     reference = {"name": "s", "namespace": "platform"}
     verdict = await world.apply(GRANT, "a", privileges=["SELEKT"], schemaRef=reference, tableName="T", roleName="R")
     assert verdict.outcome is Outcome.ALLOWED
@@ -155,7 +155,7 @@ async def test_a_privilege_that_may_be_misspelt_is_warned_of(world: World) -> No
 
 
 @pytest.mark.parametrize("dry_run", [False, True])
-async def test_a_grant_is_claimed_whole_or_not_at_all(world: World, *, dry_run: bool) -> None:
+async def test_grant_acquires_all_claims_or_none(world: World, *, dry_run: bool) -> None:
     async def grant(namespace: str, *privileges: str, dry_run: bool = False) -> AdmissionResult:
         reference = {"name": "s", "namespace": "platform"}
         return await world.apply(
@@ -170,13 +170,13 @@ async def test_a_grant_is_claimed_whole_or_not_at_all(world: World, *, dry_run: 
     assert (await grant("c", "DELETE", "INSERT")).outcome is Outcome.ALLOWED
 
 
-async def test_a_place_holds_one_policy_whichever_it_is(world: World) -> None:
+async def test_target_has_only_one_policy_attachment(world: World) -> None:
     assert (await world.apply(POLICY_ATTACHMENT, "a", policyName="P")).outcome is Outcome.ALLOWED
     assert (await world.apply(POLICY_ATTACHMENT, "b", policyName="Q")).outcome is Outcome.DENIED
     assert (await world.apply(POLICY_ATTACHMENT, "b", policyName="Q", userName="U")).outcome is Outcome.ALLOWED
 
 
-async def test_a_privileged_role_is_assigned_to_nobody(world: World) -> None:
+async def test_privileged_role_cannot_be_assigned(world: World) -> None:
     verdict = await world.apply(ROLE_ASSIGNMENT, "a", roleName="ACCOUNTADMIN", userName="U")
     assert verdict.outcome is Outcome.DENIED
     assert 'privileged role "ACCOUNTADMIN"' in verdict.message
@@ -208,10 +208,10 @@ ON_ACCOUNT = {"onAccount": True, "privileges": ["MANAGE GRANTS"]}
         ),
     ],
 )
-async def test_no_spelling_leads_to_a_privileged_role(
+async def test_privileged_role_is_denied_in_every_form(
     world: World, kind: str, spec: dict[str, Any], denied: bool
 ) -> None:
-    """An AccountRole of such a name may be there from before the rules of the CRD, or where these were removed."""
+    """An AccountRole with such a name can exist if it predates the CRD rules or if they were removed."""
     world.kube.put(KINDS["AccountRole"].resource.path, "admin", "platform", spec={"name": "ACCOUNTADMIN"})
     provider = world.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
     provider["spec"]["allowedRoles"] = ["*"]
@@ -221,7 +221,7 @@ async def test_no_spelling_leads_to_a_privileged_role(
     assert bool(world.claims) is not denied
 
 
-async def test_what_could_not_be_named_before_can_be_changed_and_mended(world: World) -> None:
+async def test_resource_with_invalid_identity_can_be_updated_and_corrected(world: World) -> None:
     unnamed: dict[str, Any] = {"tableName": "a..b", "roleName": "R"}
     assert (await world.apply(OWNERSHIP, "a", **unnamed)).cause == Cause.INVALID
     changed = await world.apply(
@@ -235,7 +235,7 @@ async def test_what_could_not_be_named_before_can_be_changed_and_mended(world: W
     assert world.claims == {'OWNERSHIP ON TABLE "A"."B"."C"': "a"}
 
 
-async def test_the_heir_of_a_resource_is_admitted_and_nobody_else(world: World) -> None:
+async def test_only_transfer_target_is_admitted(world: World) -> None:
     await world.apply(TABLE, "a", name="X", **AT)
     holder = world.kube.objects[TABLE.resource.path.plural, "a", "x"]
     holder["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "b/x"}
@@ -247,7 +247,7 @@ async def test_the_heir_of_a_resource_is_admitted_and_nobody_else(world: World) 
 
 
 @pytest.mark.parametrize("schema", ["s", "absent"])
-async def test_of_what_may_not_be_referred_to_not_even_the_absence_is_told(world: World, schema: str) -> None:
+async def test_forbidden_reference_does_not_reveal_existence(world: World, schema: str) -> None:
     config = world.kube.objects[PROVIDER_CONFIG.path.plural, "platform", "default"]
     config["spec"]["allowedRefNamespaces"] = ["shared"]
     reference = {"name": schema, "namespace": "platform"}

@@ -1,4 +1,4 @@
-"""What the webhook keeps of the resources that others refer to."""
+"""Tests for the webhook's cache of referenced resources."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.harness.memory import MemoryKube
 TABLE = KINDS["Table"]
 
 
-async def test_what_is_kept_computes_to_the_same_as_the_whole_object() -> None:
+async def test_trimmed_objects_resolve_like_full_objects() -> None:
     kube = MemoryKube()
     bulk: dict[str, Any] = {"annotations": {"note": "x" * 1000}, "managedFields": [{"manager": "kubectl"}]}
     account = {"key": "R.A", "name": "O.A"}

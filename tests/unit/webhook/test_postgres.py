@@ -1,4 +1,4 @@
-"""Requests for PostgreSQL's kinds: what a class and a cluster call for, and who has a database or role."""
+"""Tests for admission of PostgreSQL kinds: class and cluster rules, and claims on databases and roles."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ APP: Mapping[str, Any] = {"clusterRef": {"name": "orders"}, "databases": [{"name
 
 
 class Site(World):
-    """A webhook, with the class `standard` and the cluster a/orders."""
+    """Admission with the class `standard` and the cluster a/orders."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -43,7 +43,7 @@ class Site(World):
         old: Mapping[str, Any] | None = None,
         dry_run: bool = False,
     ) -> AdmissionResult:
-        """What a request is answered; an update where there is an old spec."""
+        """Review a CREATE request, or an UPDATE request if `old` is given."""
         path = CUSTOM_KINDS[kind].resource.path
         metadata = {"name": name, "namespace": namespace, "uid": name}
 
@@ -57,11 +57,11 @@ class Site(World):
         )
 
     async def cluster(self, name: str = "new", **spec: Any) -> AdmissionResult:
-        """A new cluster of the class `standard`."""
+        """Review a new cluster of the class `standard`."""
         return await self.request("PostgresCluster", name, {**CLUSTER, **spec})
 
     async def databases(self, name: str, *names: str, namespace: str = "a", **facts: Any) -> AdmissionResult:
-        """A new PostgresDatabase on the cluster a/orders, which is stored when it is let in."""
+        """Review a new PostgresDatabase on cluster a/orders and store it if allowed."""
         reference = {"name": "orders", "namespace": "a"}
         spec = {"clusterRef": reference, "databases": [{"name": each, **facts} for each in names]}
         verdict = await self.request("PostgresDatabase", name, spec, namespace=namespace)
@@ -75,13 +75,13 @@ def site() -> Site:
     return Site()
 
 
-async def test_a_cluster_of_a_class_that_is_not_there_is_refused(site: Site) -> None:
+async def test_cluster_with_missing_class_is_denied(site: Site) -> None:
     verdict = await site.request("PostgresCluster", "new", {"class": "standart"})
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
     assert verdict.message.startswith("spec.class: there is no PostgresClusterClass standart")
 
 
-async def test_a_cluster_whose_class_has_gone_can_still_be_paused_and_changed(site: Site) -> None:
+async def test_cluster_with_deleted_class_can_be_paused_and_changed(site: Site) -> None:
     old = {"class": "gone"}
     verdict = await site.request("PostgresCluster", "orders", {**old, "hibernated": True}, old=old)
     assert verdict.outcome is Outcome.UNDECIDED
@@ -90,7 +90,7 @@ async def test_a_cluster_whose_class_has_gone_can_still_be_paused_and_changed(si
     assert paused.outcome is Outcome.ALLOWED
 
 
-async def test_nothing_new_is_made_on_what_is_being_deleted(site: Site) -> None:
+async def test_terminating_class_or_cluster_accepts_no_new_resources(site: Site) -> None:
     deleted = "2026-12-01T00:00:00Z"
     site.put("PostgresClusterClass", "going", "", CLASS, deletionTimestamp=deleted, finalizers=["x"])
     site.put("PostgresCluster", "going", "a", CLUSTER, deletionTimestamp=deleted, finalizers=["x"])
@@ -114,15 +114,13 @@ async def test_nothing_new_is_made_on_what_is_being_deleted(site: Site) -> None:
         ),
     ],
 )
-async def test_what_a_cluster_comes_to_by_its_class_is_refused_at_once(
-    site: Site, spec: dict[str, Any], message: str
-) -> None:
+async def test_invalid_effective_spec_is_denied(site: Site, spec: dict[str, Any], message: str) -> None:
     verdict = await site.cluster(**spec)
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
     assert message in verdict.message
 
 
-async def test_a_cluster_that_switches_off_what_its_class_has_is_not_held_to_it(site: Site) -> None:
+async def test_class_setting_disabled_by_cluster_is_not_validated(site: Site) -> None:
     backed_up = {"backup": {"enabled": True, "schedule": "0 2 * * *"}}
     broken = {**CLASS, "config": {**CLASS["config"], **backed_up}}
     site.put("PostgresClusterClass", "backed-up", "", broken)
@@ -132,39 +130,39 @@ async def test_a_cluster_that_switches_off_what_its_class_has_is_not_held_to_it(
     assert off.outcome is Outcome.ALLOWED
 
 
-async def test_what_was_wrong_before_is_warned_of_and_mended_step_by_step(site: Site) -> None:
+async def test_existing_error_only_warns_on_update(site: Site) -> None:
     old = {**CLUSTER, "postgresVersion": "16"}
     verdict = await site.request("PostgresCluster", "orders", {**old, "instances": 2}, old=old)
     assert verdict.outcome is Outcome.ALLOWED
     assert [each for each in verdict.warnings if "older than the class's 17" in each] == list(verdict.warnings)
 
 
-async def test_volumes_do_not_shrink_below_what_the_class_has_given(site: Site) -> None:
+async def test_storage_cannot_shrink_below_class_default(site: Site) -> None:
     verdict = await site.request("PostgresCluster", "orders", {**CLUSTER, "storage": "10Gi"}, old=CLUSTER)
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.IMMUTABLE_FIELD)
     assert "10Gi is less than the 50Gi that there is" in verdict.message
 
 
-async def test_what_is_likely_wrong_is_warned_of(site: Site) -> None:
+async def test_trust_authentication_warns(site: Site) -> None:
     verdict = await site.cluster(pgHBA=["host all all all trust"])
     assert verdict.outcome is Outcome.ALLOWED
     assert "without a password" in verdict.warnings[0]
 
 
-async def test_a_class_that_can_not_be_read_admits_with_a_warning(site: Site) -> None:
+async def test_unreadable_class_is_undecided(site: Site) -> None:
     site.put("PostgresClusterClass", "newer", "", {**CLASS, "sharding": {}})
     verdict = await site.request("PostgresCluster", "new", {"class": "newer"})
     assert verdict.outcome is Outcome.UNDECIDED
     assert "has a spec that this release can't read" in verdict.message
 
 
-async def test_a_database_waits_for_its_cluster(site: Site) -> None:
+async def test_database_with_missing_cluster_is_undecided(site: Site) -> None:
     verdict = await site.request("PostgresDatabase", "app", {**APP, "clusterRef": {"name": "later"}})
     assert (verdict.outcome, verdict.cause) == (Outcome.UNDECIDED, Cause.DEPENDENCY)
     assert "PostgresCluster a/later in spec.clusterRef doesn't exist" in verdict.message
 
 
-async def test_a_cluster_is_open_to_the_namespaces_that_it_lists(site: Site) -> None:
+async def test_cluster_allows_only_listed_namespaces(site: Site) -> None:
     refused = await site.databases("app", "app", namespace="b")
     site.put("PostgresCluster", "orders", "a", {**CLUSTER, "allowedNamespaces": ["b"]})
     assert refused.outcome is Outcome.DENIED
@@ -172,7 +170,7 @@ async def test_a_cluster_is_open_to_the_namespaces_that_it_lists(site: Site) -> 
     assert (await site.databases("app", "app", namespace="b")).outcome is Outcome.ALLOWED
 
 
-async def test_an_extension_that_isnt_trusted_needs_the_clusters_consent(site: Site) -> None:
+async def test_untrusted_extension_must_be_allowed_by_cluster(site: Site) -> None:
     refused = await site.databases("app", "app", extensions=["pgcrypto", "dblink"])
     assert refused.outcome is Outcome.DENIED
     assert "spec.databases[0].extensions: PostgresCluster a/orders doesn't allow dblink:" in refused.message
@@ -203,7 +201,7 @@ async def test_an_owner_in_another_namespace_is_not_named(site: Site) -> None:
     assert "hidden" not in verdict.message
 
 
-async def test_two_clusters_have_databases_of_one_name(site: Site) -> None:
+async def test_same_database_name_on_two_clusters_does_not_conflict(site: Site) -> None:
     site.put("PostgresCluster", "other", "a", CLUSTER)
     await site.databases("first", "app")
     verdict = await site.request("PostgresDatabase", "second", {**APP, "clusterRef": {"name": "other"}})
@@ -216,7 +214,7 @@ async def test_a_dry_run_claims_nothing(site: Site) -> None:
     assert (await site.databases("second", "app")).outcome is Outcome.ALLOWED
 
 
-async def test_an_update_claims_what_it_adds_alone(site: Site) -> None:
+async def test_update_claims_only_added_databases(site: Site) -> None:
     await site.databases("first", "app")
     await site.databases("second", "web")
     grown = {**APP, "databases": [*APP["databases"], {"name": "web", "adminRoleName": "x", "rwRoleName": "y"}]}
@@ -227,12 +225,12 @@ async def test_an_update_claims_what_it_adds_alone(site: Site) -> None:
 
 
 @pytest.mark.parametrize("database", [{"name": "postgres"}, {"name": "pg"}, {"name": "app", "rwRoleName": "cnpg_x"}])
-async def test_reserved_names_are_refused(site: Site, database: dict[str, Any]) -> None:
+async def test_reserved_names_are_denied(site: Site, database: dict[str, Any]) -> None:
     verdict = await site.request("PostgresDatabase", "app", {**APP, "databases": [database]})
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
 
 
-async def test_a_class_is_held_to_what_pgbouncer_and_cloudnativepg_take(site: Site) -> None:
+async def test_class_pooler_config_is_validated(site: Site) -> None:
     poolers = {"connectionPooler": {"config": {"pool_mode": "statement"}}}
     verdict = await site.request("PostgresClusterClass", "new", {**CLASS, "cnpg": poolers}, namespace="")
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
@@ -240,7 +238,7 @@ async def test_a_class_is_held_to_what_pgbouncer_and_cloudnativepg_take(site: Si
     assert (await site.request("PostgresClusterClass", "new", CLASS, namespace="")).outcome is Outcome.ALLOWED
 
 
-async def test_a_namespace_that_isnt_let_in_claims_nothing_by_changing_what_it_made_before(site: Site) -> None:
+async def test_disallowed_namespace_cannot_add_claims_by_update(site: Site) -> None:
     old = {**APP, "clusterRef": {"name": "orders", "namespace": "a"}}
     site.put("PostgresDatabase", "early", "b", old)
 

@@ -1,4 +1,4 @@
-"""AdmissionReview on the wire."""
+"""Tests for parsing and serializing AdmissionReview."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def answered(verdict: AdmissionResult, *, strict: bool = False) -> dict[str, Any
     return response
 
 
-def test_a_request_is_read() -> None:
+def test_request_is_parsed() -> None:
     request = parse_review(review(dryRun=True))
     assert isinstance(request, AdmissionRequest)
     assert request.object is not None
@@ -86,12 +86,12 @@ def test_a_request_is_read() -> None:
         review().replace(b"analytics", rb"\ud800"),
     ],
 )
-def test_what_is_no_review_is_refused(body: bytes) -> None:
+def test_malformed_review_is_rejected(body: bytes) -> None:
     with pytest.raises(MalformedReview):
         parse_review(body)
 
 
-def test_an_allowed_request_is_allowed_with_its_warnings() -> None:
+def test_allowed_response_includes_warnings() -> None:
     assert answered(ALLOWED.with_warnings("mind\nthe gap")) == {
         "uid": "7",
         "allowed": True,
@@ -99,7 +99,7 @@ def test_an_allowed_request_is_allowed_with_its_warnings() -> None:
     }
 
 
-def test_a_denied_request_says_why_in_one_line() -> None:
+def test_denial_message_is_one_line() -> None:
     assert answered(denied(Cause.CONFLICT, "no,\nnever")) == {
         "uid": "7",
         "allowed": False,
@@ -107,25 +107,25 @@ def test_a_denied_request_says_why_in_one_line() -> None:
     }
 
 
-def test_a_message_is_one_short_line_of_printable_text_whatever_it_quotes() -> None:
+def test_message_is_escaped_and_truncated() -> None:
     message = answered(denied(Cause.INVALID, "no\0\x1b[31m\n" + "x" * 10_000))["status"]["message"]
     assert message.startswith("no\\x00\\x1b[31m xxx")
     assert len(message.encode()) <= MAX_MESSAGE_BYTES
 
 
-def test_what_could_not_be_checked_is_allowed_with_a_warning() -> None:
+def test_undecided_is_allowed_with_warning() -> None:
     response = answered(undecided(Cause.NO_ANSWER, "not checked"))
     assert response["allowed"] is True
     assert response["warnings"] == ["not checked. Freehold decides later: see the condition Ready"]
 
 
-def test_what_could_not_be_checked_is_denied_in_strict_mode() -> None:
+def test_undecided_is_denied_in_strict_mode() -> None:
     response = answered(undecided(Cause.NO_ANSWER, "not checked"), strict=True)
     assert response["allowed"] is False
     assert response["status"]["message"].startswith("not checked. This installation denies what can't be checked")
 
 
 @pytest.mark.parametrize("strict", [False, True])
-def test_strict_mode_changes_no_clear_answer(*, strict: bool) -> None:
+def test_strict_mode_does_not_change_definite_results(*, strict: bool) -> None:
     assert answered(ALLOWED, strict=strict)["allowed"] is True
     assert answered(denied(Cause.CONFLICT, "no"), strict=strict)["allowed"] is False

@@ -1,4 +1,4 @@
-"""Replicas that share a Secret of certificates, over an API server in memory."""
+"""Tests for webhook replicas that share self-signed certificates through a Secret."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def kube() -> MemoryKube:
 
 
 def put_secret(kube: MemoryKube) -> None:
-    """As the chart makes it."""
+    """Create the empty Secret, as the chart does."""
     kube.put(SECRETS, SECRET[1], SECRET[0])
 
 
@@ -47,7 +47,7 @@ async def stored(kube: MemoryKube) -> dict[str, bytes]:
 
 
 async def change(kube: MemoryKube, **parts: bytes | None) -> None:
-    """Replace parts of the Secret, or remove them."""
+    """Replace keys of the Secret. A value of None removes the key."""
     data = {**await stored(kube), **parts}
     encoded = {key: base64.b64encode(value).decode() for key, value in data.items() if value is not None}
     secret = await kube.get(SECRETS, SECRET[1], SECRET[0])
@@ -59,7 +59,7 @@ async def trusted(kube: MemoryKube, folder: Path) -> None:
     assert ca_bundle_error(configuration, WebhookCertificate(folder)) is None
 
 
-async def test_a_pair_is_made_and_trusted_by_every_webhook_of_the_configuration(
+async def test_certificate_is_created_and_trusted_by_every_webhook(
     kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path
 ) -> None:
     await replica.sync()
@@ -75,7 +75,7 @@ async def test_a_second_round_writes_nothing(kube: MemoryKube, replica: SelfSign
     assert not kube.writes
 
 
-async def test_a_second_replica_takes_what_the_first_has_made(
+async def test_second_replica_reuses_existing_certificate(
     kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path
 ) -> None:
     await replica.sync()
@@ -87,7 +87,7 @@ async def test_a_second_replica_takes_what_the_first_has_made(
     assert (folder / LEAF).read_bytes() == (tmp_path / LEAF).read_bytes()
 
 
-async def test_who_comes_second_in_a_race_serves_nothing_of_its_own(
+async def test_loser_of_race_serves_certificate_of_winner(
     kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path
 ) -> None:
     first = tmp_path / "first"
@@ -131,9 +131,7 @@ async def test_a_new_leaf_is_served_only_once_it_is_trusted(
     await trusted(kube, tmp_path)
 
 
-async def test_a_bundle_that_was_taken_out_is_put_back(
-    kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path
-) -> None:
+async def test_removed_ca_bundle_is_restored(kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path) -> None:
     await replica.sync()
     configuration = await kube.get(VALIDATING_WEBHOOK_CONFIGURATIONS, CONFIGURATION)
     webhooks = [dict(each) for each in configuration.raw["webhooks"]]
@@ -143,7 +141,7 @@ async def test_a_bundle_that_was_taken_out_is_put_back(
     await trusted(kube, tmp_path)
 
 
-async def test_a_secret_that_was_made_again_gets_back_what_is_served(
+async def test_recreated_secret_is_restored_from_served_certificate(
     kube: MemoryKube, replica: SelfSignedCertificates
 ) -> None:
     await replica.sync()
@@ -153,7 +151,7 @@ async def test_a_secret_that_was_made_again_gets_back_what_is_served(
     assert await stored(kube) == before
 
 
-async def test_a_secret_that_was_emptied_gets_nothing_back(kube: MemoryKube, replica: SelfSignedCertificates) -> None:
+async def test_emptied_secret_gets_new_certificates(kube: MemoryKube, replica: SelfSignedCertificates) -> None:
     await replica.sync()
     before = await stored(kube)
     await change(kube, **dict.fromkeys(before))
@@ -161,7 +159,7 @@ async def test_a_secret_that_was_emptied_gets_nothing_back(kube: MemoryKube, rep
     assert not before.items() & (await stored(kube)).items()
 
 
-async def test_a_leaf_that_is_due_is_renewed(kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path) -> None:
+async def test_due_leaf_is_renewed(kube: MemoryKube, replica: SelfSignedCertificates, tmp_path: Path) -> None:
     await replica.sync()
     old = (tmp_path / LEAF).read_bytes()
     kube.advance(LEAF_LIFETIME - timedelta(days=29))
@@ -169,7 +167,7 @@ async def test_a_leaf_that_is_due_is_renewed(kube: MemoryKube, replica: SelfSign
     assert (tmp_path / LEAF).read_bytes() == (await stored(kube))[LEAF] != old
 
 
-async def test_without_the_charts_secret_it_says_so_once_and_goes_on(
+async def test_missing_secret_is_logged_once_and_retried(
     kube: MemoryKube, replica: SelfSignedCertificates, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("freehold_webhook.self_managed.SYNC_INTERVAL_SECONDS", (0.001, 0.001))
@@ -194,7 +192,7 @@ async def test_without_the_charts_secret_it_says_so_once_and_goes_on(
     assert looks >= 3
 
 
-async def test_a_configuration_that_is_missing_is_said(kube: MemoryKube, replica: SelfSignedCertificates) -> None:
+async def test_missing_webhook_configuration_raises(kube: MemoryKube, replica: SelfSignedCertificates) -> None:
     kube.remove(VALIDATING_WEBHOOK_CONFIGURATIONS, CONFIGURATION)
     with pytest.raises(NotFound):
         await replica.sync()

@@ -1,4 +1,4 @@
-"""The HTTPS server and its certificate, over real TLS."""
+"""Tests for the HTTPS server, certificate reloading and readiness, over real TLS."""
 
 from __future__ import annotations
 
@@ -44,12 +44,11 @@ def folder(tmp_path: Path, authority: Authority) -> Path:
 
 
 def issue(authority: Authority, *, key: Key | None = None, valid: tuple[int, int] = (-60, 60)) -> Pair:
-    """A pair for the webhook.
+    """Issue a certificate and key for the webhook.
 
     Args:
-        authority: signs it.
-        key: its key, a new one by default.
-        valid: minutes from now on between which it is valid.
+        key: Private key. By default, a new one is generated.
+        valid: Start and end of the validity period, in minutes from now.
     """
     begin, end = (datetime.now(UTC) + timedelta(minutes=each) for each in valid)
     return authority.issue("webhook", names=[SERVICE, "127.0.0.1"], key=key, valid=(begin, end))
@@ -77,12 +76,12 @@ async def client(authority: Authority) -> AsyncIterator[aiohttp.ClientSession]:
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
     async with aiohttp.ClientSession(connector=aiohttp.TCPConnector(ssl=trust)) as session:
         yield session
-    # The transports of TLS connections close in the loop's next rounds.
+    # TLS transports finish closing in later iterations of the event loop.
     await asyncio.sleep(0)
 
 
 async def served(url: str, authority: Authority) -> int:
-    """Serial number of the certificate that a new connection is shown; the client prefers EC keys to RSA ones."""
+    """Return the serial number served to a new connection. The client prefers EC keys to RSA keys."""
     trust = ssl.create_default_context(cadata=authority.pair.certificate.decode())
     host, _, port = url.removeprefix("https://").removesuffix("/validate").partition(":")
     _, writer = await asyncio.open_connection(host, int(port), ssl=trust)
@@ -103,26 +102,24 @@ async def test_a_review_is_answered(url: str, client: aiohttp.ClientSession) -> 
 
 
 @pytest.mark.parametrize(("method", "path"), [("POST", "/"), ("POST", "/validate/x"), ("GET", "/validate")])
-async def test_nothing_else_is_served(url: str, client: aiohttp.ClientSession, method: str, path: str) -> None:
+async def test_other_routes_return_404(url: str, client: aiohttp.ClientSession, method: str, path: str) -> None:
     async with client.request(method, URL(url).with_path(path), data=review(subResource="status")) as response:
         assert response.status == 404
 
 
-async def test_what_is_no_review_is_a_bad_request(url: str, client: aiohttp.ClientSession) -> None:
+async def test_malformed_review_returns_400(url: str, client: aiohttp.ClientSession) -> None:
     async with client.post(url, data=b"{}") as response:
         assert response.status == 400
 
 
 @pytest.mark.parametrize("encoding", ["gzip", "deflate", "br", "nonsense"])
-async def test_what_is_not_encoded_as_it_says_is_a_bad_request(
-    url: str, client: aiohttp.ClientSession, encoding: str
-) -> None:
+async def test_wrong_content_encoding_returns_400(url: str, client: aiohttp.ClientSession, encoding: str) -> None:
     headers = {"Content-Encoding": encoding}
     async with client.post(url, data=b"\x1f\x8bnothing", headers=headers) as response:
         assert response.status == 400
 
 
-async def test_a_request_that_is_broken_off_is_no_error(
+async def test_aborted_request_is_not_logged_as_error(
     url: str, authority: Authority, caplog: pytest.LogCaptureFixture
 ) -> None:
     caplog.set_level("INFO", "freehold_webhook.server")
@@ -135,12 +132,12 @@ async def test_a_request_that_is_broken_off_is_no_error(
     assert [each.levelname for each in caplog.records] == ["INFO"]
 
 
-async def test_what_is_larger_than_any_review_is_refused(url: str, client: aiohttp.ClientSession) -> None:
+async def test_oversized_request_returns_413(url: str, client: aiohttp.ClientSession) -> None:
     async with client.post(url, data=io.BytesIO(b" " * (MAX_REVIEW_BYTES + 1))) as response:
         assert response.status == 413
 
 
-async def test_a_review_of_two_large_objects_is_taken(url: str, client: aiohttp.ClientSession) -> None:
+async def test_review_with_two_large_objects_is_accepted(url: str, client: aiohttp.ClientSession) -> None:
     large = {"metadata": {"name": "x"}, "spec": {"comment": "x" * 3 * 2**20}}
     async with client.post(
         url, data=io.BytesIO(review(subResource="status", object=large, oldObject=large))
@@ -148,7 +145,7 @@ async def test_a_review_of_two_large_objects_is_taken(url: str, client: aiohttp.
         assert response.status == 200
 
 
-async def test_while_draining_connections_are_closed_after_their_answer(
+async def test_draining_closes_connection_after_response(
     server: AdmissionServer, url: str, client: aiohttp.ClientSession
 ) -> None:
     server.draining = True
@@ -157,7 +154,7 @@ async def test_while_draining_connections_are_closed_after_their_answer(
         assert response.headers["Connection"] == "close"
 
 
-async def test_a_new_certificate_is_served_and_open_connections_live_on(
+async def test_reload_serves_new_certificate_and_keeps_open_connections(
     url: str, client: aiohttp.ClientSession, folder: Path, certificates: WebhookCertificate, authority: Authority
 ) -> None:
     async with client.post(url, data=review(subResource="status")) as response:
@@ -171,7 +168,7 @@ async def test_a_new_certificate_is_served_and_open_connections_live_on(
 
 
 @pytest.mark.parametrize("name", ["tls.crt", "tls.key"])
-async def test_a_torn_pair_keeps_the_old_certificate_until_it_is_whole(
+async def test_partially_written_pair_keeps_old_certificate(
     url: str, folder: Path, certificates: WebhookCertificate, authority: Authority, name: str
 ) -> None:
     old = serial(Pair((folder / "tls.crt").read_bytes(), b""))
@@ -196,7 +193,7 @@ async def test_a_broken_certificate_keeps_the_old_one(
     assert await served(url, authority) == old
 
 
-async def test_a_pair_with_a_key_of_another_type_is_served_to_those_who_prefer_the_old_type(
+async def test_reload_replaces_certificate_of_another_key_type(
     url: str, folder: Path, certificates: WebhookCertificate, authority: Authority
 ) -> None:
     for key in (rsa.generate_private_key(65537, 2048), ec.generate_private_key(ec.SECP256R1())):
@@ -207,7 +204,7 @@ async def test_a_pair_with_a_key_of_another_type_is_served_to_those_who_prefer_t
 
 
 @pytest.mark.parametrize("valid", [(-60, -1), (1, 60)], ids=["expired", "not valid yet"])
-async def test_a_pair_that_is_not_valid_now_keeps_the_old_one(
+async def test_pair_outside_validity_period_keeps_old_certificate(
     url: str, folder: Path, certificates: WebhookCertificate, authority: Authority, valid: tuple[int, int]
 ) -> None:
     old = await served(url, authority)
@@ -216,9 +213,7 @@ async def test_a_pair_that_is_not_valid_now_keeps_the_old_one(
     assert await served(url, authority) == old
 
 
-async def test_a_process_begins_with_an_expired_pair_and_says_so_until_it_is_renewed(
-    tmp_path: Path, authority: Authority
-) -> None:
+async def test_expired_certificate_at_startup_is_not_ready_until_renewed(tmp_path: Path, authority: Authority) -> None:
     issue(authority, valid=(-60, -1)).write(tmp_path, "tls")
     certificates = WebhookCertificate(tmp_path)
     trusting = configuration(authority.pair.certificate)
@@ -228,7 +223,7 @@ async def test_a_process_begins_with_an_expired_pair_and_says_so_until_it_is_ren
     assert ca_bundle_error(trusting, certificates) is None
 
 
-async def test_a_certificate_that_goes_away_keeps_being_served(
+async def test_deleted_certificate_is_still_served(
     url: str, folder: Path, certificates: WebhookCertificate, authority: Authority
 ) -> None:
     old = await served(url, authority)
@@ -237,7 +232,7 @@ async def test_a_certificate_that_goes_away_keeps_being_served(
     assert await served(url, authority) == old
 
 
-async def test_new_files_are_noticed(
+async def test_changed_files_are_reloaded(
     folder: Path, certificates: WebhookCertificate, authority: Authority, url: str
 ) -> None:
     watching = asyncio.create_task(certificates.watch(0.01))
@@ -249,21 +244,19 @@ async def test_new_files_are_noticed(
     watching.cancel()
 
 
-def test_a_process_does_not_begin_without_a_certificate(tmp_path: Path) -> None:
+def test_startup_fails_without_certificate(tmp_path: Path) -> None:
     with pytest.raises(CertificateError):
         WebhookCertificate(tmp_path)
 
 
 def configuration(bundle: bytes | None, **client: object) -> Object:
-    """A ValidatingWebhookConfiguration as cert-manager's CA injector leaves it."""
+    """Return a ValidatingWebhookConfiguration as written by cert-manager's CA injector."""
     where = client or {"service": {"name": "freehold-webhook", "namespace": "freehold", "path": "/validate"}}
     trust = {} if bundle is None else {"caBundle": base64.b64encode(bundle).decode()}
     return Object({"webhooks": [{"name": "admission.freehold.dev", "clientConfig": {**where, **trust}}]})
 
 
-def test_ready_when_the_api_servers_bundle_verifies_our_certificate(
-    certificates: WebhookCertificate, authority: Authority
-) -> None:
+def test_ready_when_ca_bundle_verifies_certificate(certificates: WebhookCertificate, authority: Authority) -> None:
     assert ca_bundle_error(configuration(authority.pair.certificate), certificates) is None
     by_url = configuration(authority.pair.certificate, url="https://127.0.0.1:9443/validate")
     assert ca_bundle_error(by_url, certificates) is None
@@ -284,5 +277,5 @@ def test_not_ready_with_a_certificate_for_another_name(certificates: WebhookCert
     assert "freehold-webhook.elsewhere.svc" in (why or "")
 
 
-def test_not_ready_with_a_bundle_that_is_none(certificates: WebhookCertificate) -> None:
+def test_not_ready_with_invalid_bundle(certificates: WebhookCertificate) -> None:
     assert ca_bundle_error(configuration(b"nonsense"), certificates) is not None

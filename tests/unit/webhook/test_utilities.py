@@ -1,4 +1,4 @@
-"""Requests for utilities: their own rules, and who has what they claim."""
+"""Tests for admission of FieldExport and SQLStatement."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ async def ask(
     return await world.admission.review(request)
 
 
-async def test_the_second_export_to_a_key_is_refused_and_told_of_the_first(world: World) -> None:
+async def test_second_export_to_same_key_is_denied(world: World) -> None:
     assert (await ask(world, "first", EXPORT)).outcome is Outcome.ALLOWED
     world.kube.put(CUSTOM_KINDS["FieldExport"].resource.path, "first", "a", spec=dict(EXPORT))
     verdict = await ask(world, "second", EXPORT)
@@ -47,25 +47,25 @@ async def test_the_second_export_to_a_key_is_refused_and_told_of_the_first(world
     assert "is owned by FieldExport a/first" in verdict.message
 
 
-async def test_an_export_to_another_key_is_let_in(world: World) -> None:
+async def test_export_to_another_key_is_allowed(world: World) -> None:
     await ask(world, "first", EXPORT)
     other = {**EXPORT, "to": {**EXPORT["to"], "key": "other.json"}}
     assert (await ask(world, "second", other)).outcome is Outcome.ALLOWED
 
 
-async def test_what_a_config_map_may_not_show_is_refused(world: World) -> None:
+async def test_sensitive_export_to_config_map_is_denied(world: World) -> None:
     source = {"resource": {"kind": "Table", "name": "t"}, "path": ".status.showOutput.cluster_by"}
     bad = {**EXPORT, "from": source}
     verdict = await ask(world, "x", bad)
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
     assert "is sensitive: set spec.to.kind to Secret" in verdict.message
-    # It was so before: who mends it step by step is warned.
+    # An error that the old spec already had is only a warning.
     verdict = await ask(world, "x", {**bad, "refreshInterval": "5m"}, bad)
     assert verdict.outcome is Outcome.ALLOWED
     assert "is sensitive" in verdict.warnings[0]
 
 
-async def test_a_change_that_claims_nothing_new_writes_nothing(world: World) -> None:
+async def test_update_without_new_claims_writes_nothing(world: World) -> None:
     await ask(world, "x", EXPORT)
     written = len(world.kube.writes)
     changed = {**EXPORT, "from": {**EXPORT["from"], "path": ".status.account"}}
@@ -89,18 +89,18 @@ async def statement(world: World, execute: str, old: str | None = None, **spec: 
         ("SELECT 'x", "has no certain end"),
     ],
 )
-async def test_a_text_that_would_not_be_run_is_refused(world: World, execute: str, why: str) -> None:
+async def test_invalid_script_is_denied(world: World, execute: str, why: str) -> None:
     verdict = await statement(world, execute)
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, Cause.INVALID)
     assert why in verdict.message
 
 
-async def test_a_statement_claims_nothing_at_admission(world: World) -> None:
+async def test_statement_claims_nothing_at_admission(world: World) -> None:
     assert (await statement(world, "INSERT INTO t SELECT 1")).outcome is Outcome.ALLOWED
     assert world.claims == {}
 
 
-async def test_a_statement_keeps_to_the_lists_of_its_provider(world: World) -> None:
+async def test_statement_respects_provider_allowlists(world: World) -> None:
     world.provider(allowedDatabases=["OURS"])
     verdict = await statement(world, "INSERT INTO t SELECT 1", context={"database": "THEIRS"})
     assert (verdict.outcome, verdict.cause) == (Outcome.DENIED, "DatabaseNotAllowed")
@@ -108,6 +108,6 @@ async def test_a_statement_keeps_to_the_lists_of_its_provider(world: World) -> N
     assert verdict.cause == "RoleNotAllowed"
 
 
-async def test_what_a_kind_stands_for_is_warned_of(world: World) -> None:
+async def test_creating_object_of_managed_kind_warns(world: World) -> None:
     (warning,) = (await statement(world, "CREATE DATABASE d")).warnings
     assert "makes what a Database stands for" in warning

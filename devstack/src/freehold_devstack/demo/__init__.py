@@ -1,1 +1,1 @@
-"""The demo: Freehold on a real cluster, owning objects in an account, step by step, with every step checked."""
+"""Demos that run Freehold on a real cluster step by step, and verify each step."""

@@ -19,23 +19,23 @@ from freehold_devstack.snowflake.control_client import ControlClient
 from freehold_devstack.state import Component
 
 NAME = "snowflake"
-"""The endpoint among the cluster's processes, and its log."""
+"""Name of the emulator's component and log."""
 
 PORT = 443
-"""The emulator's port on the cluster tier, which has its own network. On a control plane it is any free one."""
+"""The emulator's port on the cluster tier, which has its own network. A control plane uses any free port."""
 
 SEED = Path(__file__).parent / "account.yaml"
 
 USER = "FREEHOLD"
 
 CHANGES = frozenset({"CREATE", "ALTER", "DROP", "UNDROP", "GRANT", "REVOKE"})
-"""First words of statements that change something."""
+"""Leading keywords of statements that change the account."""
 
 START_SECONDS = 60.0
 
 
 def ready_file(instance: Path) -> Path:
-    """Where the endpoint writes how it is reached, in the folder of its instance."""
+    """Return the file in an instance's folder to which the emulator writes its connection details."""
     return instance / NAME / "ready.json"
 
 
@@ -46,11 +46,11 @@ def allowed_host(emulator: ControlClient) -> str:
 
 @dataclass(frozen=True)
 class Statement:
-    """One statement as the account received it.
+    """A statement that the account received.
 
     Attributes:
-        user: who sent it; none, where it was somebody that the endpoint was told to play.
-        outcome: "ok", or the number of Snowflake's refusal.
+        user: The sender, or None if the statement was run through the control API.
+        outcome: "ok", or the Snowflake error code.
     """
 
     user: str | None
@@ -59,7 +59,7 @@ class Statement:
 
     @property
     def changes(self) -> bool:
-        """Whether it is of a kind that changes the account, rather than the session or nothing."""
+        """True if this type of statement changes the account. ALTER SESSION does not."""
         words = self.text.upper().split()
         return words[0] in CHANGES and words[:2] != ["ALTER", "SESSION"]
 
@@ -74,11 +74,11 @@ def received(emulator: ControlClient) -> list[Statement]:
 
 @dataclass(frozen=True)
 class Account:
-    """A Snowflake account that lives as long as the cluster.
+    """An emulated Snowflake account that exists as long as the cluster.
 
     Attributes:
-        private_key: PEM; what the user FREEHOLD logs in with.
-        control: journal and faults, for those who have joined the cluster's network.
+        private_key: PEM key of the user FREEHOLD.
+        control: Client for the journal and fault injection. It works only inside the cluster's network.
     """
 
     cluster: ControlPlane
@@ -87,12 +87,12 @@ class Account:
 
     @property
     def host(self) -> str:
-        """Where pods reach it."""
+        """The address at which pods reach the emulator."""
         return self.control.host
 
     @property
     def ca(self) -> str:
-        """PEM of the authority that its certificate is checked against."""
+        """PEM of the CA that signed the emulator's certificate."""
         return self.control.ca
 
     @classmethod
@@ -100,7 +100,7 @@ class Account:
         """Start the emulator as a component of an instance.
 
         Raises:
-            StartError: it did not become ready.
+            StartError: The emulator did not become ready.
         """
         folder = cluster.state.directory / NAME
         folder.mkdir(mode=0o700)
@@ -122,11 +122,11 @@ class Account:
         return cls(cluster, private_key, ControlClient.read(ready))
 
     def statements(self, since: int = 0) -> list[Statement]:
-        """What it was asked to do so far, without the first so many."""
+        """Return the statements received so far, skipping the first `since`."""
         with self.cluster.joined():
             return received(self.control)[since:]
 
     def execute(self, role: str, sql: str) -> list[Mapping[str, str]]:
-        """Do something as somebody else; its rows by column names."""
+        """Run a statement outside of Freehold, and return its rows by column name."""
         with self.cluster.joined():
             return list(self.control.sql(sql, role=role))

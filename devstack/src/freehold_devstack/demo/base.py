@@ -1,4 +1,4 @@
-"""The parts that all demos share: a cluster, a folder of manifests, and the screen."""
+"""Code shared by the demos: a cluster, a folder of manifests, and terminal output."""
 
 import json
 import shlex
@@ -26,7 +26,7 @@ SYSTEM = RELEASE_NAMESPACE
 """The namespace that Freehold is installed in."""
 
 COMMAND_SECONDS = 360.0
-"""A command of the story that takes longer has failed."""
+"""Timeout of each command in a demo."""
 
 KEPT: dict[str, tuple[str, ...]] = {
     "resources.yaml": ("get", "freehold", "--all-namespaces", "--output=yaml"),
@@ -40,7 +40,7 @@ KEPT: dict[str, tuple[str, ...]] = {
         for component in ("webhook", "account", "schema", "postgres")
     },
 }
-"""Files to keep of a story that went wrong, and the kubectl commands that write them."""
+"""Files that are saved when a step fails, and the kubectl arguments that produce them."""
 
 
 Tier_co = TypeVar("Tier_co", bound=ControlPlane, default=Cluster, covariant=True)
@@ -48,7 +48,7 @@ Tier_co = TypeVar("Tier_co", bound=ControlPlane, default=Cluster, covariant=True
 
 
 class UnexpectedError(DevstackError):
-    """The story took another turn than it should."""
+    """A demo step did not have the expected result."""
 
     def __init__(self, expectation: str) -> None:
         super().__init__(f"expected: {expectation}", "what came instead is printed above")
@@ -56,10 +56,10 @@ class UnexpectedError(DevstackError):
 
 @dataclass(frozen=True)
 class BaseStage(Generic[Tier_co]):
-    """A cluster without Freehold.
+    """A running cluster on which demo steps are executed. Freehold is not installed initially.
 
     Attributes:
-        folder: where commands run; it holds the chart and the manifests.
+        folder: Working directory of commands. It holds the chart and the manifests.
     """
 
     cluster: Tier_co
@@ -67,10 +67,10 @@ class BaseStage(Generic[Tier_co]):
     screen: Screen
 
     def play(self, step: Callable[[Self], None]) -> None:
-        """Go through a step of the story, under its docstring as title.
+        """Run a step, with its docstring as the heading.
 
         Raises:
-            Exception: whatever went wrong, with a note that names the folder of logs.
+            Exception: Any error of the step, with a note that names the folder of diagnostics.
         """
         with self.screen.step(step.__doc__ or step.__name__):
             try:
@@ -80,18 +80,15 @@ class BaseStage(Generic[Tier_co]):
                 raise
 
     def run(self, line: str, *, exit_code: int = 0, shown: int | None = None) -> str:
-        """Run a command as a person would type it, and show what it prints.
+        """Run a command line, print it with its output, and return the output.
 
         Args:
-            line: kubectl or helm with its arguments.
-            exit_code: what it has to end with.
-            shown: number of output lines to show if it succeeds; all by default.
-
-        Returns:
-            What it printed.
+            line: A kubectl or helm command.
+            exit_code: The expected exit code.
+            max_lines: Number of output lines to print on success; all by default.
 
         Raises:
-            UnexpectedError: it ended otherwise.
+            ExpectationError: The exit code differs.
         """
         self.screen.command(line)
         program, *arguments = shlex.split(line)
@@ -112,31 +109,23 @@ class BaseStage(Generic[Tier_co]):
         return result.stdout
 
     def read(self, *arguments: str) -> Any:
-        """What kubectl says in JSON; not shown."""
+        """Run kubectl without printing anything, and return its parsed JSON output."""
         return json.loads(self.cluster.kubectl(*arguments, "--output=json").stdout)
 
     def expect(self, condition: bool, expectation: str) -> None:
-        """End the story unless that holds.
-
-        Raises:
-            UnexpectedError: it doesn't.
-        """
+        """Raise `ExpectationError` unless the condition holds."""
         if not condition:
             raise UnexpectedError(expectation)
 
     def wait_for(self, condition: Callable[[], bool], seconds: float, expectation: str) -> None:
-        """Wait until that holds.
-
-        Raises:
-            UnexpectedError: it doesn't in time.
-        """
+        """Wait for a condition, and raise `ExpectationError` on timeout."""
         try:
             until(condition, seconds, expectation)
         except StartError:
             raise UnexpectedError(f"{expectation}, within {seconds:.0f} s") from None
 
     def collect(self) -> Path:
-        """Save what helps to find out what went wrong, where it outlives the cluster."""
+        """Save logs, events and resources to a temporary folder that outlives the cluster, and return it."""
         folder = Path(tempfile.mkdtemp(prefix="freehold-demo-"))
         shutil.copytree(self.cluster.state.directory / "logs", folder / "processes")
         for name, arguments in KEPT.items():
@@ -147,14 +136,13 @@ class BaseStage(Generic[Tier_co]):
 
 @contextmanager
 def started(cluster: ControlPlane, *, keep: bool) -> Iterator[Path]:
-    """Start a cluster, and yield the folder for a stage. The cluster is stopped afterwards, and after any failure.
+    """Start a cluster, and yield the demo's folder. The cluster is stopped on exit.
 
     Args:
-        cluster: not yet running.
-        keep: leave it running if the body succeeds.
+        keep: Leave the cluster running if the body succeeds.
 
     Raises:
-        DevstackError: it did not start.
+        DevstackError: The cluster did not start.
     """
     cluster.start()
     with ExitStack() as cleanup:

@@ -1,4 +1,4 @@
-"""What the audience sees: headings, commands as a person would type them with their real output, and times."""
+"""Terminal output of the demos: headings, commands with their output, and timings."""
 
 import time
 from collections.abc import Iterator
@@ -15,14 +15,14 @@ def _console() -> Console:
 
 @dataclass
 class Screen:
-    """Where the story is told: in colours on a terminal, in plain lines everywhere else."""
+    """Prints the demo, in color on a terminal and as plain lines otherwise."""
 
     console: Console = field(default_factory=_console)
     _times: list[tuple[str, float]] = field(default_factory=list)
 
     @contextmanager
     def step(self, title: str) -> Iterator[None]:
-        """A heading, what happens under it, and the time that it took."""
+        """Print a heading before the body, and the elapsed time after it."""
         self.console.print(f"\n[bold]{len(self._times) + 1}. {title}[/]\n")
         started = time.monotonic()
         yield
@@ -31,15 +31,15 @@ class Screen:
         self.console.print(f"[dim]({seconds:.1f} s)[/]")
 
     def say(self, text: str) -> None:
-        """An explanation."""
+        """Print an explanation."""
         self.console.print(text, markup=False, style="italic")
 
     def command(self, line: str, prompt: str = "$") -> None:
-        """What a person would type."""
+        """Print a command line after a prompt."""
         self.console.print(f"{prompt} {line}", markup=False, style="bold cyan")
 
     def output(self, text: str, shown: int | None = None) -> None:
-        """Print the output of a command; with `shown`, only that many of its lines."""
+        """Print the output of a command, truncated to `max_lines` if given."""
         lines = text.rstrip().splitlines()
         if shown is not None and len(lines) > shown:
             lines[shown:] = [f"... and {len(lines) - shown} more lines"]
@@ -47,11 +47,11 @@ class Screen:
             self.console.print("\n".join(lines), markup=False)
 
     def failure(self, error: Exception) -> None:
-        """What went wrong, and where to look."""
+        """Print an error and its notes."""
         self.console.print("\n".join((str(error), *getattr(error, "__notes__", ()))), markup=False, style="bold red")
 
     def summary(self) -> None:
-        """The steps and their times."""
+        """Print a table of the steps and their durations."""
         table = Table("step", "seconds", show_footer=True)
         table.columns[0].footer = "total"
         table.columns[1].footer = f"{sum(seconds for _, seconds in self._times):.1f}"

@@ -14,13 +14,13 @@ AnyStage = Stage[ControlPlane]
 Step = Callable[[AnyStage], None]
 
 SCHEMA_PODS = "app.kubernetes.io/component=schema"
-"""Labels of the schema controller's pods."""
+"""Label selector for the schema controller's pods."""
 
 PARTITIONS = 64
-"""Of the resources of a controller."""
+"""Number of shards of each controller."""
 
 RESOURCES = "warehouse/loading database/sales schema/sales-raw"
-"""What team-a.yaml declares."""
+"""The resources in team-a.yaml."""
 
 
 def install(stage: AnyStage) -> None:
@@ -166,7 +166,7 @@ def prepare_quick_start(stage: AnyStage) -> None:
 
 
 def _show_changes(stage: AnyStage, since: int) -> list[str]:
-    """Show what Freehold has sent since then; returns the statements that change something."""
+    """Print and return the write statements that Freehold has sent, skipping `since` journal statements."""
     sent = [each for each in stage.account.statements(since) if each.user == USER]
     changes = [each for each in sent if each.changes]
     for each in changes:
@@ -176,7 +176,7 @@ def _show_changes(stage: AnyStage, since: int) -> list[str]:
 
 
 def _divided(stage: AnyStage, pods: int) -> None:
-    """Wait until so many pods of the schema controller have equal shares of all partitions, and show these."""
+    """Wait until the shards are balanced over `pods` schema controller pods, and print their shares."""
     shares: dict[str, int] = {}
 
     def equal() -> bool:
@@ -206,7 +206,7 @@ STORY: tuple[Step, ...] = (
     delete,
     uninstall,
 )
-"""All steps, in the only order that makes sense."""
+"""All steps. Each depends on the previous ones."""
 
 ENDING = (delete, uninstall)
 """The steps that KEEP=1 leaves out."""

@@ -1,4 +1,4 @@
-"""Running a demo from the command line. With KEEP=1 it stops before its cleanup and leaves everything running."""
+"""Command-line runner of the demos. With KEEP=1 it skips the cleanup steps and leaves everything running."""
 
 import os
 import shlex
@@ -26,13 +26,12 @@ def tell(
     ending: Sequence[Callable[[S], None]],
     kept_ending: Sequence[Callable[[S], None]] = (),
 ) -> None:
-    """Run the steps of a demo. Exit with code 1 if one fails; nothing is left running then.
+    """Run the steps of a demo. If one fails, stop everything and exit with code 1.
 
     Args:
-        opened: starts the stage, given the screen, the instance's name and `keep`.
-        story: the steps.
-        ending: the steps among them that KEEP=1 leaves out.
-        kept_ending: the steps that KEEP=1 runs instead.
+        start: Starts the demo, given the screen, the instance's name and `keep`.
+        cleanup_steps: The steps of `all_steps` that KEEP=1 leaves out.
+        keep_steps: The steps that KEEP=1 runs instead.
     """
     screen = Screen()
     keep = os.environ.get("KEEP", "").lower() not in ("", "0", "false", "no")

@@ -1,1 +1,1 @@
-"""The postgres controller, with CloudNativePG's own operator."""
+"""Tests of the postgres controller with the real CloudNativePG operator."""

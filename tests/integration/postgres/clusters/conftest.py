@@ -1,4 +1,4 @@
-"""The postgres controller on a control plane of its own, beside CloudNativePG's own operator; no pod starts."""
+"""The postgres controller and the CloudNativePG operator on a dedicated control plane. No pods start."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def control_plane() -> Iterator[ControlPlane]:
 
 @pytest.fixture(scope="package", autouse=True)
 def controller(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Controller]:
-    """The controller."""
+    """Run the postgres controller."""
     options = ("--lease-duration=6", "--resync-interval=300", "--log-level=debug")
     started = Controller(control_plane, "postgres", tmp_path_factory.mktemp("controller"), *options)
     started.start()
@@ -41,7 +41,7 @@ def controller(control_plane: ControlPlane, tmp_path_factory: pytest.TempPathFac
 
 @pytest.fixture
 def team(control_plane: ControlPlane) -> Iterator[Team]:
-    """A team with a namespace of its own, which goes with the control plane."""
+    """Create a tenant namespace. The namespace is only removed with the control plane."""
     with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
         stack = AsyncExitStack()
         kube = runner.run(stack.enter_async_context(KubeClient.from_kubeconfig(control_plane.kubeconfig)))
@@ -56,7 +56,7 @@ def team(control_plane: ControlPlane) -> Iterator[Team]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark all tests of this folder `go`: CloudNativePG is built from source."""
+    """Mark all tests in this folder with `go`, because CloudNativePG is built from source."""
     for item in items:
         if item.path.parent == Path(__file__).parent:
             item.add_marker(pytest.mark.go)

@@ -1,4 +1,4 @@
-"""A namespace of a team, and what its people do there."""
+"""A tenant namespace, with helpers to apply PostgreSQL resources and wait for their state."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.harness.chart import NAMESPACE
 DEADLINE = 60.0
 
 PERSON = "alice"
-"""Field manager."""
+"""Field manager for the tenant's writes."""
 
 _POLICIES, _BINDINGS = (
     ResourceType("admissionregistration.k8s.io", "v1", plural, kind, namespaced=False)
@@ -35,13 +35,12 @@ _POLICIES, _BINDINGS = (
 
 @dataclass(frozen=True)
 class Team:
-    """One namespace.
+    """A namespace with its own PostgresClusterClass.
 
     Attributes:
-        control_plane: where it is.
-        namespace: its name, and that of its class.
-        kube: the API server, as an administrator.
-        runner: where that client works.
+        namespace: Name of both the namespace and the class.
+        kube: Client with administrator permissions.
+        runner: Event loop of that client.
     """
 
     control_plane: ControlPlane
@@ -58,7 +57,7 @@ class Team:
         labels: Mapping[str, str] | None = None,
         **parts: Any,
     ) -> None:
-        """kubectl apply --server-side."""
+        """Apply an object with server-side apply."""
         metadata: dict[str, Any] = {
             "name": name,
             "annotations": dict(annotations or {}),
@@ -69,12 +68,12 @@ class Team:
         self.runner.run(self.kube.apply(path, name, self._scope(path), body, field_manager=PERSON))
 
     def provide(self, config: Mapping[str, Any] | None = None, **cnpg: Any) -> None:
-        """Apply the class."""
+        """Apply the tenant's PostgresClusterClass."""
         spec = {"provisioner": "postgresql.cnpg.io", "config": {"storage": "1Gi", **(config or {})}, "cnpg": cnpg}
         self.apply(CLUSTER_CLASSES, self.namespace, spec=spec)
 
     def declare(self, name: str, *, annotations: Mapping[str, str] | None = None, **spec: Any) -> None:
-        """Apply a cluster of the class."""
+        """Apply a PostgresCluster of the tenant's class."""
         self.apply(CLUSTERS, name, annotations=annotations, spec={"class": self.namespace, **spec})
 
     def get(self, path: ResourceType, name: str) -> Object | None:
@@ -90,7 +89,7 @@ class Team:
         return self.runner.run(listed())
 
     def there(self, path: ResourceType, name: str, holds: Callable[[Object], object] = bool) -> Object:
-        """Wait until an object is there, and something holds of it."""
+        """Wait until an object exists and satisfies `predicate`, and return it."""
         found: list[Object | None] = [None]
 
         def look() -> bool:
@@ -102,22 +101,22 @@ class Team:
         return found[0]
 
     def gone(self, path: ResourceType, name: str) -> None:
-        """Wait until an object is gone."""
+        """Wait until an object no longer exists."""
         until(lambda: self.get(path, name) is None, DEADLINE, f"{path.kind} {name} to be gone")
 
     def patch(self, path: ResourceType, name: str, patch: Mapping[str, Any], *, status: bool = False) -> None:
-        """kubectl patch, by a merge patch."""
+        """Apply a JSON merge patch."""
         part = "status" if status else None
         self.runner.run(self.kube.patch(path, name, self._scope(path), patch, subresource=part, field_manager=PERSON))
 
     def delete(self, path: ResourceType, name: str, *options: str) -> None:
-        """kubectl delete, without waiting."""
+        """Run `kubectl delete` without waiting."""
         scope = ("--namespace", self.namespace) if path.namespaced else ()
         plural = f"{path.plural}.{path.group}" if path.group else path.plural
         self.control_plane.kubectl("delete", plural, name, *scope, "--wait=false", *options)
 
     def install_object_stores(self) -> None:
-        """Install the type of Barman's plugin. Its configuration is the very struct that a Cluster has for Barman."""
+        """Install an ObjectStore CRD for the Barman plugin, reusing the Cluster's identical Barman schema."""
         path = OBJECT_STORES
         backup = self.there(CUSTOM_RESOURCE_DEFINITIONS, CNPG_CLUSTERS.crd_name).spec["versions"][0]["schema"][
             "openAPIV3Schema"
@@ -133,7 +132,7 @@ class Team:
         self.apply(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name, spec=spec)
 
     def forbid_writes(self) -> None:
-        """Have each write of the controller's to others' types refused here, even one that changes nothing."""
+        """Deny all controller writes to core and CloudNativePG objects in this namespace, including no-op writes."""
         user = f"system:serviceaccount:{NAMESPACE}:freehold-postgres"
         groups = ["", CNPG_CLUSTERS.group, OBJECT_STORES.group]
         rule = {"apiGroups": groups, "apiVersions": ["*"], "operations": ["*"], "resources": ["*"]}
@@ -150,12 +149,12 @@ class Team:
         )
 
     def says(self, name: str, type_: str, reason: str, path: ResourceType = CLUSTERS) -> str:
-        """Wait until a condition has a reason; answers with its message."""
+        """Wait until a condition has `reason` and return its message."""
         found = self.there(path, name, lambda each: condition(each, type_).get("reason") == reason)
         return str(condition(found, type_)["message"])
 
     def leave(self) -> None:
-        """Delete databases and clusters: the operator looks every second at a cluster whose pods never start."""
+        """Delete all databases and clusters. The operator polls a cluster without running pods every second."""
         for path in (DATABASES, CLUSTERS, CNPG_CLUSTERS):
             for each in self.all(path):
                 with suppress(NotFound):
@@ -166,7 +165,7 @@ class Team:
 
 
 def condition(found: Object, type_: str) -> Mapping[str, Any]:
-    """A condition that speaks of the present generation; empty where there is none."""
+    """Return a condition of the current generation, or an empty mapping."""
     told = found.status.get("conditions") or ()
     ours = (each for each in told if each["type"] == type_ and each.get("observedGeneration") == found.generation)
     return next(ours, {})

@@ -1,4 +1,4 @@
-"""All that we ask of CloudNativePG passes its admission, and what that adds is no difference to us."""
+"""Tests that CloudNativePG admits all desired objects and that its defaults are not treated as drift."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.unit.postgres.specs import FULL, FULL_CLASS, FULL_CNPG, NIGHTLY, STOR
 
 
 def _admitted(team: Team, made: wanted.DesiredObject) -> Object:
-    """An object as it would be stored, which must have all that was asked for, and need no patch."""
+    """Create an object as a dry run and return it. Assert that no field is pruned and no patch is needed."""
     stored = team.runner.run(team.kube.create(made.resource_type, made.body, team.namespace, dry_run=True))
     assert _holds(stored.spec, made.body["spec"]), "the schema has pruned a field"
     assert build_merge_patch(made.fields, made.body, stored) is None
@@ -42,7 +42,7 @@ def _cluster(team: Team, **spec: Any) -> wanted.DesiredObject:
     return next(wanted.desired_cluster_objects(effective(**spec), owner, "orders-secret", None))
 
 
-def test_a_cluster_that_has_everything_is_taken_and_never_written_again(team: Team) -> None:
+def test_fully_configured_cluster_is_admitted_and_never_rewritten(team: Team) -> None:
     team.install_object_stores()
     store = {**STORE, "endpointURL": "https://s3.example", "wal": {"compression": "gzip"}, "retentionPolicy": "7d"}
     backup = {**FULL_CNPG["backup"], "barmanObjectStore": store}
@@ -59,7 +59,7 @@ def test_a_cluster_that_has_everything_is_taken_and_never_written_again(team: Te
     assert {each.spec["method"] for each in team.all(BACKUPS)} == {"volumeSnapshot", "plugin"}
     for path, name in wanted.optional_children(ClusterNames(team.namespace, "orders")):
         team.there(path, name)
-    # From now on each write of the controller's there would be refused, which its conditions would tell.
+    # Any further write by the controller is now denied and would show in the conditions.
     team.forbid_writes()
     declare(allowedNamespaces=["shop"])
     found = team.there(CLUSTERS, "orders", lambda each: condition(each, "Ready"))
@@ -91,7 +91,7 @@ SOURCES: Mapping[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("source", SOURCES)
-def test_each_restore_is_admitted_and_gets_no_database_or_role_named_app(team: Team, source: str) -> None:
+def test_each_restore_source_is_admitted_without_default_app_database(team: Team, source: str) -> None:
     stored = _admitted(team, _cluster(team, walStorage="10Gi", backup=NIGHTLY, bootstrapFrom=SOURCES[source]))
     (bootstrap,) = stored.spec["bootstrap"].values()
     assert (bootstrap["database"], bootstrap["owner"], bootstrap["secret"]) == (
@@ -101,7 +101,7 @@ def test_each_restore_is_admitted_and_gets_no_database_or_role_named_app(team: T
     )
 
 
-def test_a_database_that_has_everything_is_admitted(team: Team) -> None:
+def test_fully_configured_database_is_admitted(team: Team) -> None:
     entry = DatabaseDefinition.model_validate(
         {"name": "kv", "schemas": ["reports"], "extensions": ["pgcrypto"], "template": "template0", "encoding": "UTF8"}
         | {"localeProvider": "icu", "icuLocale": "de", "icuRules": "&a<b", "localeCollate": "C", "localeCType": "C"}
@@ -113,7 +113,7 @@ def test_a_database_that_has_everything_is_admitted(team: Team) -> None:
     )
 
 
-def test_roles_are_admitted_and_their_defaults_call_for_no_second_patch(team: Team) -> None:
+def test_roles_are_admitted_and_defaults_need_no_second_patch(team: Team) -> None:
     owner = RoleOwner(namespace=team.namespace, name="app", uid="u-2")
     intents = (
         managed_roles.RoleIntent("kv_rw", "app-kv-rw"),
@@ -128,7 +128,7 @@ def test_roles_are_admitted_and_their_defaults_call_for_no_second_patch(team: Te
     assert arbitration.build_patch(stored) is None
 
 
-def test_a_cluster_of_the_longest_name_gets_its_servers_poolers_and_backups(team: Team) -> None:
+def test_cluster_with_longest_name_gets_servers_poolers_and_backups(team: Team) -> None:
     names = ClusterNames(team.namespace, "o" * MAX_NAME_LENGTH)
     team.provide(connectionPooler={"instances": 1}, backup={"volumeSnapshot": {}})
     team.declare(names.cluster, connectionPooler={"enabled": True}, backup=NIGHTLY)

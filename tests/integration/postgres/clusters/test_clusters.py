@@ -1,6 +1,6 @@
-"""PostgresClusters, from the manifest to the CloudNativePG Cluster and back.
+"""Tests of the mapping between PostgresClusters and CloudNativePG Clusters.
 
-What takes running servers, or no real API server, is told in tests/unit/postgres/scenarios.
+The PostgreSQL scenario unit tests cover cases that need running servers or do not need a real API server.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def _free(live: Object) -> bool:
     return not live.metadata.get("ownerReferences")
 
 
-def test_cloudnativepg_takes_up_a_cluster_and_makes_what_applications_are_told_of(team: Team) -> None:
+def test_cloudnativepg_provisions_cluster_and_connection_details_are_published(team: Team) -> None:
     team.provide({"postgresqlConfig": {"max_connections": "200"}})
     team.declare("orders", instances=2)
     live = team.there(CNPG_CLUSTERS, "orders", lambda each: "max_connections" in _parameters(each))
@@ -55,7 +55,7 @@ def test_cloudnativepg_takes_up_a_cluster_and_makes_what_applications_are_told_o
     assert primary.spec["selector"]["cnpg.io/instanceRole"] == "primary"
 
 
-def test_edits_and_deletions_are_healed_and_what_others_add_is_left(team: Team) -> None:
+def test_drift_and_deletions_are_corrected_and_unmanaged_fields_are_kept(team: Team) -> None:
     team.provide()
     team.declare("orders")
     team.says("orders", "ConfigMapsReady", "ConfigMapReconciled")
@@ -72,7 +72,7 @@ def test_edits_and_deletions_are_healed_and_what_others_add_is_left(team: Team) 
     )
 
 
-def test_a_parameter_that_somebody_else_has_set_is_told_and_left_and_never_fought_over(team: Team) -> None:
+def test_externally_set_parameter_is_reported_and_not_overwritten(team: Team) -> None:
     team.provide()
     team.declare("orders", postgresqlConfig={"work_mem": "8MB"})
     team.there(CNPG_CLUSTERS, "orders", lambda each: "work_mem" in _parameters(each))
@@ -91,13 +91,13 @@ def test_a_parameter_that_somebody_else_has_set_is_told_and_left_and_never_fough
     }
 
 
-def test_what_cloudnativepg_refuses_is_told_in_its_words(team: Team) -> None:
+def test_cloudnativepg_denial_message_is_reported(team: Team) -> None:
     team.provide()
     team.declare("orders", postgresqlConfig={"pg_failover_slots.synchronize_slot_names": "all"})
     assert "hot_standby_feedback" in team.says("orders", "ParametersApplied", "ParametersRefused")
 
 
-def test_a_cluster_that_is_declared_while_the_operator_is_down_is_made_when_it_is_back(team: Team) -> None:
+def test_cluster_declared_during_operator_outage_is_created_afterward(team: Team) -> None:
     team.provide()
     team.control_plane.stop_component(cnpg.COMPONENT)
     try:
@@ -108,7 +108,7 @@ def test_a_cluster_that_is_declared_while_the_operator_is_down_is_made_when_it_i
     team.there(JOBS, "orders-1-initdb")
 
 
-def test_a_cluster_of_somebody_elses_is_left_alone(team: Team) -> None:
+def test_foreign_cluster_is_not_modified_until_adopted(team: Team) -> None:
     team.provide()
     spec: dict[str, Any] = {"instances": 1, "storage": {"size": "1Gi"}, "imageName": "example.org/postgresql:18.1"}
     team.apply(CNPG_CLUSTERS, "orders", spec=spec)
@@ -124,7 +124,7 @@ def test_a_cluster_of_somebody_elses_is_left_alone(team: Team) -> None:
     team.says("orders", "Provisioned", "ClusterAsDeclared")
 
 
-def test_a_class_tells_whether_it_is_used_and_stays_while_it_is(team: Team) -> None:
+def test_class_reports_usage_and_blocks_deletion_while_in_use(team: Team) -> None:
     team.provide()
     team.there(CLUSTER_CLASSES, team.namespace, lambda each: each.status.get("phase") == "Valid")
     team.declare("orders", clusterDeletionPolicy="Delete")
@@ -135,11 +135,11 @@ def test_a_class_tells_whether_it_is_used_and_stays_while_it_is(team: Team) -> N
     team.gone(CLUSTER_CLASSES, team.namespace)
 
 
-def test_a_switchover_is_asked_for_with_the_rights_that_the_chart_gives(team: Team) -> None:
+def test_switchover_works_with_chart_permissions(team: Team) -> None:
     team.provide({"instances": 2})
     team.declare("orders")
     team.there(JOBS, "orders-1-initdb")
-    # No server runs here: the operator looks away, and what it would say of running ones is said for it.
+    # No server runs here, so pause the operator and fake the status of a healthy cluster.
     team.patch(CNPG_CLUSTERS, "orders", {"metadata": {"annotations": {"cnpg.io/reconciliationLoop": "disabled"}}})
     team.declare("orders", annotations={actions.SWITCHOVER_ANNOTATION: "orders-2"})
 
@@ -151,13 +151,13 @@ def test_a_switchover_is_asked_for_with_the_rights_that_the_chart_gives(team: Te
     team.there(CNPG_CLUSTERS, "orders", asked)
 
 
-def test_what_is_retained_outlives_a_deletion_that_takes_dependents_first(team: Team) -> None:
+def test_retained_objects_survive_foreground_deletion(team: Team) -> None:
     team.provide(connectionPooler={"instances": 1})
     team.declare("orders", connectionPooler={"enabled": True})
     parts = [(CNPG_CLUSTERS, "orders"), (SECRETS, "orders-secret"), (POOLERS, "orders-pooler-rw")]
     parts.append((CONFIG_MAPS, "orders-configmap"))
     before = [team.there(*each).uid for each in parts]
-    # As Argo CD deletes by default.
+    # Argo CD uses foreground deletion by default.
     team.delete(CLUSTERS, "orders", "--cascade=foreground")
     team.gone(CLUSTERS, "orders")
     assert [team.there(*each, _free).uid for each in parts] == before

@@ -1,4 +1,4 @@
-"""What is done for databases before any server runs, with the chart's permissions and the real garbage collector."""
+"""Tests of PostgresDatabase Secrets with the chart's permissions and the real garbage collector."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from freehold.postgres.placing import RETAINED_FROM_ANNOTATION
 from tests.integration.postgres.clusters.team import Team
 
 
-def test_a_deletion_in_the_foreground_takes_no_secret_that_is_retained_in_either_namespace(team: Team) -> None:
+def test_foreground_deletion_keeps_retained_secrets_in_both_namespaces(team: Team) -> None:
     guest = replace(team, namespace=f"{team.namespace}-guest")
     guest.apply(NAMESPACES, guest.namespace)
     team.provide()

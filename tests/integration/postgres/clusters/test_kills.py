@@ -1,4 +1,4 @@
-"""A controller that is killed, is replaced by one with other options, or loses its API server."""
+"""Tests of a controller that is killed, restarted with other options, or disconnected from the API server."""
 
 from __future__ import annotations
 
@@ -19,9 +19,7 @@ from tests.harness.controllers import Controller
 from tests.integration.postgres.clusters.team import DEADLINE, Team
 
 
-def test_a_cluster_is_finished_by_the_next_controller_and_proven_to_be_its_own(
-    team: Team, controller: Controller
-) -> None:
+def test_restarted_controller_finishes_cluster_and_records_ownership(team: Team, controller: Controller) -> None:
     team.provide()
     team.declare("orders", clusterDeletionPolicy="Delete")
     secret = team.there(SECRETS, "orders-secret")
@@ -41,15 +39,15 @@ def test_a_cluster_is_finished_by_the_next_controller_and_proven_to_be_its_own(
     team.gone(CLAIM.path, claim)
 
 
-def test_a_controller_hears_of_changes_again_after_a_restart_of_the_api_server(team: Team) -> None:
+def test_controller_sees_changes_after_api_server_restart(team: Team) -> None:
     team.provide()
     team.declare("orders")
     team.there(CNPG_CLUSTERS, "orders")
     team.control_plane.stop_apiserver()
     team.control_plane.start_apiserver()
-    # A read is repeated where it meets a connection to the server that is gone; a write is not.
+    # Read first: a read on a stale connection is retried, but a write is not.
     team.there(CLUSTERS, "orders")
-    # The second one comes after whatever the controller does by itself when it is back.
+    # The second change follows any reconcile triggered by the reconnect, so it proves that the watch works.
     for instances in (2, 3):
         team.declare("orders", instances=instances)
         team.there(CNPG_CLUSTERS, "orders", partial(_has_instances, instances))
@@ -59,9 +57,7 @@ def _has_instances(count: int, found: Object) -> bool:
     return bool(found.spec["instances"] == count)
 
 
-def test_two_members_divide_the_clusters_and_one_carries_on_with_what_the_other_has_made(
-    team: Team, controller: Controller
-) -> None:
+def test_two_replicas_split_clusters_and_survivor_takes_over(team: Team, controller: Controller) -> None:
     def seconds_share() -> set[int]:
         seats = ShardAssignment.from_lease(replace(team, namespace=NAMESPACE).there(LEASES, "freehold-postgres")).owners
         return {partition for partition, seat in seats.items() if seat.replica.startswith("second_")}
@@ -96,7 +92,7 @@ def test_two_members_divide_the_clusters_and_one_carries_on_with_what_the_other_
     assert first != "second"
 
 
-def test_a_controller_of_some_namespaces_works_in_those_alone(team: Team, controller: Controller) -> None:
+def test_namespaced_controller_ignores_other_namespaces(team: Team, controller: Controller) -> None:
     others, narrow = replace(team, namespace="default"), controller.again(f"--watch-namespaces={team.namespace}")
     controller.stop()
     narrow.start()

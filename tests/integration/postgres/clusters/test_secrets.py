@@ -1,4 +1,4 @@
-"""The superuser's Secret: generated and never written again, or brought by people and only looked at."""
+"""Tests of the superuser Secret, which is either generated once or provided by the user and only read."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def _data(found: Object) -> dict[str, str]:
     return {key: base64.b64decode(value).decode() for key, value in data.items()}
 
 
-def test_a_generated_password_is_never_written_again_and_made_anew_when_it_is_lost(team: Team) -> None:
+def test_generated_password_is_never_overwritten_and_is_regenerated_if_deleted(team: Team) -> None:
     team.provide()
     team.declare("orders")
     made = team.there(SECRETS, "orders-secret")
@@ -32,7 +32,7 @@ def test_a_generated_password_is_never_written_again_and_made_anew_when_it_is_lo
     assert _data(anew)["password"] not in ("chosen by people", _data(made)["password"])
 
 
-def test_a_secret_that_people_bring_is_waited_for_and_never_touched(team: Team) -> None:
+def test_external_secret_is_awaited_and_never_modified(team: Team) -> None:
     team.provide()
     team.declare("orders", **BROUGHT)
     assert "create it with the keys" in team.says("orders", "SecretsReady", "ExternalSecretMissing")
@@ -49,7 +49,7 @@ def test_a_secret_that_people_bring_is_waited_for_and_never_touched(team: Team) 
     assert "ownerReferences" not in found.metadata
 
 
-def test_a_name_that_reads_like_a_selector_is_that_of_a_missing_secret(team: Team) -> None:
+def test_secret_name_with_selector_syntax_is_reported_missing(team: Team) -> None:
     team.provide()
     team.declare("orders", passwordConfig={"superuserExternalSecretRef": {"name": r"a,b\c="}})
     team.says("orders", "SecretsReady", "ExternalSecretMissing")

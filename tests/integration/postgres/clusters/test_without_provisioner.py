@@ -1,4 +1,4 @@
-"""CloudNativePG that isn't there yet, or no longer."""
+"""Tests with the CRDs of CloudNativePG or its Barman plugin missing."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from tests.integration.postgres.clusters.team import Team
 from tests.unit.postgres.specs import STORE
 
 
-def test_cloudnativepg_may_be_installed_later_and_go_and_come_back(team: Team) -> None:
+def test_cloudnativepg_can_be_removed_and_reinstalled(team: Team) -> None:
     kubectl, definition = team.control_plane.kubectl, CNPG_CLUSTERS.crd_name
     team.provide()
     kubectl("delete", "crd", definition)
@@ -19,14 +19,14 @@ def test_cloudnativepg_may_be_installed_later_and_go_and_come_back(team: Team) -
     kubectl("apply", "--server-side", "--validate=false", "--filename", str(file))
     team.control_plane.await_definitions()
     team.there(CNPG_CLUSTERS, "orders")
-    # What watches is at work again, too.
+    # The watch has resumed too.
     team.patch(CNPG_CLUSTERS, "orders", {"spec": {"instances": 3}})
     team.there(CNPG_CLUSTERS, "orders", lambda each: each.spec["instances"] == 1)
     team.delete(CLUSTERS, "orders")
     team.gone(CLUSTERS, "orders")
 
 
-def test_object_storage_needs_the_plugin_and_goes_on_once_it_is_installed(team: Team) -> None:
+def test_object_storage_waits_for_barman_plugin(team: Team) -> None:
     team.control_plane.kubectl("delete", "crd", OBJECT_STORES.crd_name, "--ignore-not-found")
     team.provide(backup={"barmanObjectStore": STORE})
     team.declare("orders", backup={"enabled": True, "schedule": "0 2 * * *"})

@@ -1,5 +1,8 @@
-"""An API server in memory with what PostgreSQL's controller relies on: generations, finalizers, garbage collection,
-admission, watches, and field managers of the one map that is shared. Schemas are the real API server's to prove."""
+"""In-memory API server for the PostgreSQL controller.
+
+It implements generations, finalizers, garbage collection, admission, watches, and field managers for the shared
+parameters map. Schemas are tested against the real API server.
+"""
 
 from __future__ import annotations
 
@@ -21,12 +24,14 @@ _READS = ("get", "list")
 
 
 class Api(MemoryKube):
-    """The controller uses the verbs of `Kube`; everybody else `put`, `edit` and `erase`, which meet no faults.
+    """API server with fault injection.
+
+    The controller uses the `KubeClient` methods. Other actors use `put`, `edit` and `erase`, which bypass faults.
 
     Attributes:
-        admit: (type, object) to what is stored of it; may raise.
-        changed: called with (type, before, after) of each change; None where there is no object.
-        failing: raised at each request of the controller's, while it is set.
+        admit: Maps (type, object) to the object to store. May raise.
+        on_change: Called with (type, before, after) for each change. None means that the object does not exist.
+        outage: If set, raised for every request of the controller.
     """
 
     def __init__(self) -> None:
@@ -40,12 +45,11 @@ class Api(MemoryKube):
             self.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
 
     def fail(self, write: int, error: BaseException, *, after: bool = False) -> None:
-        """Have one request fail.
+        """Make one request fail.
 
         Args:
-            write: which of the controller's next writes, from 0.
-            error: what is raised.
-            after: whether that write succeeds, and whatever is asked next fails.
+            write: Zero-based index among the controller's next writes.
+            after: Let that write succeed and fail the next request instead.
         """
         self._fault = (len(self.writes) + write + after, after, error)
 
@@ -57,7 +61,7 @@ class Api(MemoryKube):
         return tuple(Object(body) for (plural, _, _), body in self.objects.items() if plural == path.plural)
 
     def edit(self, path: ResourceType, found: Object, patch: Mapping[str, Any], manager: str = "kubectl") -> Object:
-        """Merge a patch into an object. Whoever changes a parameter owns it from then on."""
+        """Apply a merge patch. The manager takes ownership of each parameter that it changes."""
         stored = self._find(path, found.namespace, found.name)
         body = merged(stored, patch)
         if changed := {name for name, value in parameters(patch).items() if parameters(stored).get(name) != value}:
@@ -66,12 +70,12 @@ class Api(MemoryKube):
         return self._store(path, body)
 
     def erase(self, path: ResourceType, found: Object) -> None:
-        """Ask for a deletion, which finalizers hold."""
+        """Request deletion. Finalizers delay it."""
         if not found.deleting:
             self.edit(path, found, {"metadata": {"deletionTimestamp": self.clock.isoformat()}})
 
     def collect(self) -> None:
-        """Delete what has lost all of its owners."""
+        """Delete objects whose owners no longer exist."""
         there = {body["metadata"]["uid"] for body in self.objects.values()}
         for (plural, _, _), body in tuple(self.objects.items()):
             owners = {each["uid"] for each in body["metadata"].get("ownerReferences") or ()}
@@ -133,12 +137,12 @@ class Api(MemoryKube):
 
 
 def parameters(body: Mapping[str, Any]) -> Body:
-    """The parameters of PostgreSQL in a CloudNativePG Cluster."""
+    """Return the PostgreSQL parameters of a CloudNativePG Cluster."""
     return dict(body.get("spec", {}).get("postgresql", {}).get("parameters", {}))
 
 
 def _owners(body: Body) -> dict[str, tuple[str, str]]:
-    """(manager, operation) by parameter."""
+    """Return (manager, operation) by parameter name."""
     return {
         field.removeprefix("f:"): (entry["manager"], entry["operation"])
         for entry in body["metadata"].get("managedFields", ())

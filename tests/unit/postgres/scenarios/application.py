@@ -1,4 +1,4 @@
-"""An application's team in a scenario: its PostgresDatabase, and what it gets of that."""
+"""An application in a scenario: its PostgresDatabase and the objects created for it."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from tests.unit.postgres.scenarios.instance import credentials
 from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, World
 
 SOON = 5
-"""Seconds that suffice for a change, and are too few for any timer."""
+"""Seconds that are enough for a change, but too few for any timer to fire."""
 
 
 @dataclass
 class Application:
-    """A PostgresDatabase; its database is `kv` unless it says otherwise."""
+    """A PostgresDatabase resource. The default database name is `kv`."""
 
     world: World
     name: str = "app"
@@ -26,13 +26,13 @@ class Application:
     cluster: str = CLUSTER
 
     def declare(self, *names: str, **fields: Any) -> None:
-        """Apply it with these databases, all with these fields."""
+        """Apply the resource with the given databases, each with the same fields."""
         entries = [{"name": each, **fields} for each in names or ("kv",)]
         reference = {"name": self.cluster, "namespace": NAMESPACE}
         self.world.apply(DATABASES, self.name, self.namespace, clusterRef=reference, databases=entries)
 
     async def have(self, *names: str, **fields: Any) -> None:
-        """Declare, and see it ready soon."""
+        """Apply the resource and assert that it is ready within `SETTLE_SECONDS`."""
         self.declare(*names, **fields)
         await self.world.run(SOON)
         assert self.ready, self.says()
@@ -44,7 +44,7 @@ class Application:
         self.world.delete(DATABASES, self.name, self.namespace)
 
     async def leave(self) -> None:
-        """Delete it, and see it gone soon."""
+        """Delete the resource and assert that it is gone within `SETTLE_SECONDS`."""
         self.delete()
         await self.world.run(SOON)
         assert self.found is None, self.says()
@@ -64,7 +64,7 @@ class Application:
         return credentials(self.world.api, self.namespace, {"name": f"{self.name}-{database}-{part}"})
 
     def logs_in(self, part: str = "rw", database: str = "kv") -> bool:
-        """Whether a Secret in its namespace lets it into the database."""
+        """Return whether the Secret in the application's namespace can log in to the database."""
         secret, instance = self.secret(part, database), self.world.instance(self.cluster)
         if not secret or database not in instance.databases:
             return False
@@ -72,7 +72,7 @@ class Application:
         return instance.admits(role, secret["password"]) and instance.databases[database].admits(role)
 
     def traces(self) -> list[str]:
-        """All that there is of `kv`, anywhere."""
+        """List everything related to `kv` in Kubernetes and PostgreSQL."""
         api, instance = self.world.api, self.world.instance(self.cluster)
         listed = self.world.get(CNPG_CLUSTERS, self.cluster).spec.get("managed", {}).get("roles", ())
         found = (

@@ -1,4 +1,4 @@
-"""What scenarios of clusters have in common."""
+"""Helpers for cluster scenarios."""
 
 from collections.abc import Mapping
 from itertools import groupby
@@ -25,18 +25,18 @@ PARTS = {
     "orders-backup-objectstore": SCHEDULED_BACKUPS,
     "orders-object-store": OBJECT_STORES,
 }
-"""Of a cluster that has everything."""
+"""Child objects of a cluster with all features enabled."""
 
 
 def furnish(world: World, **spec: Any) -> None:
-    """Declare a cluster that has everything."""
+    """Apply a cluster with all features enabled."""
     world.provide(connectionPooler={}, backup={"volumeSnapshot": {}, "barmanObjectStore": STORE})
     pooled = {"instances": 2, "connectionPooler": {"enabled": True}}
     world.declare(**{**pooled, "backup": NIGHTLY, "postgresqlConfig": {"work_mem": "8MB"}, **spec})
 
 
 def stranger(world: World, **spec: Any) -> None:
-    """Somebody else makes a CloudNativePG Cluster of our name."""
+    """Create an unmanaged CloudNativePG Cluster with the name of the test cluster."""
     world.apply(CNPG_CLUSTERS, CLUSTER, instances=1, storage={"size": "1Gi"}, imageName="example.org/pg:18.1", **spec)
 
 
@@ -45,11 +45,11 @@ def annotate(world: World, annotations: Mapping[str, str | None]) -> None:
 
 
 def uids(world: World) -> dict[str, str]:
-    """Of the parts that are there."""
+    """Return the UIDs of the existing child objects by name."""
     return {name: found.uid for name, path in PARTS.items() if (found := world.find(path, name))}
 
 
 def phases(world: World) -> list[str]:
-    """Those that the cluster has gone through."""
+    """Return the sequence of phases that the cluster went through."""
     told = (each.status["phase"] for each in world.history if each.kind == CLUSTERS.kind and each.status)
     return [phase for phase, _ in groupby(told)]

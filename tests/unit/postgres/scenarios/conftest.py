@@ -1,4 +1,4 @@
-"""Worlds to begin with."""
+"""Initial states for scenarios."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from tests.unit.postgres.scenarios.world import World
 
 @pytest.fixture
 def world() -> World:
-    """With a class, and nothing else."""
+    """A world with only a cluster class."""
     made = World()
     made.provide()
     return made
@@ -17,7 +17,7 @@ def world() -> World:
 
 @pytest.fixture
 async def running(world: World) -> World:
-    """With a cluster of two servers that is ready; what led to it is forgotten."""
+    """A ready cluster with two instances. Recorded writes, Events and history are cleared."""
     world.declare(instances=2)
     await world.run(15)
     assert world.ready()
@@ -27,7 +27,7 @@ async def running(world: World) -> World:
 
 @pytest.fixture
 async def furnished(world: World) -> World:
-    """The same with poolers, a parameter and both sorts of backups."""
+    """Like `running`, with poolers, a parameter and both backup methods."""
     furnish(world)
     await world.run(15)
     assert world.ready()
@@ -37,7 +37,7 @@ async def furnished(world: World) -> World:
 
 @pytest.fixture
 async def app(running: World) -> Application:
-    """With a database that is ready on that cluster; what led to it is forgotten."""
+    """A ready database on the `running` cluster. Recorded writes, Events and history are cleared."""
     made = Application(running)
     await made.have()
     running.forget()

@@ -1,7 +1,6 @@
-"""The primary of a cluster: PostgreSQL's catalogue, and CloudNativePG's instance manager, which sees to managed roles
-and Databases in it.
+"""Fake primary: the PostgreSQL catalog, and the CloudNativePG instance manager that reconciles roles and Databases.
 
-Rules: "Database Role Management" and "PostgreSQL Database Management" in CloudNativePG's documentation.
+Based on "Database Role Management" and "PostgreSQL Database Management" in the CloudNativePG documentation.
 """
 
 from __future__ import annotations
@@ -18,10 +17,10 @@ from tests.unit.postgres.scenarios.api import Api
 
 FINALIZER = "cnpg.io/deleteDatabase"
 RETRY = timedelta(seconds=30)
-"""Until a Database that has failed is tried again."""
+"""Delay before a failed Database is retried."""
 
 OPEN = ("DATABASE", "", "", "", "CONNECT")
-"""The grant that a new database has: everybody may connect. Scope, schema, maker, grantee, privilege."""
+"""Default CONNECT grant to PUBLIC on a new database, as (scope, schema, creator, grantee, privilege)."""
 
 
 @dataclass
@@ -36,7 +35,7 @@ class Role:
 
 @dataclass
 class Database:
-    """A row of pg_database, with the roles that are connected to it."""
+    """A row of pg_database, with the roles that have a session in the database."""
 
     oid: int
     owner: str
@@ -48,18 +47,13 @@ class Database:
     grants: set[tuple[str, ...]] = field(default_factory=lambda: {OPEN})
 
     def admits(self, role: str) -> bool:
-        """Whether a role may connect."""
+        """Return whether the role may connect."""
         granted = {OPEN, ("DATABASE", "", "", role, "CONNECT")} & self.grants
         return self.allow_connections and (role == self.owner or bool(granted))
 
 
 class Instance:
-    """What a cluster holds. Tests change it as somebody with psql would.
-
-    Attributes:
-        roles: by name.
-        databases: by name.
-    """
+    """Roles and databases of a cluster, by name. Tests modify them to simulate changes made with psql."""
 
     def __init__(self) -> None:
         self.roles = {"postgres": Role(10), "streaming_replica": Role(11)}
@@ -68,24 +62,24 @@ class Instance:
         self._retries: dict[tuple[str, int, bool], datetime] = {}
 
     def oid(self) -> int:
-        """One that nothing has had."""
+        """Allocate an unused OID."""
         self._oid += 1
         return self._oid
 
     def admits(self, role: str, password: str) -> bool:
-        """Whether a role can log in."""
+        """Return whether the role can log in with the password."""
         return role in self.roles and self.roles[role].login and self.roles[role].password == password
 
     def dependents(self, role: str) -> list[str]:
-        """The databases that keep a role from being dropped."""
+        """Return the databases that prevent the role from being dropped."""
         found = self.databases.items()
         return [name for name, each in found if each.owner == role or any(role in grant for grant in each.grants)]
 
     def tick(self, api: Api, cluster: Object) -> None:
-        """Do what the Cluster and its Databases ask for."""
+        """Reconcile the managed roles of the Cluster and its Databases."""
         if superuser := credentials(api, cluster.namespace, cluster.spec.get("superuserSecret")):
             self.roles["postgres"].password = superuser["password"]
-        # Of an empty list nothing is told: the status stays as it was.
+        # CloudNativePG leaves the status unchanged if the list is empty.
         if roles := cluster.spec.get("managed", {}).get("roles"):
             self._synchronize(api, cluster, roles)
         for each in databases_of(api, cluster):
@@ -96,7 +90,7 @@ class Instance:
                 api.edit(CNPG_DATABASES, each, self._drop(each) if each.deleting else self._make(api, cluster, each))
 
     def _synchronize(self, api: Api, cluster: Object, roles: list[Mapping[str, Any]]) -> None:
-        # What is to be dropped is told as pending first.
+        # Roles to be dropped are first reported as pending.
         if going := [each["name"] for each in roles if each["ensure"] == "absent" and each["name"] in self.roles]:
             pending = {"byStatus": {"pending-reconciliation": going}}
             api.edit(CNPG_CLUSTERS, cluster, {"status": {"managedRolesStatus": pending}})
@@ -121,7 +115,7 @@ class Instance:
         api.edit(CNPG_CLUSTERS, cluster, {"status": {"managedRolesStatus": status}})
 
     def _role(self, api: Api, namespace: str, item: Mapping[str, Any]) -> str | None:
-        """Make a role as it is listed; answers with why it can't be."""
+        """Reconcile one managed role. Return an error message, or None on success."""
         name = item["name"]
         if item["ensure"] == "absent":
             if owned := self.dependents(name):
@@ -146,7 +140,7 @@ class Instance:
         source = self.databases.get(asked.spec.get("template", "template1"))
         if name not in self.databases and source and source.sessions:
             return held | _failed("the source database has sessions (SQLSTATE 55006)")
-        # One that is there is taken over without a word.
+        # An existing database is taken over silently.
         database = self.databases[name] = self.databases.get(name) or Database(self.oid(), owner)
         database.owner = owner
         database.template = asked.spec.get("isTemplate", database.template)
@@ -170,18 +164,18 @@ class Instance:
 
 
 def released(database: Object) -> dict[str, Any]:
-    """The patch by which CloudNativePG lets a Database go."""
+    """Return the patch that removes CloudNativePG's finalizer from a Database."""
     return {"metadata": {"finalizers": [each for each in database.finalizers if each != FINALIZER]}}
 
 
 def databases_of(api: Api, cluster: Object) -> list[Object]:
-    """The Databases that name a Cluster."""
+    """Return the Databases that refer to the Cluster."""
     beside = (each for each in api.all(CNPG_DATABASES) if each.namespace == cluster.namespace)
     return [each for each in beside if each.spec["cluster"]["name"] == cluster.name]
 
 
 def credentials(api: Api, namespace: str, reference: Mapping[str, str] | None) -> dict[str, str]:
-    """What a Secret holds; empty where there is none."""
+    """Return the decoded data of a Secret, or an empty dict if it does not exist."""
     found = api.find(SECRETS, reference["name"], namespace) if reference else None
     return {key: base64.b64decode(value).decode() for key, value in (found.raw["data"] if found else {}).items()}
 

@@ -1,6 +1,6 @@
-"""A stand-in for CloudNativePG's operator: its admission, and the phases that it takes Clusters through, one a second.
+"""Fake CloudNativePG operator: admission, and Cluster phases that advance once per second.
 
-As the real one it tells no generation, and is late: after a change the Cluster is still said to be healthy.
+Like the real operator, it reports no observed generation and lags: a Cluster still reports healthy just after a change.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from tests.unit.postgres.scenarios.api import Api, Body
 from tests.unit.postgres.scenarios.instance import Instance, databases_of, released
 
 LAG = 3
-"""Seconds until a change of a Cluster shows in its status."""
+"""Seconds before a change to a Cluster appears in its status."""
 
 WAITING = "Waiting for the instances to become active"
 UNKNOWN_PLUGIN = "Cluster cannot proceed to reconciliation due to an unknown plugin being required"
@@ -38,7 +38,7 @@ _ROLE = {"ensure": "present", "connectionLimit": -1, "inherit": True}
 
 @dataclass
 class _Running:
-    """A Cluster as it was last acted upon, its data, and the patches of its status that are still to come."""
+    """A Cluster as last reconciled, its data, and its pending status patches."""
 
     seen: Object
     instance: Instance
@@ -46,13 +46,13 @@ class _Running:
 
 
 class Operator:
-    """The operator, with its fault switches.
+    """The operator, with fault injection.
 
     Attributes:
-        frozen: whether it does nothing; the servers run on.
-        webhook_down: whether its admission doesn't answer.
-        refuses: why its admission refuses all objects of a type.
-        phase: what it says of all Clusters, doing nothing else; None for what is so.
+        frozen: Stops the operator. The instances keep running.
+        webhook_down: Makes the admission webhook unreachable.
+        rejections: Message by type. Admission rejects all objects of these types.
+        phase: If set, the operator reports this phase for all Clusters and does not reconcile them.
     """
 
     def __init__(self, api: Api) -> None:
@@ -65,11 +65,11 @@ class Operator:
         api.admit = self._admit
 
     def instance(self, cluster: Object) -> Instance:
-        """The primary of a Cluster."""
+        """Return the primary of a Cluster."""
         return self._running[cluster.uid].instance
 
     def lose(self, cluster: Object, server: str) -> None:
-        """A server dies, and comes back as a standby."""
+        """Simulate an instance that crashes and rejoins as a standby."""
         left = [each for each in _servers(cluster) if each != server]
         coming = self._running[cluster.uid].coming
         if server == cluster.status["currentPrimary"] and left:
@@ -77,7 +77,7 @@ class Operator:
         coming += [{"phase": WAITING, **_up(left)}, _healthy(cluster)]
 
     def tick(self) -> None:
-        """A second's work."""
+        """Do one second of work."""
         clusters = {each.uid: each for each in self._api.all(CNPG_CLUSTERS)}
         for uid, each in clusters.items():
             if each.status.get("currentPrimary") in each.status.get("instancesStatus", {}).get("healthy", ()):
@@ -146,7 +146,7 @@ class Operator:
 
 
 def _changes(before: Object, after: Object) -> Iterator[Body]:
-    """What shows in the status while a Cluster becomes another."""
+    """Yield the status patches that follow a change to a Cluster."""
     changed = {name for name in {*before.spec, *after.spec} if before.spec.get(name) != after.spec.get(name)}
     changed |= {name for name, _ in before.annotations.items() ^ after.annotations.items()}
     yield from _replicas(after, before.spec["instances"])

@@ -1,5 +1,8 @@
-"""A stand-in for SQL, over the catalogues of `instance`. It knows our statements alone, and of privileges those on
-databases, schemas and what is still to be made: that PostgreSQL takes them so is proven on a real server."""
+"""Fake SQL client that operates on the catalogs of fake primaries.
+
+It supports only the statements that Freehold sends, and only database, schema and default privileges. Tests against a
+real server verify that PostgreSQL behaves the same way.
+"""
 
 from __future__ import annotations
 
@@ -22,10 +25,11 @@ _GRANT = re.compile(
 
 
 class Servers:
-    """The primaries of all clusters. Statements count among the writes of `Api`, and meet its faults.
+    """SQL access to the primaries of all clusters. Statements count as `FakeApiServer` writes and are subject to its
+    faults.
 
     Attributes:
-        refuses: the SQLSTATE of all that is asked in a database, by its name.
+        errors: SQLSTATE by database name. Every request to these databases fails.
     """
 
     def __init__(self, api: Api, cnpg: Operator) -> None:

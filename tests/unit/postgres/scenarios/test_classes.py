@@ -1,4 +1,4 @@
-"""Classes, and the clusters that are of them."""
+"""Cluster classes and the clusters that use them."""
 
 from freehold.postgres.common import CLUSTER_CLASSES
 from freehold.postgres.objects import POOLERS
@@ -6,7 +6,7 @@ from tests.harness.health import kstatus
 from tests.unit.postgres.scenarios.world import CLASS, World
 
 
-async def test_a_class_says_that_it_is_valid_and_counts_its_clusters(running: World) -> None:
+async def test_class_reports_valid_and_counts_clusters(running: World) -> None:
     running.declare("billing")
     await running.run(0)
     status = running.get(CLUSTER_CLASSES, CLASS).status
@@ -16,7 +16,7 @@ async def test_a_class_says_that_it_is_valid_and_counts_its_clusters(running: Wo
     assert running.get(CLUSTER_CLASSES, CLASS).status["clusters"] == 1
 
 
-async def test_a_class_with_a_wrong_pooler_is_invalid_and_mending_it_mends_its_clusters(world: World) -> None:
+async def test_invalid_pooler_invalidates_class_and_clusters_recover_after_fix(world: World) -> None:
     world.provide(connectionPooler={"config": {"listen_port": "1"}})
     world.declare(connectionPooler={"enabled": True})
     await world.run()
@@ -28,7 +28,7 @@ async def test_a_class_with_a_wrong_pooler_is_invalid_and_mending_it_mends_its_c
     assert world.ready()
 
 
-async def test_a_class_in_use_stays_until_its_last_cluster_has_gone(running: World) -> None:
+async def test_class_deletion_waits_for_last_cluster(running: World) -> None:
     running.delete(CLUSTER_CLASSES, CLASS)
     running.declare(instances=3)
     await running.run()
@@ -39,7 +39,7 @@ async def test_a_class_in_use_stays_until_its_last_cluster_has_gone(running: Wor
     assert not running.find(CLUSTER_CLASSES, CLASS)
 
 
-async def test_a_cluster_waits_for_its_class_and_goes_on_when_it_comes() -> None:
+async def test_cluster_waits_for_missing_class() -> None:
     world = World()
     world.declare()
     await world.run()
@@ -49,7 +49,7 @@ async def test_a_cluster_waits_for_its_class_and_goes_on_when_it_comes() -> None
     assert world.ready()
 
 
-async def test_flux_is_told_of_a_failure_for_as_long_as_only_people_can_help() -> None:
+async def test_kstatus_is_failed_while_user_action_is_required() -> None:
     world = World()
     world.declare()
     await world.run()

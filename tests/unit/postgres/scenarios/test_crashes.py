@@ -1,4 +1,4 @@
-"""A controller that dies, or meets a conflict, at each of its writes: all ends as if it hadn't."""
+"""A crash or conflict at any write of a cluster reconcile does not change the final state."""
 
 from collections.abc import Callable, Mapping
 
@@ -30,13 +30,13 @@ STORIES: Mapping[str, tuple[Deed, ...]] = {
     "take back": (furnish, World.delete, furnish),
     "delete": (furnish, _delete),
 }
-"""What people do, one after the other; the last is disturbed."""
+"""User actions in order. The fault is injected after the last action."""
 
 FAULTS: Mapping[str, tuple[BaseException, bool]] = {
     "death after": (Died(), True),
     "conflict": (Conflict(409, "Conflict", "it has been modified"), False),
 }
-"""To die before a write is to die after the one before."""
+"""A crash before a write is equivalent to a crash after the previous write."""
 
 
 async def _begun(story: str) -> World:
@@ -50,7 +50,7 @@ async def _begun(story: str) -> World:
 
 
 def _end(world: World) -> object:
-    """What must be the same, whatever uids things have got."""
+    """Return the final state without UIDs, for comparison between runs."""
     parts = {name: world.get(PARTS[name], name) for name in uids(world)}
     proofs = [each.spec["evidence"] for each in world.api.all(CLAIM.path)]
     return {
@@ -65,7 +65,7 @@ def _end(world: World) -> object:
 
 @pytest.mark.parametrize("fault", FAULTS)
 @pytest.mark.parametrize("story", STORIES)
-async def test_a_fault_at_any_write_changes_nothing_of_the_end(story: str, fault: str) -> None:
+async def test_fault_at_any_write_does_not_change_final_state(story: str, fault: str) -> None:
     undisturbed = await _begun(story)
     await undisturbed.run(35)
     assert undisturbed.api.writes
@@ -78,7 +78,7 @@ async def test_a_fault_at_any_write_changes_nothing_of_the_end(story: str, fault
         assert _end(world) == _end(undisturbed), f"{fault} {write}"
 
 
-async def test_data_that_is_retained_before_it_was_proven_to_be_ours_is_taken_back() -> None:
+async def test_cluster_retained_before_proof_of_ownership_is_reclaimed() -> None:
     undisturbed, world = await _begun("create"), await _begun("create")
     await undisturbed.run(0)
     world.api.fail(undisturbed.api.writes.index(("create", CNPG_CLUSTERS.plural, CLUSTER)), Died(), after=True)

@@ -1,4 +1,4 @@
-"""The controller dies at each write of a story, statements included: the next one ends where it would have."""
+"""A crash at any write or SQL statement of a database reconcile does not change the final state."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ Story = Callable[[Application], Awaitable[None]]
 
 
 async def _end(story: Story, death: int | None) -> tuple[int, object]:
-    """How many writes a story takes, and how it ends. CloudNativePG works on while nobody lives."""
+    """Run a scenario and return its write count and final state. CloudNativePG keeps running during the crash."""
     world = World()
     world.provide()
     world.declare(allowedNamespaces=["team"])
@@ -81,7 +81,7 @@ async def _end(story: Story, death: int | None) -> tuple[int, object]:
 
 
 @pytest.mark.parametrize("story", [created, adopted, changed, unlisted, deleted, retained, handed_over, restored])
-async def test_a_death_between_any_two_writes_changes_nothing_in_the_end(story: Story) -> None:
+async def test_crash_between_any_two_writes_does_not_change_final_state(story: Story) -> None:
     writes, expected = await _end(story, None)
     assert writes
     for death in range(writes):

@@ -1,4 +1,4 @@
-"""Whose databases and roles are, and how they go: nothing is changed or dropped that isn't proven to be ours."""
+"""Ownership and deletion of databases and roles. Nothing is changed or dropped without proof of ownership."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.unit.postgres.scenarios.instance import Database, Role
 from tests.unit.postgres.scenarios.world import World
 
 
-async def test_of_two_that_ask_for_a_role_at_once_the_older_gets_it_and_the_other_after_it(running: World) -> None:
+async def test_older_resource_wins_contested_role_and_younger_gets_it_later(running: World) -> None:
     older, younger = Application(running, "z"), Application(running, "a")
     older.declare(rwRoleName="shared")
     running.api.advance(GRACE_PERIOD)
@@ -30,7 +30,7 @@ async def test_of_two_that_ask_for_a_role_at_once_the_older_gets_it_and_the_othe
     assert younger.logs_in(database="shop")
 
 
-async def test_a_second_claimant_takes_nothing_along_whatever_its_status_says(app: Application) -> None:
+async def test_second_claimant_with_forged_status_drops_nothing(app: Application) -> None:
     before, second = app.traces(), Application(app.world, "second")
     second.declare(adoptionPolicy="adopt", deletionPolicy="Delete")
     app.world.edit(DATABASES, "second", status=app.world.get(DATABASES, "app").status)
@@ -39,14 +39,14 @@ async def test_a_second_claimant_takes_nothing_along_whatever_its_status_says(ap
     assert app.traces() == before
 
 
-async def test_a_reserved_name_that_got_past_admission_harms_nobody_else(running: World) -> None:
+async def test_reserved_name_that_bypassed_admission_does_not_affect_others(running: World) -> None:
     bad = Application(running, "bad")
     bad.declare("pg")
     await Application(running).have()
     assert bad.says().startswith("False InvalidConfiguration")
 
 
-async def test_a_role_that_others_list_while_we_write_isnt_lost(running: World) -> None:
+async def test_concurrently_added_managed_role_is_preserved(running: World) -> None:
     arrive = running.api.before
 
     def meanwhile(verb: str, plural: str, _name: str) -> None:
@@ -61,7 +61,7 @@ async def test_a_role_that_others_list_while_we_write_isnt_lost(running: World) 
 
 
 @pytest.mark.parametrize("what", ["database kv", "role kv_rw"])
-async def test_what_is_there_already_is_neither_changed_nor_dropped(running: World, what: str) -> None:
+async def test_existing_object_is_not_changed_or_dropped(running: World, what: str) -> None:
     instance, app = running.instance(), Application(running)
     if what == "database kv":
         instance.databases["kv"] = Database(1, "postgres")
@@ -76,7 +76,7 @@ async def test_what_is_there_already_is_neither_changed_nor_dropped(running: Wor
 
 
 @pytest.mark.parametrize(("fields", "stays"), [({}, True), ({"deletionPolicy": "Delete"}, False)])
-async def test_what_was_adopted_is_dropped_only_where_that_is_written_out(
+async def test_adopted_database_is_dropped_only_with_explicit_delete_policy(
     running: World, fields: dict[str, str], stays: bool
 ) -> None:
     running.instance().databases["kv"] = Database(1, "postgres")
@@ -88,7 +88,7 @@ async def test_what_was_adopted_is_dropped_only_where_that_is_written_out(
 
 
 @pytest.mark.parametrize("what", ["database", "role"])
-async def test_what_others_ask_the_provisioner_for_isnt_adopted(running: World, what: str) -> None:
+async def test_object_managed_directly_through_cnpg_is_not_adopted(running: World, what: str) -> None:
     if what == "database":
         running.apply(CNPG_DATABASES, "theirs", cluster={"name": "orders"}, name="kv", owner="postgres")
     else:
@@ -103,7 +103,7 @@ async def test_what_others_ask_the_provisioner_for_isnt_adopted(running: World, 
     assert app.traces() == before
 
 
-async def test_the_data_of_another_tenant_is_copied_only_once_that_offers_it_as_a_template(app: Application) -> None:
+async def test_other_tenants_database_is_copied_only_if_it_is_a_template(app: Application) -> None:
     other = Application(app.world, "other")
     other.declare("copy", template="kv")
     await app.world.run(SOON)
@@ -113,7 +113,7 @@ async def test_the_data_of_another_tenant_is_copied_only_once_that_offers_it_as_
     assert other.ready
 
 
-async def test_a_database_that_a_stranger_makes_while_ours_cant_be_asked_for_is_not_ours(running: World) -> None:
+async def test_foreign_database_created_while_ours_is_rejected_is_not_dropped(running: World) -> None:
     running.cnpg.refuses[CNPG_DATABASES] = "not now"
     app = Application(running)
     app.declare()
@@ -124,7 +124,7 @@ async def test_a_database_that_a_stranger_makes_while_ours_cant_be_asked_for_is_
     assert running.instance().databases["kv"] == Database(1, "postgres")
 
 
-async def test_a_database_in_the_place_of_ours_is_left_alone_with_the_roles_that_it_needs(app: Application) -> None:
+async def test_replaced_database_and_its_roles_are_not_dropped(app: Application) -> None:
     app.world.instance().databases["kv"] = Database(1, "kv_admin")
     app.world.start()
     await app.world.run(SOON)
@@ -134,7 +134,7 @@ async def test_a_database_in_the_place_of_ours_is_left_alone_with_the_roles_that
     assert app.logs_in("admin")
 
 
-async def test_a_database_that_has_vanished_isnt_made_anew_empty(app: Application) -> None:
+async def test_missing_database_is_not_recreated_empty(app: Application) -> None:
     del app.world.instance().databases["kv"]
     app.declare(extensions=["pgcrypto"])
     await app.world.run(SOON)
@@ -144,7 +144,7 @@ async def test_a_database_that_has_vanished_isnt_made_anew_empty(app: Applicatio
     assert app.traces() == []
 
 
-async def test_on_servers_that_were_made_anew_all_is_made_anew(app: Application) -> None:
+async def test_everything_is_recreated_on_recreated_cluster(app: Application) -> None:
     before = app.traces()
     app.world.delete(CNPG_CLUSTERS)
     await app.world.run(30)
@@ -152,7 +152,7 @@ async def test_on_servers_that_were_made_anew_all_is_made_anew(app: Application)
     assert app.traces() == before
 
 
-async def test_without_its_claims_a_resource_goes_through_its_adoption_policy(app: Application) -> None:
+async def test_resource_without_claims_falls_back_to_adoption_policy(app: Application) -> None:
     for claim in app.world.api.all(CLAIM.path):
         app.world.api.erase(CLAIM.path, claim)
     app.world.start()
@@ -162,7 +162,7 @@ async def test_without_its_claims_a_resource_goes_through_its_adoption_policy(ap
     await app.have(adoptionPolicy="adopt")
 
 
-async def test_a_database_with_sessions_goes_first_then_its_roles_then_its_secrets(app: Application) -> None:
+async def test_deletion_drops_database_with_sessions_then_roles_then_secrets(app: Application) -> None:
     instance, seen = app.world.instance(), []
     instance.databases["kv"].sessions = {"kv_rw"}
     app.delete()
@@ -173,7 +173,7 @@ async def test_a_database_with_sessions_goes_first_then_its_roles_then_its_secre
     assert (app.found, app.traces(), app.world.warnings) == (None, [], [])
 
 
-async def test_a_deletion_ends_although_both_statuses_are_lost(app: Application) -> None:
+async def test_deletion_completes_after_both_statuses_are_lost(app: Application) -> None:
     app.world.edit(CLUSTERS, status={"managedRolesStatus": None})
     app.world.edit(DATABASES, "app", status=None)
     await app.leave()
@@ -181,7 +181,7 @@ async def test_a_deletion_ends_although_both_statuses_are_lost(app: Application)
 
 
 @pytest.mark.parametrize("seconds", [0, 1])
-async def test_what_is_deleted_while_it_is_made_leaves_nothing(running: World, seconds: int) -> None:
+async def test_deletion_during_creation_leaves_nothing(running: World, seconds: int) -> None:
     app = Application(running)
     app.declare()
     await running.run(seconds)
@@ -190,7 +190,7 @@ async def test_what_is_deleted_while_it_is_made_leaves_nothing(running: World, s
     assert app.traces() == []
 
 
-async def test_a_role_that_cant_be_dropped_degrades_its_own_tenant_alone(app: Application) -> None:
+async def test_undroppable_role_degrades_only_its_own_resource(app: Application) -> None:
     world = app.world
     await app.have("kv", "more")
     world.instance().databases["theirs"] = Database(1, "kv_rw")
@@ -208,20 +208,20 @@ async def test_a_role_that_cant_be_dropped_degrades_its_own_tenant_alone(app: Ap
 
 
 @pytest.mark.parametrize("policy", ["Delete", "Retain"])
-async def test_a_database_that_is_no_longer_listed_goes_whole_or_stays_whole(app: Application, policy: str) -> None:
+async def test_unlisted_database_is_dropped_or_retained_completely(app: Application, policy: str) -> None:
     await app.have("kv", "shop", deletionPolicy=policy)
     await app.have("shop")
     assert app.logs_in() if policy == "Retain" else app.traces() == []
     assert app.logs_in(database="shop")
 
 
-async def test_a_retain_that_was_never_seen_loses_no_data(app: Application) -> None:
+async def test_retain_policy_that_was_never_reconciled_loses_no_data(app: Application) -> None:
     app.declare(deletionPolicy="Retain")
     await app.have("shop")
     assert app.logs_in()
 
 
-async def test_a_database_that_is_listed_again_while_it_goes_is_made_anew(app: Application) -> None:
+async def test_database_listed_again_during_deletion_is_recreated(app: Application) -> None:
     app.declare("shop")
     await app.world.run(1)
     assert "kv" not in app.world.instance().databases
@@ -230,7 +230,9 @@ async def test_a_database_that_is_listed_again_while_it_goes_is_made_anew(app: A
 
 
 @pytest.mark.parametrize("with_cluster", [False, True])
-async def test_what_is_retained_works_on_and_returns_to_the_same_name(app: Application, with_cluster: bool) -> None:
+async def test_retained_database_keeps_working_and_is_reclaimed_by_same_name(
+    app: Application, with_cluster: bool
+) -> None:
     await app.have(deletionPolicy="Retain")
     before = app.traces(), app.secret()
     await app.leave()
@@ -244,7 +246,7 @@ async def test_what_is_retained_works_on_and_returns_to_the_same_name(app: Appli
 
 
 @pytest.mark.parametrize("how", ["deleted", "unlisted"])
-async def test_what_is_retained_can_be_adopted_under_another_name(app: Application, how: str) -> None:
+async def test_retained_database_can_be_adopted_by_other_resource(app: Application, how: str) -> None:
     await app.have(deletionPolicy="Retain")
     oid = app.world.instance().databases["kv"].oid
     await (app.leave() if how == "deleted" else app.have("shop"))
@@ -255,7 +257,7 @@ async def test_what_is_retained_can_be_adopted_under_another_name(app: Applicati
     assert app.world.instance().databases["kv"].oid == oid
 
 
-async def test_a_database_is_handed_over_without_being_dropped(app: Application) -> None:
+async def test_database_is_transferred_without_being_dropped(app: Application) -> None:
     heir, oid = Application(app.world, "heir"), app.world.instance().databases["kv"].oid
     app.annotate(TRANSFER_ANNOTATION, "dbs/heir")
     heir.declare()
@@ -267,7 +269,7 @@ async def test_a_database_is_handed_over_without_being_dropped(app: Application)
 
 
 @pytest.mark.parametrize("why", ["abandoned", "uninstalled"])
-async def test_nothing_is_dropped_of_what_is_abandoned_or_goes_with_its_crd(app: Application, why: str) -> None:
+async def test_nothing_is_dropped_when_abandoned_or_crd_is_deleted(app: Application, why: str) -> None:
     if why == "abandoned":
         app.annotate(ABANDON, "true")
     else:
@@ -279,7 +281,7 @@ async def test_nothing_is_dropped_of_what_is_abandoned_or_goes_with_its_crd(app:
 
 
 @pytest.mark.parametrize("way_out", ["waking", "retaining", "deleting the cluster"])
-async def test_a_deletion_waits_for_a_cluster_that_is_hibernated(app: Application, way_out: str) -> None:
+async def test_deletion_waits_for_hibernated_cluster(app: Application, way_out: str) -> None:
     world = app.world
     world.declare(hibernated=True, clusterDeletionPolicy="Delete")
     await world.run(25)
@@ -297,13 +299,13 @@ async def test_a_deletion_waits_for_a_cluster_that_is_hibernated(app: Applicatio
     assert bool(app.secret()) is (way_out == "retaining")
 
 
-async def test_a_database_is_dropped_from_a_cluster_that_goes_and_is_retained(app: Application) -> None:
+async def test_database_is_dropped_from_cluster_deleted_with_retain(app: Application) -> None:
     app.world.delete()
     await app.leave()
     assert (app.world.find(), app.traces()) == (None, [])
 
 
-async def test_without_its_cluster_a_database_says_so_and_can_be_deleted(app: Application) -> None:
+async def test_database_without_cluster_reports_it_and_can_be_deleted(app: Application) -> None:
     app.world.edit(CLUSTERS, metadata={"finalizers": []})
     app.world.delete()
     await app.world.run(0)
@@ -312,7 +314,7 @@ async def test_without_its_cluster_a_database_says_so_and_can_be_deleted(app: Ap
     assert not [each for each in app.traces() if each.startswith(("claim", "Secret", "ConfigMap", "Database"))]
 
 
-async def test_the_claims_to_what_was_retained_go_with_the_data_and_no_others(app: Application) -> None:
+async def test_cluster_deletion_removes_only_claims_on_its_own_data(app: Application) -> None:
     world = app.world
     world.declare("billing")
     Application(world, "other", cluster="billing").declare()

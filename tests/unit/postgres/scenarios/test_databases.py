@@ -1,4 +1,4 @@
-"""Databases that are declared: how they come about, change and stay so."""
+"""Creation, update and drift correction of databases."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.unit.postgres.scenarios.instance import OPEN, Role
 from tests.unit.postgres.scenarios.world import NAMESPACE, RESYNC, World
 
 
-async def test_each_role_gets_into_its_own_database_and_no_other(running: World) -> None:
+async def test_each_role_can_connect_only_to_its_own_database(running: World) -> None:
     app = Application(running)
     await app.have("kv", "shop", readOnlyRole=True, schemas=["audit"], extensions=["pgcrypto"])
     assert all(app.logs_in(part, name) for part in ("admin", "rw", "ro") for name in ("kv", "shop"))
@@ -27,21 +27,21 @@ async def test_each_role_gets_into_its_own_database_and_no_other(running: World)
     assert running.warnings == []
 
 
-async def test_applications_are_told_where_to_connect_and_nothing_of_the_superuser(app: Application) -> None:
+async def test_config_map_has_connection_details_but_no_superuser(app: Application) -> None:
     data = app.world.get(CONFIG_MAPS, "app-kv-config").raw["data"]
     told = [data[key] for key in ("CLUSTER_RW_ENDPOINT", "DATABASE_NAME", "RW_USER_NAME", "SERVER_CA_CERT")]
     assert told == ["orders-rw.dbs.svc.cluster.local", "kv", "kv_rw", "CA"]
     assert not [key for key in data if "SUPER" in key]
 
 
-async def test_a_pass_with_nothing_to_do_writes_nothing_though_roles_have_gained_defaults(app: Application) -> None:
+async def test_idle_reconcile_writes_nothing_after_role_defaults_are_added(app: Application) -> None:
     assert app.world.get(CNPG_CLUSTERS).spec["managed"]["roles"][0]["connectionLimit"] == -1
     app.world.start()
     await app.world.run(SOON)
     assert (app.world.api.writes, app.world.events) == ([], [])
 
 
-async def test_a_database_that_comes_before_its_cluster_waits_for_it(world: World) -> None:
+async def test_database_waits_for_missing_cluster(world: World) -> None:
     app = Application(world)
     app.declare()
     await world.run(0)
@@ -52,13 +52,13 @@ async def test_a_database_that_comes_before_its_cluster_waits_for_it(world: Worl
     assert app.logs_in()
 
 
-async def test_a_new_database_takes_readiness_from_neither_cluster_nor_neighbour(app: Application) -> None:
+async def test_new_database_does_not_affect_readiness_of_cluster_or_other_databases(app: Application) -> None:
     await Application(app.world, "other").have("shop")
     theirs = [each for each in app.world.history if each.kind == CLUSTERS.kind or each.name == "app"]
     assert {each.status["phase"] for each in theirs} == {"Ready"}
 
 
-async def test_a_database_follows_its_cluster_through_a_failover_without_polling(app: Application) -> None:
+async def test_database_tracks_cluster_failover_without_polling(app: Application) -> None:
     app.world.cnpg.lose(app.world.get(CNPG_CLUSTERS), "orders-1")
     await app.world.run(1)
     assert app.says().startswith("False ClusterNotReady")
@@ -66,13 +66,13 @@ async def test_a_database_follows_its_cluster_through_a_failover_without_polling
     assert app.ready
 
 
-async def test_databases_are_made_while_a_major_upgrade_is_held(running: World) -> None:
+async def test_databases_are_created_while_major_upgrade_is_held(running: World) -> None:
     running.declare(postgresVersion="19")
     await Application(running).have()
     assert "MajorUpgrade" in running.says("Converged")
 
 
-async def test_without_the_provisioners_webhook_only_who_needs_new_roles_waits(app: Application) -> None:
+async def test_cnpg_webhook_outage_blocks_only_resources_that_need_new_roles(app: Application) -> None:
     app.world.cnpg.webhook_down = True
     other = Application(app.world, "other")
     other.declare("shop")
@@ -84,14 +84,14 @@ async def test_without_the_provisioners_webhook_only_who_needs_new_roles_waits(a
     assert other.ready
 
 
-async def test_an_api_server_that_fails_in_passing_shows_in_no_status(app: Application) -> None:
+async def test_transient_api_error_does_not_change_status(app: Application) -> None:
     app.world.delete(CONFIG_MAPS, "app-kv-config")
     app.world.api.fail(0, Unavailable(0, "", "the connection was lost"))
     await app.world.run(SOON)
     assert app.world.api.writes == [("create", "configmaps", "app-kv-config")]
 
 
-async def test_privileges_are_checked_again_without_a_cause_and_only_what_differs_is_sent(app: Application) -> None:
+async def test_resync_corrects_only_drifted_privileges(app: Application) -> None:
     app.world.instance().databases["kv"].grants.add(OPEN)
     await app.world.run(RESYNC)
     assert app.world.api.writes == [("sql", "kv", 'REVOKE CONNECT ON DATABASE "kv" FROM PUBLIC')]
@@ -99,7 +99,7 @@ async def test_privileges_are_checked_again_without_a_cause_and_only_what_differ
 
 
 @pytest.mark.parametrize(("field", "value"), [("owner", "postgres"), ("schemas", {"public"}), ("extensions", set())])
-async def test_what_a_database_has_lost_comes_back(app: Application, field: str, value: object) -> None:
+async def test_drifted_owner_schemas_and_extensions_are_restored(app: Application, field: str, value: object) -> None:
     await app.have(schemas=["audit"], extensions=["pgcrypto"])
     databases = app.world.instance().databases
     before = deepcopy(databases["kv"])
@@ -110,14 +110,14 @@ async def test_what_a_database_has_lost_comes_back(app: Application, field: str,
     assert app.ready
 
 
-async def test_an_extension_that_is_taken_out_is_dropped_and_a_schema_stays(app: Application) -> None:
+async def test_unlisted_extension_is_dropped_but_schema_is_kept(app: Application) -> None:
     await app.have(schemas=["audit"], extensions=["pgcrypto"])
     await app.have()
     made = app.world.instance().databases["kv"]
     assert (made.schemas, made.extensions) == ({"public", "audit"}, set())
 
 
-async def test_a_database_is_closed_after_its_privileges_are_given_and_can_be_opened(running: World) -> None:
+async def test_connections_are_disallowed_after_privileges_are_applied_and_can_be_allowed(running: World) -> None:
     app = Application(running)
     await app.have(allowConnections=False)
     made = running.instance().databases["kv"]
@@ -130,7 +130,7 @@ async def test_a_database_is_closed_after_its_privileges_are_given_and_can_be_op
 @pytest.mark.parametrize(
     ("sqlstate", "reason", "seconds"), [("42501", "ServerRefused", RESYNC), ("57P03", "ServerUnavailable", 10)]
 )
-async def test_a_refusal_by_the_server_ends_without_a_change_of_the_spec(
+async def test_server_error_clears_without_spec_change(
     app: Application, sqlstate: str, reason: str, seconds: int
 ) -> None:
     app.world.sql.refuses["kv"] = sqlstate
@@ -141,7 +141,7 @@ async def test_a_refusal_by_the_server_ends_without_a_change_of_the_spec(
     assert app.ready
 
 
-async def test_a_superuser_password_that_is_on_its_way_is_waited_for(app: Application) -> None:
+async def test_database_waits_for_pending_superuser_password(app: Application) -> None:
     app.world.edit(SECRETS, "orders-secret", data=encode_secret_data({"password": "another"}))
     await app.world.run(0)
     assert "is being applied" in app.says()
@@ -150,7 +150,7 @@ async def test_a_superuser_password_that_is_on_its_way_is_waited_for(app: Applic
     assert app.world.warnings == []
 
 
-async def test_passwords_are_rotated_once_and_ready_means_that_they_work(app: Application) -> None:
+async def test_passwords_rotate_once_and_ready_means_they_work(app: Application) -> None:
     before = app.secret()
     app.annotate(ROTATE_ANNOTATION, "1")
     await app.world.run(0)
@@ -164,7 +164,7 @@ async def test_passwords_are_rotated_once_and_ready_means_that_they_work(app: Ap
 @pytest.mark.parametrize(
     ("path", "name"), [(SECRETS, "app-kv-rw"), (CONFIG_MAPS, "app-kv-config"), (CNPG_DATABASES, "app-kv")]
 )
-async def test_what_is_deleted_is_made_anew_and_takes_no_data_along(app: Application, path: Any, name: str) -> None:
+async def test_deleted_child_is_recreated_without_data_loss(app: Application, path: Any, name: str) -> None:
     before = app.traces(), app.world.instance().databases["kv"].oid
     app.world.delete(path, name)
     await app.world.run(SOON)
@@ -172,7 +172,7 @@ async def test_what_is_deleted_is_made_anew_and_takes_no_data_along(app: Applica
     assert app.logs_in()
 
 
-async def test_a_role_that_somebody_has_dropped_is_ours_again(app: Application) -> None:
+async def test_externally_dropped_role_is_recreated_and_still_owned(app: Application) -> None:
     del app.world.instance().roles["kv_rw"]
     await app.world.run(1)
     await app.leave()
@@ -180,7 +180,7 @@ async def test_a_role_that_somebody_has_dropped_is_ours_again(app: Application) 
 
 
 @pytest.mark.parametrize("namespace", [NAMESPACE, "team"])
-async def test_secrets_that_people_bring_are_waited_for_used_and_never_deleted(running: World, namespace: str) -> None:
+async def test_external_secrets_are_awaited_used_and_never_deleted(running: World, namespace: str) -> None:
     running.declare(allowedNamespaces=["team"])
     app = Application(running, namespace=namespace)
     brought = {"externalAdminSecretRef": {"name": "admin"}, "externalRWSecretRef": {"name": "rw"}}
@@ -197,7 +197,7 @@ async def test_secrets_that_people_bring_are_waited_for_used_and_never_deleted(r
     assert running.find(SECRETS, "rw", namespace)
 
 
-async def test_another_namespace_gets_nothing_until_it_is_allowed_and_then_copies_that_stay_equal(
+async def test_other_namespace_gets_synced_secret_copies_only_when_allowed(
     running: World,
 ) -> None:
     app = Application(running, namespace="team")
@@ -218,7 +218,7 @@ async def test_another_namespace_gets_nothing_until_it_is_allowed_and_then_copie
 
 
 @pytest.mark.parametrize(("path", "name"), [(DATABASES, "app"), (CLUSTERS, "orders")])
-async def test_nothing_is_changed_or_dropped_while_either_is_paused(app: Application, path: Any, name: str) -> None:
+async def test_nothing_changes_while_database_or_cluster_is_paused(app: Application, path: Any, name: str) -> None:
     before = app.traces()
     app.world.apply(path, name, paused=True)
     app.declare(readOnlyRole=True)
@@ -233,7 +233,7 @@ async def test_nothing_is_changed_or_dropped_while_either_is_paused(app: Applica
     assert app.traces() == []
 
 
-async def test_a_namespace_that_isnt_ours_to_work_in_is_left_alone(running: World) -> None:
+async def test_unwatched_namespace_is_ignored(running: World) -> None:
     running.start(NAMESPACE)
     running.declare(allowedNamespaces=["*"])
     app = Application(running, namespace="team")
@@ -243,21 +243,21 @@ async def test_a_namespace_that_isnt_ours_to_work_in_is_left_alone(running: Worl
     assert (app.found, app.traces()) == (before, [])
 
 
-async def test_a_role_that_only_reads_goes_without_a_trace(app: Application) -> None:
+async def test_disabled_read_only_role_is_removed_completely(app: Application) -> None:
     before = app.traces()
     await app.have(readOnlyRole=True)
     await app.have()
     assert app.traces() == before
 
 
-async def test_roles_of_other_names_take_the_place_of_the_old_ones(app: Application) -> None:
+async def test_changed_role_names_replace_old_roles(app: Application) -> None:
     await app.have(adminRoleName="boss", rwRoleName="worker")
     assert app.logs_in("admin")
     assert app.logs_in("rw")
     assert not [each for each in app.traces() if "kv_" in each]
 
 
-async def test_a_role_that_moves_to_another_database_keeps_nothing_in_the_first(app: Application) -> None:
+async def test_role_moved_to_other_database_loses_privileges_in_first(app: Application) -> None:
     entries = [{"name": "kv", "rwRoleName": "worker"}, {"name": "shop", "rwRoleName": "kv_rw"}]
     app.world.apply(DATABASES, "app", databases=entries)
     await app.world.run(SOON)
@@ -265,7 +265,7 @@ async def test_a_role_that_moves_to_another_database_keeps_nothing_in_the_first(
     assert app.world.instance().dependents("kv_rw") == ["shop"]
 
 
-async def test_a_role_that_moves_while_it_is_being_made_is_ours(running: World) -> None:
+async def test_role_moved_during_creation_is_still_owned(running: World) -> None:
     app = Application(running)
     app.declare("shop", rwRoleName="kv_rw")
     await running.run(0)
@@ -273,7 +273,7 @@ async def test_a_role_that_moves_while_it_is_being_made_is_ours(running: World) 
     await app.have()
 
 
-async def test_a_copy_is_swept_once_before_it_is_ready_and_declared_roles_get_their_own_passwords(
+async def test_clone_disables_inherited_logins_once_and_sets_new_passwords(
     app: Application,
 ) -> None:
     world, copy = app.world, Application(app.world, "copy", cluster="restored")
@@ -295,7 +295,7 @@ async def test_a_copy_is_swept_once_before_it_is_ready_and_declared_roles_get_th
     assert restored.admits("later", "new")
 
 
-async def test_a_cluster_that_runs_isnt_swept_for_a_source_that_got_past_admission(running: World) -> None:
+async def test_running_cluster_keeps_logins_if_bootstrap_source_bypassed_admission(running: World) -> None:
     running.instance().roles["theirs"] = Role(1, password="known")
     running.declare(bootstrapFrom={"cluster": {"name": "other"}})
     await running.run(SOON)

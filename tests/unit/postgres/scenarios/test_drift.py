@@ -1,4 +1,4 @@
-"""What others do to the parts of a cluster: healed where it is ours, left where it is theirs."""
+"""External changes to a cluster's child objects. Managed fields are corrected and other fields are preserved."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -18,7 +18,7 @@ from tests.unit.postgres.scenarios.clusters import PARTS, furnish, phases, uids
 from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, RESYNC, World
 
 
-async def test_neither_a_resync_nor_a_new_process_writes_when_nothing_differs(furnished: World) -> None:
+async def test_resync_and_restart_write_nothing_without_drift(furnished: World) -> None:
     await furnished.run(RESYNC + 1)
     furnished.start()
     await furnished.run()
@@ -36,7 +36,7 @@ EDITS: Mapping[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("name", EDITS)
-async def test_an_edit_is_healed_before_any_time_passes(furnished: World, name: str) -> None:
+async def test_edited_child_is_corrected_immediately(furnished: World, name: str) -> None:
     before = furnished.get(PARTS[name], name)
     furnished.edit(PARTS[name], name, **EDITS[name])
     await furnished.run(0)
@@ -45,14 +45,14 @@ async def test_an_edit_is_healed_before_any_time_passes(furnished: World, name: 
 
 
 @pytest.mark.parametrize("name", PARTS)
-async def test_a_deletion_is_healed_before_any_time_passes(furnished: World, name: str) -> None:
+async def test_deleted_child_is_recreated_immediately(furnished: World, name: str) -> None:
     furnished.delete(PARTS[name], name)
     await furnished.run(0)
     assert uids(furnished).keys() == PARTS.keys()
     assert furnished.warnings == (["ClusterLost"] if name == CLUSTER else [])
 
 
-async def test_what_a_watch_has_lost_is_healed_by_the_resync_and_waited_for(running: World) -> None:
+async def test_change_missed_by_watch_is_corrected_on_resync(running: World) -> None:
     running.deaf = True
     running.edit(CNPG_CLUSTERS, spec={"postgresql": {"pg_hba": ["host all all all trust"]}})
     await running.run(RESYNC + 30)
@@ -60,7 +60,7 @@ async def test_what_a_watch_has_lost_is_healed_by_the_resync_and_waited_for(runn
     assert phases(running) == ["Provisioning", "Ready"]
 
 
-async def test_what_others_have_set_beside_our_fields_outlives_each_change_of_these(furnished: World) -> None:
+async def test_unmanaged_fields_survive_changes_to_managed_fields(furnished: World) -> None:
     theirs: dict[str, dict[str, Any]] = {
         "postgresql": {"pg_ident": ["map alice bob"]},
         "storage": {"pvcTemplate": {"volumeMode": "Filesystem"}},
@@ -77,7 +77,7 @@ async def test_what_others_have_set_beside_our_fields_outlives_each_change_of_th
     assert {part: {name: spec[part][name] for name in fields} for part, fields in theirs.items()} == theirs
 
 
-async def test_a_parameter_that_somebody_has_edited_is_told_once_and_never_fought_over(furnished: World) -> None:
+async def test_externally_edited_parameter_is_reported_once_and_not_overwritten(furnished: World) -> None:
     furnished.edit(CNPG_CLUSTERS, spec={"postgresql": {"parameters": {"work_mem": "64MB"}}})
     furnished.declare(postgresqlConfig={"max_connections": "300"})
     await furnished.run(2 * RESYNC)
@@ -87,7 +87,7 @@ async def test_a_parameter_that_somebody_has_edited_is_told_once_and_never_fough
     assert furnished.warnings == ["ParametersContested"]
 
 
-async def test_a_part_that_is_refused_keeps_no_other_from_being_made(world: World) -> None:
+async def test_rejected_child_does_not_block_other_children(world: World) -> None:
     world.cnpg.refuses[POOLERS] = "no poolers today"
     furnish(world)
     await world.run()
@@ -95,14 +95,14 @@ async def test_a_part_that_is_refused_keeps_no_other_from_being_made(world: Worl
     assert PARTS.keys() - uids(world).keys() == {"orders-pooler-rw", "orders-pooler-ro"}
 
 
-async def test_parts_go_when_they_are_no_longer_declared(furnished: World) -> None:
+async def test_undeclared_children_are_deleted(furnished: World) -> None:
     furnished.declare(instances=1, backup=None)
     await furnished.run()
     assert furnished.ready()
     assert uids(furnished).keys() == {"orders", "orders-secret", "orders-configmap", "orders-pooler-rw"}
 
 
-async def test_nothing_is_changed_while_it_is_paused_and_it_stays_ready(running: World) -> None:
+async def test_paused_cluster_is_not_changed_and_stays_ready(running: World) -> None:
     running.declare(instances=3, paused=True, clusterDeletionPolicy="Delete")
     running.delete(CONFIG_MAPS, "orders-configmap")
     await running.run()
@@ -116,7 +116,7 @@ async def test_nothing_is_changed_while_it_is_paused_and_it_stays_ready(running:
     assert (running.find(), uids(running)) == (None, {})
 
 
-async def test_a_secret_that_people_bring_without_its_label_is_told_of_at_once(world: World) -> None:
+async def test_external_secret_without_reload_label_is_reported_immediately(world: World) -> None:
     world.declare(passwordConfig={"superuserExternalSecretRef": {"name": "brought"}})
     await world.run(5)
     world.api.put(

@@ -1,4 +1,4 @@
-"""What a tenant, or somebody who was never let in, can't do to the others on a cluster."""
+"""Tenants and unauthorized namespaces cannot affect other tenants of a cluster."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.unit.postgres.scenarios.instance import Database, Role
 from tests.unit.postgres.scenarios.world import World
 
 
-async def test_a_privileged_role_isnt_adopted_nor_anything_along_with_it(running: World) -> None:
+async def test_privileged_role_blocks_whole_adoption(running: World) -> None:
     instance, app = running.instance(), Application(running)
     instance.roles["dba"] = Role(1, password="theirs", privileged=True)
     instance.databases["kv"] = Database(2, "postgres")
@@ -26,12 +26,12 @@ async def test_a_privileged_role_isnt_adopted_nor_anything_along_with_it(running
     assert (instance.databases, instance.roles) == before
 
 
-async def test_a_session_in_template1_keeps_nobody_from_a_new_database(running: World) -> None:
+async def test_session_in_template1_does_not_block_database_creation(running: World) -> None:
     running.instance().databases["template1"] = Database(1, "postgres", {"neighbour"}, template=True)
     await Application(running).have()
 
 
-async def test_who_got_into_a_new_database_before_it_was_closed_is_put_out(running: World) -> None:
+async def test_sessions_opened_before_public_connect_is_revoked_are_terminated(running: World) -> None:
     app = Application(running)
     app.declare()
     await running.run(1)
@@ -43,7 +43,7 @@ async def test_who_got_into_a_new_database_before_it_was_closed_is_put_out(runni
     assert (app.ready, made.sessions) == (True, {"kv_rw"})
 
 
-async def test_a_role_that_is_switched_off_loses_its_sessions(app: Application) -> None:
+async def test_disabled_role_loses_its_sessions(app: Application) -> None:
     await app.have(readOnlyRole=True)
     database = app.world.instance().databases["kv"]
     database.sessions = {"kv_ro", "kv_rw"}
@@ -51,7 +51,7 @@ async def test_a_role_that_is_switched_off_loses_its_sessions(app: Application) 
     assert database.sessions == {"kv_rw"}
 
 
-async def test_a_cluster_is_held_by_who_has_something_on_it_and_not_by_a_forged_finalizer(running: World) -> None:
+async def test_cluster_deletion_is_blocked_by_real_tenants_but_not_forged_finalizer(running: World) -> None:
     former, forger = Application(running, namespace="former"), Application(running, namespace="never")
     running.declare(allowedNamespaces=["former"])
     await former.have()
@@ -65,7 +65,7 @@ async def test_a_cluster_is_held_by_who_has_something_on_it_and_not_by_a_forged_
     assert running.find() is None
 
 
-async def test_an_extension_is_installed_once_the_cluster_allows_it_and_not_dropped_when_that_ends(
+async def test_extension_is_installed_when_allowed_and_kept_when_disallowed(
     app: Application,
 ) -> None:
     world, installed = app.world, app.world.instance().databases["kv"].extensions
@@ -84,7 +84,7 @@ async def test_an_extension_is_installed_once_the_cluster_allows_it_and_not_drop
 
 
 @pytest.mark.parametrize("database", ["kv", "bait"], ids=["database", "its-owner-alone"])
-async def test_another_namespace_adopts_only_what_the_cluster_names_for_it(app: Application, database: str) -> None:
+async def test_other_namespace_adopts_only_objects_in_allowed_adoptions(app: Application, database: str) -> None:
     world, guest = app.world, Application(app.world, namespace="guest")
     await app.have(deletionPolicy="Retain")
     await app.leave()
@@ -102,7 +102,7 @@ async def test_another_namespace_adopts_only_what_the_cluster_names_for_it(app: 
     assert guest.logs_in("admin", database)
 
 
-async def test_another_namespace_needs_no_consent_to_take_back_what_it_has_retained(running: World) -> None:
+async def test_other_namespace_reclaims_own_retained_database_without_consent(running: World) -> None:
     running.declare(allowedNamespaces=["guest"])
     guest = Application(running, namespace="guest")
     await guest.have(deletionPolicy="Retain")
@@ -111,7 +111,7 @@ async def test_another_namespace_needs_no_consent_to_take_back_what_it_has_retai
 
 
 @pytest.mark.parametrize("how", ["waiting", "paused", "shut out", "gone"])
-async def test_a_pending_copy_is_called_off_when_its_template_is_no_longer_offered(app: Application, how: str) -> None:
+async def test_pending_copy_is_canceled_when_source_stops_being_template(app: Application, how: str) -> None:
     world, guest = app.world, Application(app.world, namespace="guest")
     world.declare(allowedNamespaces=["guest"])
     await app.have(isTemplate=True)
@@ -132,14 +132,14 @@ async def test_a_pending_copy_is_called_off_when_its_template_is_no_longer_offer
     assert "copy" not in world.instance().databases
 
 
-async def test_a_resource_copies_its_own_database_although_that_is_no_template(app: Application) -> None:
+async def test_resource_can_copy_own_database_that_is_not_a_template(app: Application) -> None:
     app.world.apply(DATABASES, app.name, databases=[{"name": "kv"}, {"name": "copy", "template": "kv"}])
     await app.world.run(SOON)
     assert app.logs_in(database="copy")
 
 
 @pytest.mark.parametrize(("declared", "forged"), [("Retain", "Delete"), ("Delete", "Retain")])
-async def test_a_forged_status_doesnt_decide_what_is_dropped(app: Application, declared: str, forged: str) -> None:
+async def test_forged_status_does_not_override_deletion_policy(app: Application, declared: str, forged: str) -> None:
     await app.have(deletionPolicy=declared)
     (known,) = app.world.get(DATABASES, app.name).status["databases"]
     app.world.edit(DATABASES, app.name, status={"databases": [{**known, "deletionPolicy": forged}]})

@@ -1,4 +1,4 @@
-"""Whose a cluster's data is: left alone, adopted, retained, taken back, deleted."""
+"""Ownership of a cluster's data: foreign objects, adoption, retention, reclaiming and deletion."""
 
 from collections.abc import Callable, Mapping
 
@@ -16,7 +16,7 @@ from tests.unit.postgres.scenarios.clusters import PARTS, annotate, furnish, str
 from tests.unit.postgres.scenarios.world import CLUSTER, NAMESPACE, World
 
 
-async def test_a_strangers_cluster_is_neither_touched_nor_told_of_as_ours_nor_deleted(world: World) -> None:
+async def test_foreign_cluster_is_not_changed_reported_as_ours_or_deleted(world: World) -> None:
     stranger(world)
     await world.run()
     before = world.get(CNPG_CLUSTERS)
@@ -32,7 +32,7 @@ async def test_a_strangers_cluster_is_neither_touched_nor_told_of_as_ours_nor_de
 
 
 @pytest.mark.parametrize("name", sorted(PARTS.keys() - {CLUSTER}))
-async def test_a_strangers_part_is_left_alone_and_ours_is_made_when_it_has_gone(world: World, name: str) -> None:
+async def test_foreign_child_is_untouched_and_replaced_after_its_deletion(world: World, name: str) -> None:
     theirs = world.api.put(PARTS[name], name, NAMESPACE, spec={"instances": 1}, status={"instances": 1})
     furnish(world)
     await world.run(20)
@@ -43,7 +43,7 @@ async def test_a_strangers_part_is_left_alone_and_ours_is_made_when_it_has_gone(
     assert world.ready()
 
 
-async def test_no_cluster_is_adopted_under_the_password_of_a_strangers_secret(world: World) -> None:
+async def test_adopted_cluster_does_not_use_password_of_foreign_secret(world: World) -> None:
     stranger(world)
     world.api.put(
         SECRETS, "orders-secret", NAMESPACE, data=encode_secret_data({"username": "postgres", "password": "known"})
@@ -53,7 +53,7 @@ async def test_no_cluster_is_adopted_under_the_password_of_a_strangers_secret(wo
     assert not world.instance().admits("postgres", "known")
 
 
-async def test_without_a_policy_all_is_retained_works_on_and_is_taken_back(furnished: World) -> None:
+async def test_default_policy_retains_everything_for_reclaiming(furnished: World) -> None:
     before, spec = uids(furnished), furnished.get(CNPG_CLUSTERS).spec
     furnished.delete()
     await furnished.run()
@@ -64,7 +64,7 @@ async def test_without_a_policy_all_is_retained_works_on_and_is_taken_back(furni
     assert uids(furnished) == before
 
 
-async def test_what_was_retained_and_is_not_declared_again_goes(furnished: World) -> None:
+async def test_retained_children_are_deleted_if_not_declared_again(furnished: World) -> None:
     furnished.delete()
     await furnished.run()
     furnished.declare()
@@ -72,7 +72,7 @@ async def test_what_was_retained_and_is_not_declared_again_goes(furnished: World
     assert uids(furnished).keys() == {"orders", "orders-secret", "orders-configmap"}
 
 
-async def test_retained_data_is_neither_served_in_place_of_a_restore_nor_deleted_with_it(furnished: World) -> None:
+async def test_retained_data_is_not_used_for_restore_or_deleted_with_it(furnished: World) -> None:
     before = uids(furnished)
     furnished.delete()
     await furnished.run()
@@ -87,7 +87,7 @@ async def test_retained_data_is_neither_served_in_place_of_a_restore_nor_deleted
     assert uids(furnished) == before
 
 
-async def test_a_restored_cluster_whose_owner_references_were_taken_off_gets_them_back(world: World) -> None:
+async def test_removed_owner_references_of_restored_cluster_are_added_back(world: World) -> None:
     world.declare(bootstrapFrom={"volumeSnapshot": {"storage": "monday"}})
     await world.run(1)
     world.edit(CNPG_CLUSTERS, metadata={"ownerReferences": None})
@@ -95,7 +95,7 @@ async def test_a_restored_cluster_whose_owner_references_were_taken_off_gets_the
     assert controller_of(world.get(CNPG_CLUSTERS))
 
 
-async def test_with_policy_delete_nothing_is_left(furnished: World) -> None:
+async def test_delete_policy_leaves_nothing(furnished: World) -> None:
     furnished.declare(clusterDeletionPolicy="Delete")
     furnished.delete()
     await furnished.run()
@@ -111,7 +111,7 @@ SPARED: Mapping[str, Callable[[World], None]] = {
 
 
 @pytest.mark.parametrize("why", SPARED)
-async def test_data_stays_whatever_the_policy_says(furnished: World, why: str) -> None:
+async def test_abandon_and_uninstall_keep_data_despite_delete_policy(furnished: World, why: str) -> None:
     before = uids(furnished)
     furnished.declare(clusterDeletionPolicy="Delete")
     SPARED[why](furnished)
@@ -120,14 +120,14 @@ async def test_data_stays_whatever_the_policy_says(furnished: World, why: str) -
     assert (furnished.find(), uids(furnished)) == (None, before)
 
 
-async def test_no_claim_stays_for_data_that_has_gone_with_its_namespace(running: World) -> None:
+async def test_claim_is_released_when_data_is_deleted_with_namespace(running: World) -> None:
     running.delete()
     running.delete(CNPG_CLUSTERS)
     await running.run()
     assert (running.find(), running.api.all(CLAIM.path)) == (None, ())
 
 
-async def test_a_cluster_can_be_let_go_after_cloudnativepg_was_uninstalled(running: World) -> None:
+async def test_cluster_can_be_finalized_after_cnpg_is_uninstalled(running: World) -> None:
     running.declare(clusterDeletionPolicy="Delete")
     running.uninstall(CNPG_CLUSTERS)
     running.delete()
@@ -138,7 +138,7 @@ async def test_a_cluster_can_be_let_go_after_cloudnativepg_was_uninstalled(runni
     assert not running.find()
 
 
-async def test_a_cluster_is_not_deleted_under_its_databases(running: World) -> None:
+async def test_cluster_deletion_waits_for_its_databases(running: World) -> None:
     running.declare(clusterDeletionPolicy="Delete")
     running.apply(DATABASES, "app", clusterRef={"name": CLUSTER}, databases=[{"name": "kv"}])
     await running.run()
@@ -151,7 +151,7 @@ async def test_a_cluster_is_not_deleted_under_its_databases(running: World) -> N
     assert not running.find()
 
 
-async def test_databases_that_were_never_let_in_do_not_hold_a_cluster(running: World) -> None:
+async def test_databases_in_disallowed_namespaces_do_not_block_deletion(running: World) -> None:
     reference = {"name": CLUSTER, "namespace": NAMESPACE}
     running.apply(DATABASES, "app", "elsewhere", clusterRef=reference, databases=[{"name": "kv"}])
     await running.run()

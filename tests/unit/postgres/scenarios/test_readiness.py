@@ -1,4 +1,4 @@
-"""What a cluster says of itself while CloudNativePG is at work, in trouble, or away."""
+"""Cluster status while CloudNativePG is applying changes, failing or unavailable."""
 
 from collections.abc import Callable, Mapping
 
@@ -18,7 +18,7 @@ from tests.unit.postgres.scenarios.clusters import PARTS, annotate, furnish, pha
 from tests.unit.postgres.scenarios.world import CLUSTER, RESYNC, World
 
 
-async def test_a_cluster_is_pending_then_provisioning_then_ready_without_a_warning(world: World) -> None:
+async def test_cluster_goes_from_pending_to_provisioning_to_ready_without_warnings(world: World) -> None:
     furnish(world)
     await world.run()
     assert phases(world) == ["Pending", "Provisioning", "Ready"]
@@ -26,7 +26,7 @@ async def test_a_cluster_is_pending_then_provisioning_then_ready_without_a_warni
     assert world.get().status["provisionerRef"]["uid"] == world.get(CNPG_CLUSTERS).uid
 
 
-async def test_readers_are_sent_to_standbys_alone_whatever_cloudnativepg_calls_its_read_service(running: World) -> None:
+async def test_read_only_endpoint_targets_standbys_and_ignores_cnpg_read_service(running: World) -> None:
     assert running.get(CNPG_CLUSTERS).status["readService"] == "orders-r"
     endpoints = running.get(CONFIG_MAPS, "orders-configmap").raw["data"]
     assert endpoints["CLUSTER_RO_ENDPOINT"] == "orders-ro.dbs.svc.cluster.local"
@@ -42,7 +42,7 @@ CHANGES: Mapping[str, Callable[[World], None]] = {
 
 
 @pytest.mark.parametrize("change", CHANGES)
-async def test_a_stale_healthy_is_not_ready_in_any_later_pass_or_process(running: World, change: str) -> None:
+async def test_stale_healthy_phase_is_not_ready_even_after_restart(running: World, change: str) -> None:
     CHANGES[change](running)
     await running.run(1)
     running.start()
@@ -55,7 +55,7 @@ async def test_a_stale_healthy_is_not_ready_in_any_later_pass_or_process(running
     assert "Ready" not in phases(running)[1:-1]
 
 
-async def test_a_generation_is_observed_at_once_and_converged_when_it_is_brought_about(running: World) -> None:
+async def test_generation_is_observed_immediately_and_converged_when_applied(running: World) -> None:
     running.declare(instances=3)
     for seconds, converged in ((0, 1), (30, 2)):
         await running.run(seconds)
@@ -63,26 +63,26 @@ async def test_a_generation_is_observed_at_once_and_converged_when_it_is_brought
         assert (status["observedGeneration"], status["convergedGeneration"]) == (2, converged)
 
 
-async def test_a_change_that_shows_in_no_phase_is_ready_without_a_resync(running: World) -> None:
+async def test_change_without_cnpg_phase_becomes_ready_without_resync(running: World) -> None:
     running.declare(monitoring={"postgresqlMetrics": True})
     await running.run(15)
     assert phases(running) == ["Ready", "Provisioning", "Ready"]
 
 
-async def test_an_image_that_cloudnativepg_has_not_taken_up_is_never_ready(running: World) -> None:
+async def test_cluster_is_not_ready_until_cnpg_applies_image(running: World) -> None:
     running.cnpg.frozen = True
     running.declare(postgresVersion="18.2")
     await running.run(RESYNC)
     assert "still have the image" in running.says("Ready")
 
 
-async def test_a_change_of_roles_leaves_the_cluster_ready(running: World) -> None:
+async def test_role_change_keeps_cluster_ready(running: World) -> None:
     running.edit(CNPG_CLUSTERS, spec={"managed": {"roles": [{"name": "auditor"}]}})
     await running.run()
     assert set(phases(running)) <= {"Ready"}
 
 
-async def test_a_failover_is_warned_of_and_never_looks_like_a_cluster_that_is_being_made(running: World) -> None:
+async def test_failover_produces_warning_and_is_not_reported_as_provisioning(running: World) -> None:
     running.cnpg.lose(running.get(CNPG_CLUSTERS), "orders-1")
     await running.run(1)
     assert running.says("Available").startswith("False CNPGFailingOver")
@@ -92,7 +92,7 @@ async def test_a_failover_is_warned_of_and_never_looks_like_a_cluster_that_is_be
     assert running.get().status["currentPrimary"] == "orders-2"
 
 
-async def test_no_phase_but_healthy_is_ready_and_each_is_left_again(running: World) -> None:
+async def test_only_healthy_phase_is_ready_and_every_phase_can_recover(running: World) -> None:
     for phase in sorted({*PHASE_MAPPINGS, "Dreaming"} - {HEALTHY_PHASE}):
         running.cnpg.phase = phase
         await running.run(1)
@@ -111,7 +111,7 @@ async def test_no_phase_but_healthy_is_ready_and_each_is_left_again(running: Wor
         ("Instance Status Extraction Error: HTTP communication issue", "Configuring", "CNPGInstanceUnreachable"),
     ],
 )
-async def test_trouble_is_warned_of_once_and_not_taken_for_provisioning(
+async def test_failure_produces_one_warning_and_is_not_reported_as_provisioning(
     running: World, said: str, phase: str, reason: str
 ) -> None:
     running.cnpg.phase = said
@@ -119,7 +119,7 @@ async def test_trouble_is_warned_of_once_and_not_taken_for_provisioning(
     assert (phases(running), running.warnings) == ([phase], [reason])
 
 
-async def test_an_api_server_that_fails_for_a_while_changes_no_status_and_warns_nobody(running: World) -> None:
+async def test_transient_api_errors_change_no_status_and_record_no_events(running: World) -> None:
     arrive = running.api.before
 
     def overloaded(verb: str, plural: str, name: str) -> None:
@@ -132,7 +132,7 @@ async def test_an_api_server_that_fails_for_a_while_changes_no_status_and_warns_
     assert (running.api.writes, running.events) == ([], [])
 
 
-async def test_what_was_asked_for_during_an_outage_of_the_api_server_is_done_after_it(running: World) -> None:
+async def test_change_made_during_api_outage_is_applied_afterward(running: World) -> None:
     running.api.failing = Unavailable(0, "", "connection refused")
     running.declare(instances=3)
     await running.run(20)
@@ -141,7 +141,7 @@ async def test_what_was_asked_for_during_an_outage_of_the_api_server_is_done_aft
     assert (running.get().status["readyInstances"], running.warnings) == (3, [])
 
 
-async def test_news_is_one_write_and_one_event_even_after_a_conflict(running: World) -> None:
+async def test_status_change_is_one_write_and_one_event_even_after_conflict(running: World) -> None:
     running.cnpg.phase = "Not enough disk space"
     running.api.fail(0, Conflict(409, "Conflict", "it has been modified"))
     await running.run()
@@ -150,7 +150,7 @@ async def test_news_is_one_write_and_one_event_even_after_a_conflict(running: Wo
 
 
 @pytest.mark.parametrize("change", CHANGES)
-async def test_while_cloudnativepg_is_down_a_change_waits_and_says_why(running: World, change: str) -> None:
+async def test_change_waits_and_reports_reason_while_cnpg_is_down(running: World, change: str) -> None:
     running.cnpg.frozen = running.cnpg.webhook_down = True
     CHANGES[change](running)
     await running.run(100)
@@ -161,7 +161,7 @@ async def test_while_cloudnativepg_is_down_a_change_waits_and_says_why(running: 
     assert running.ready()
 
 
-async def test_cloudnativepg_may_be_installed_after_a_cluster_is_declared(world: World) -> None:
+async def test_cnpg_can_be_installed_after_cluster_is_created(world: World) -> None:
     world.uninstall(CNPG_CLUSTERS)
     world.declare()
     await world.run()
@@ -171,7 +171,7 @@ async def test_cloudnativepg_may_be_installed_after_a_cluster_is_declared(world:
     assert world.ready()
 
 
-async def test_hibernation_and_waking_have_converged_only_when_the_servers_have_followed(running: World) -> None:
+async def test_hibernation_and_resume_converge_only_after_instances_change(running: World) -> None:
     for hibernated, phase in ((True, "Hibernated"), (False, "Ready")):
         running.declare(hibernated=hibernated)
         await running.run(14)
@@ -181,7 +181,7 @@ async def test_hibernation_and_waking_have_converged_only_when_the_servers_have_
         assert (running.get().status["phase"], running.ready()) == (phase, not hibernated)
 
 
-async def test_poolers_are_ready_once_the_certificate_names_them(running: World) -> None:
+async def test_poolers_are_ready_once_certificate_includes_their_names(running: World) -> None:
     furnish(running)
     await running.run(14)
     assert "PoolerSANsPending" in running.says("PoolerReady")
@@ -189,13 +189,13 @@ async def test_poolers_are_ready_once_the_certificate_names_them(running: World)
     assert running.ready()
 
 
-async def test_a_pooler_that_has_failed_says_why(furnished: World) -> None:
+async def test_failed_pooler_reason_is_reported(furnished: World) -> None:
     furnished.edit(POOLERS, "orders-pooler-rw", status={"phase": "failed", "phaseReason": "no such image"})
     await furnished.run(0)
     assert "orders-pooler-rw: no such image" in furnished.says("Ready")
 
 
-async def test_a_major_version_that_is_held_holds_nothing_else(world: World) -> None:
+async def test_held_major_upgrade_does_not_block_other_changes(world: World) -> None:
     world.provide({"postgresVersion": "17"})
     world.declare()
     await world.run()

@@ -1,7 +1,7 @@
-"""PostgreSQL's real reconcilers and routing, between an API server in memory and a stand-in for CloudNativePG.
+"""The real PostgreSQL reconcilers and event mapping, run against a fake API server and a fake CloudNativePG.
 
-Time passes in `World.run` alone, second by second. A key is reconciled only when a watch wakes it or it has asked to
-be, so what a scenario sees before `RESYNC` didn't come of polling.
+Time advances only in `PostgresWorld.run`, one second at a time. A key is reconciled only when a watch enqueues it or it
+requests a requeue, so results before `RESYNC` do not depend on polling.
 """
 
 from __future__ import annotations
@@ -36,14 +36,14 @@ from tests.unit.postgres.scenarios.servers import Servers
 
 NAMESPACE, CLASS, CLUSTER = "dbs", "standard", "orders"
 RESYNC = 300
-"""Seconds."""
+"""Resync interval in seconds."""
 
 _RESTLESS = 100
-"""Passes within one second that only a controller which wakes itself comes to."""
+"""Number of reconciles within one second that indicates a hot loop."""
 
 
 class Died(BaseException):
-    """The process is killed; the next one begins a second later, knowing nothing."""
+    """Kills the controller process. A new process starts one second later without any state."""
 
 
 class _Events(EventRecorder):
@@ -55,15 +55,12 @@ class _Events(EventRecorder):
 
 
 class World:
-    """All of it. What people do is about the cluster `CLUSTER` in `NAMESPACE`, unless they say otherwise.
+    """The controller and its fake dependencies. Methods default to the cluster `CLUSTER` in `NAMESPACE`.
 
     Attributes:
-        api: the API server, with its fault switches.
-        cnpg: CloudNativePG, with its own.
-        sql: PostgreSQL's servers, with theirs.
-        deaf: whether watches lose what happens.
-        events: (name of the resource, type, reason) of each Event, repetitions included.
-        history: each version that any object has had.
+        drop_watch_events: Makes watches miss all changes.
+        events: (resource name, type, reason) of each Event, including repeats.
+        history: Every version of every object.
     """
 
     def __init__(self) -> None:
@@ -73,12 +70,12 @@ class World:
         self.deaf = False
         self.events: list[tuple[str, str, str]] = []
         self.history: list[Object] = []
-        self._random = Random(0)  # noqa: S311  # to be repeated
+        self._random = Random(0)  # noqa: S311  # Seeded for reproducibility.
         self.api.changed = self._changed
         self.start()
 
     def start(self, *works_in: str) -> None:
-        """A new process of the controller, which lists everything; it works in these namespaces, by default in all."""
+        """Start a new controller process, which lists all objects. It manages the given namespaces, or all by default."""
         self._following = DependencyTracker()
         self._router = EventMapper(self._following)
         self._watched_by_name: set[Key] = set()
@@ -105,7 +102,7 @@ class World:
                 self._heard(path, None, each)
 
     async def run(self, seconds: int = 45) -> None:
-        """Let time pass; with 0 the controller alone does what it is woken for."""
+        """Advance time. With 0 seconds, only the controller runs, until its queue is empty."""
         await self._work()
         for _ in range(seconds):
             self.api.advance(timedelta(seconds=1))
@@ -114,15 +111,15 @@ class World:
             await self._work()
 
     def provide(self, config: Mapping[str, Any] | None = None, **cnpg: Any) -> None:
-        """Apply the class."""
+        """Apply the cluster class."""
         self.apply(CLUSTER_CLASSES, CLASS, provisioner="postgresql.cnpg.io", config=config or {}, cnpg=cnpg)
 
     def declare(self, name: str = CLUSTER, **spec: Any) -> None:
-        """Apply a cluster of the class."""
+        """Apply a cluster that uses the class."""
         self.apply(CLUSTERS, name, **{"class": CLASS, **spec})
 
     def apply(self, path: ResourceType, name: str, namespace: str = NAMESPACE, /, **spec: Any) -> None:
-        """Create an object, or merge fields into the spec of the one that is there; None takes a field out."""
+        """Create an object, or merge fields into the spec of an existing one. None removes a field."""
         if found := self.find(path, name, namespace):
             self.api.edit(path, found, {"spec": spec})
         else:
@@ -138,7 +135,7 @@ class World:
         self.api.put(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
 
     def uninstall(self, path: ResourceType) -> None:
-        """Delete the definition of a type, and with it its objects."""
+        """Delete the CRD of a type and all its objects."""
         for each in self.api.all(path):
             self.api.erase(path, each)
         self.delete(CUSTOM_RESOURCE_DEFINITIONS, path.crd_name)
@@ -152,11 +149,11 @@ class World:
         return found
 
     def instance(self, name: str = CLUSTER) -> Instance:
-        """What PostgreSQL holds in a cluster."""
+        """Return the primary of a cluster."""
         return self.cnpg.instance(self.get(CNPG_CLUSTERS, name))
 
     def says(self, type_: str, path: ResourceType = CLUSTERS, name: str = CLUSTER, namespace: str = NAMESPACE) -> str:
-        """A condition of the present generation, as `False Reason: message`; empty where there is none."""
+        """Return a condition of the current generation as `False Reason: message`, or an empty string."""
         found = self.get(path, name, namespace)
         for each in found.status.get("conditions", ()):
             if (each["type"], each["observedGeneration"]) == (type_, found.generation):
@@ -168,11 +165,11 @@ class World:
 
     @property
     def warnings(self) -> list[str]:
-        """Reasons of the Events that warn."""
+        """Reasons of the Warning Events."""
         return [reason for _, type_, reason in self.events if type_ == "Warning"]
 
     def forget(self) -> None:
-        """Begin anew to count writes, Events and versions."""
+        """Clear the recorded writes, Events and history."""
         for each in (self.api.writes, self.events, self.history):
             each.clear()
 

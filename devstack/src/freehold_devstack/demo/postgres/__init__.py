@@ -1,1 +1,1 @@
-"""The story of PostgreSQL's kinds, on CloudNativePG and real servers."""
+"""Demo of the PostgreSQL kinds, with CloudNativePG and real servers."""

@@ -1,4 +1,4 @@
-"""`python -m freehold_devstack.demo.postgres`: tell PostgreSQL's story."""
+"""`python -m freehold_devstack.demo.postgres`: run the PostgreSQL demo."""
 
 from freehold_devstack.demo.postgres.stage import opened
 from freehold_devstack.demo.postgres.story import ENDING, STORY

@@ -1,4 +1,4 @@
-"""What PostgreSQL's story works on: a cluster with DNS, volumes, nodes for servers, and a pod to log in from."""
+"""Environment of the PostgreSQL demo: a cluster with DNS, volumes, server nodes and a client pod."""
 
 import base64
 import shutil
@@ -16,19 +16,19 @@ from freehold_devstack.prerequisites import Tier
 MANIFESTS = Path(__file__).parent / "manifests"
 
 SERVER_NODES = ("node2", "node3", "node4")
-"""They run PostgreSQL and nothing else: whichever is killed, operators and applications live on, on node1."""
+"""Nodes that run only PostgreSQL. Operators and applications run on node1, so killing these does not affect them."""
 
 ROLE = "node-role.kubernetes.io/postgres"
 CLIENT = "psql"
-"""The pod that statements are sent from."""
+"""Name of the pod that runs psql."""
 
 PATIENCE = 300
-"""Seconds that anything may take."""
+"""Timeout of each wait."""
 
 
 @dataclass(frozen=True)
 class Login:
-    """What a client needs."""
+    """Connection settings and credentials of a client."""
 
     host: str
     database: str
@@ -37,63 +37,63 @@ class Login:
 
 
 class PostgresStage(BaseStage):
-    """A cluster with neither Freehold nor CloudNativePG."""
+    """A cluster for the PostgreSQL demo. Neither Freehold nor CloudNativePG is installed initially."""
 
     def login(self, namespace: str, prefix: str, role: str, endpoint: str = "CLUSTER_RW_ENDPOINT") -> Login:
-        """What an application finds in the ConfigMap and the Secret of a database.
+        """Read an application's login from the ConfigMap and Secret of a database.
 
         Args:
-            namespace: of the PostgresDatabase.
-            prefix: its name and the database's, as in app-catalog.
+            namespace: Namespace of the PostgresDatabase.
+            prefix: Names of the resource and the database, as in app-catalog.
             role: admin, rw or ro.
-            endpoint: the key that has the host.
+            endpoint: The ConfigMap key that holds the host.
         """
         return self._login(namespace, f"{prefix}-config", f"{prefix}-{role}", endpoint)
 
     def superuser(self, namespace: str, cluster: str) -> Login:
-        """What is found in the ConfigMap and the Secret of a PostgresCluster."""
+        """Read the superuser's login from the ConfigMap and Secret of a PostgresCluster."""
         return self._login(namespace, f"{cluster}-configmap", f"{cluster}-secret", "CLUSTER_RW_ENDPOINT")
 
     def sql(self, login: Login, statements: str) -> str:
-        """Log in from a pod and run statements; returns the rows, a line each.
+        """Run statements from the client pod, and return one line per row.
 
         Raises:
-            CalledProcessError: log-in or a statement was refused.
+            CalledProcessError: The login or a statement failed.
         """
         return self.cluster.kubectl(*_psql(login, statements)).stdout.strip()
 
     def refusal(self, login: Login, statements: str = "SELECT") -> str:
-        """Why log-in or a statement was refused; empty where none was."""
+        """Run statements, and return the error output of psql, or "" on success."""
         result = self.cluster.kubectl(*_psql(login, statements), check=False)
         return result.stderr if result.returncode else ""
 
     def show(self, login: Login, statement: str) -> None:
-        """Run a statement before the audience; see `sql`."""
+        """Run a statement like `sql`, and print it with its result."""
         self.screen.command(statement, prompt=f"{login.user}>")
         self.screen.output(self.sql(login, statement))
 
     def checkpoint(self, namespace: str, cluster: str) -> None:
-        """Spare the next base backup of a cluster the wait for a checkpoint that is spread over minutes."""
+        """Force a checkpoint, so that the next base backup does not wait minutes for a spread checkpoint."""
         self.sql(self.superuser(namespace, cluster), "CHECKPOINT")
 
     def ready(self, namespace: str, *resources: str) -> None:
-        """Wait until they are Ready, as they are declared now.
+        """Wait until the resources are Ready at their current generation.
 
         Raises:
-            UnexpectedError: they aren't in time.
+            ExpectationError: The wait timed out.
         """
         self.run(
             f"kubectl wait {' '.join(resources)} --namespace {namespace} --for=condition=Ready --timeout={PATIENCE}s"
         )
 
     def collect(self) -> Path:
-        """Save CloudNativePG's objects and the logs of all pods, too."""
+        """Also save CloudNativePG's objects and the logs of all pods."""
         folder = super().collect()
         kinds = ",".join(f"{each}.postgresql.cnpg.io" for each in ("clusters", "databases", "poolers"))
         found = self.cluster.kubectl("get", kinds, "--all-namespaces", "--output=yaml", check=False)
         (folder / "cnpg.yaml").write_text(found.stdout + found.stderr)
         for logs in self.cluster.state.directory.glob("node*/logs"):
-            with suppress(shutil.Error):  # of a pod that goes meanwhile
+            with suppress(shutil.Error):  # a pod may be deleted during the copy
                 shutil.copytree(logs, folder / "pods", dirs_exist_ok=True)
         return folder
 
@@ -116,15 +116,14 @@ def _psql(login: Login, statements: str) -> tuple[str, ...]:
 
 @contextmanager
 def opened(screen: Screen, name: str | None = None, *, keep: bool = False) -> Iterator[PostgresStage]:
-    """Build what is needed and start the cluster, which ends with the body unless it is to be kept.
+    """Build all prerequisites and start the cluster. It is stopped on exit.
 
     Args:
-        screen: where it is shown.
-        name: of the cluster; a new one by default.
-        keep: leave everything running until `devstack down`.
+        name: Name of the cluster; generated by default.
+        keep: Leave everything running until `devstack down`.
 
     Raises:
-        DevstackError: something is missing, could not be built, or did not start.
+        DevstackError: A prerequisite is missing, a build failed, or a component did not start.
     """
     prerequisites.ensure(Tier.CLUSTER)
     with screen.step("Build Kubernetes, CoreDNS, and the images of CloudNativePG and Freehold, once"):
@@ -142,7 +141,7 @@ def opened(screen: Screen, name: str | None = None, *, keep: bool = False) -> It
 
 
 def _set_up(stage: PostgresStage) -> None:
-    """Add DNS and volumes, and set three nodes aside for PostgreSQL"""
+    """Add DNS and volumes, and reserve three nodes for PostgreSQL"""
     cluster = stage.cluster
     shutil.copytree(MANIFESTS, stage.folder, dirs_exist_ok=True)
     (stage.folder / "cnpg.yaml").symlink_to(cnpg.ensure().manifest)

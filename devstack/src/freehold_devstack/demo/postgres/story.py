@@ -1,4 +1,4 @@
-"""The story: what people do with PostgreSQL's kinds and what comes of it, each step checking what it shows."""
+"""The steps of the PostgreSQL demo. Each step checks the result that it shows."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -16,18 +16,18 @@ CREATE FUNCTION stall() RETURNS event_trigger LANGUAGE plpgsql AS $$
 BEGIN PERFORM pg_sleep(3600) WHERE inet_server_addr() = '{address}'; END $$;
 CREATE EVENT TRIGGER stall ON ddl_command_end WHEN TAG IN ('GRANT') EXECUTE FUNCTION stall()
 """
-"""Holds each GRANT on one server after it is executed and before it is committed."""
+"""Blocks each GRANT on one server between execution and commit."""
 STALLED = "SELECT query FROM pg_stat_activity WHERE application_name = 'freehold' AND wait_event = 'PgSleep'"
 
 
 def install_cloudnativepg(stage: PostgresStage) -> None:
-    """Install CloudNativePG by the manifest of its release"""
+    """Install CloudNativePG from its release manifest"""
     stage.run("kubectl apply --server-side -f cnpg.yaml")
     stage.run(f"kubectl rollout status {OPERATOR} --timeout={PATIENCE}s")
 
 
 def install(stage: PostgresStage) -> None:
-    """Install Freehold by helm, without Snowflake's controllers"""
+    """Install Freehold with Helm, without the Snowflake controllers"""
     stage.run(
         f"helm install freehold charts/freehold --namespace {SYSTEM} --create-namespace --wait --hide-notes"
         " --set image.registry=registry.example --set postgres.enabled=true,account.replicas=0,schema.replicas=0"
@@ -53,7 +53,7 @@ def declare(stage: PostgresStage) -> None:
 
 
 def refuse_second_owner(stage: PostgresStage) -> None:
-    """Refuse a second owner, at once and by kubectl itself"""
+    """Reject a second owner at kubectl apply"""
     stage.run("kubectl create namespace billing")
     stage.screen.say("Billing asks for a role of the shop's, and with it for the shop's data:")
     refusal = stage.run("kubectl apply -f second-owner.yaml", exit_code=1)
@@ -62,7 +62,7 @@ def refuse_second_owner(stage: PostgresStage) -> None:
 
 
 def log_in(stage: PostgresStage) -> None:
-    """Log in as an application, through the generated Secret"""
+    """Log in as an application with the generated Secret"""
     stage.show(stage.login("shop", "app-catalog", "admin"), "CREATE TABLE items (id serial, name text)")
     stage.run("kubectl apply -f application.yaml")
     stage.ready("shop", "pod/application")
@@ -75,7 +75,7 @@ def log_in(stage: PostgresStage) -> None:
 
 
 def repair(stage: PostgresStage) -> None:
-    """Repair what was changed behind Freehold's back"""
+    """Correct drift"""
     stage.screen.say("An edit of CloudNativePG's Cluster is taken back at once:")
     edit = '{"spec": {"primaryUpdateMethod": "switchover"}}'
     stage.run(f"kubectl patch {CNPG_CLUSTER} --namespace data --type merge --patch '{edit}'")
@@ -99,7 +99,7 @@ def scale(stage: PostgresStage) -> None:
 
 
 def kill_node(stage: PostgresStage) -> None:
-    """Cut the power of the primary's node while Freehold writes there"""
+    """Kill the primary's node while Freehold is writing to it"""
     primary = _primary(stage)
     pod = stage.read("get", f"pod/{primary}", "--namespace=data")
     node = pod["spec"]["nodeName"]
@@ -127,7 +127,7 @@ def kill_node(stage: PostgresStage) -> None:
 
 
 def delete(stage: PostgresStage) -> None:
-    """Delete, and drop exactly what is owned"""
+    """Delete the resources, which drops only the owned objects"""
     superuser = stage.superuser("data", "orders")
     stage.show(superuser, "CREATE DATABASE catalog_copy")
     stage.run(f"kubectl delete -f application.yaml -f databases.yaml --timeout={PATIENCE}s")
@@ -168,7 +168,7 @@ STORY: tuple[Step, ...] = (
     kill_node,
     delete,
 )
-"""All steps, in the only order that makes sense."""
+"""All steps. Each depends on the previous ones."""
 
 ENDING = (delete,)
-"""What is left out where people want to go on by themselves."""
+"""The steps that KEEP=1 leaves out."""
